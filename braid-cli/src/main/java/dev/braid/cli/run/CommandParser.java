@@ -7,16 +7,9 @@ import dev.braid.cli.task.Template;
 import dev.braid.cli.text.Bytes;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.IntStream;
 
 /** Parses the command, its placeholders, its shell and its folder. */
 final class CommandParser {
-
-    private static final Set<String> OPERATORS = Set.of("<", ">", ">>", "|", "||", "&&", "&", ";", "&>", "2>", "2>>", "2>&1", ">&2");
-
-    /** Programs that have some of these for arguments of their own. */
-    private static final Set<String> WITH_OPERATORS = Set.of("expr", "test", "[", "find");
 
     private final CommandArguments args;
     private final List<Bytes> command;
@@ -36,7 +29,7 @@ final class CommandParser {
      */
     static CommandOptions parse(CommandArguments args, int columns, Bytes usualShell) throws UsageException {
         var parser = new CommandParser(args, columns);
-        return new CommandOptions(parser.template(usualShell), parser.folder(), parser.operatorWarning());
+        return new CommandOptions(parser.template(usualShell), parser.folder(), OperatorWarning.of(args.operands()));
     }
 
     private Template template(Bytes usualShell) throws UsageException {
@@ -82,21 +75,9 @@ final class CommandParser {
         if (folder.isPresent() && folder.get().value().isEmpty()) {
             throw folder.get().invalid("must be the name of a folder");
         }
-        return folder.map(given -> Template.ofText(List.of(new Bytes(given.value())), columns));
-    }
-
-    /** Returns a warning if an argument looks like an operator of a shell, which would have to run the command. */
-    private Optional<String> operatorWarning() {
-        List<String> words = command.stream().map(Bytes::latin1).toList();
-        if (words.stream().anyMatch(word -> WITH_OPERATORS.contains(word.substring(word.lastIndexOf('/') + 1)))) {
-            return Optional.empty();
+        if (folder.isPresent() && folder.get().value().equals("...")) { // GNU parallel's name for one
+            throw folder.get().invalid("Braid creates no temporary folder for each line; say for example " + folder.get().name() + " work/{#}");
         }
-        return IntStream.range(1, words.size())
-                .filter(i -> (OPERATORS.contains(words.get(i)) || words.get(i).endsWith(";")) && !words.get(i - 1).startsWith("-")) // as in cut -d ';'
-                .mapToObj(words::get)
-                .findFirst()
-                .map(operator ->
-                new Bytes(operator) + " is passed to " + command.getFirst() + " as an argument, because no shell runs the command; to let one run it, say sh -c '"
-                        + command.getFirst() + " \"$1\" " + (operator.endsWith(";") ? ";" : operator) + " …' _ {}");
+        return folder.map(given -> Template.ofText(List.of(new Bytes(given.value())), columns));
     }
 }

@@ -34,13 +34,13 @@ class ScriptLinesTest {
     void the_user_can_choose_the_shell() throws UsageException {
         assertThat(Command.reading("echo f{1..3}\n").with("PARALLEL_SHELL", "bash").run()).isEqualTo(new Result(0, "f1 f2 f3\n", ""));
         assertThat(Command.reading("echo f{1..3}\n").run("--shell", "/bin/bash")).isEqualTo(new Result(0, "f1 f2 f3\n", ""));
-        assertThat(Command.reading("echo $0 a\n").with("PARALLEL_SHELL", "bash").run("--shell", "sh").out()).isEqualTo("-- a\n".replace("--", "sh"));
+        assertThat(Command.reading("echo $0 a\n").with("PARALLEL_SHELL", "bash").run("--shell", "sh").out()).isEqualTo("sh a\n");
         assertThat(Command.reading("echo a\n").run("--shell", "no-such-shell")).isEqualTo(
                 new Result(127, "", "braid run: no-such-shell: there is no such command on the PATH\n"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"> | x", "a >> x", "| wc", "a && b", "a; b"})
+    @ValueSource(strings = {"> | x", "a >> x", "| wc", "a && b", "a; b", "-c > x", "-l | wc", "-t | wc", "test > x", "find | wc", "-d 2> x"})
     void an_operator_of_a_shell_causes_one_warning(String arguments) throws UsageException {
         Result result = new Command().run(("echo {} " + arguments + " ::: a b").split(" "));
 
@@ -58,7 +58,9 @@ class ScriptLinesTest {
     void programs_that_have_such_arguments_cause_none() throws UsageException {
         assertThat(new Command().run("expr", "{}", "|", "0", ":::", "1")).isEqualTo(new Result(0, "1\n", ""));
         assertThat(new Command().run("env", "A=1", "/usr/bin/expr", "{}", "|", "0", ":::", "1")).isEqualTo(new Result(0, "1\n", ""));
-        assertThat(Command.reading("a\n").run("sh", "-c", "cut -d \"$2\" -f1 /dev/null", "-d", ";", "{}")).as("the value of an option").isEqualTo(new Result(0, "", ""));
+        assertThat(new Command().run("cut", "-d", ";", "-f1", ":::", "/dev/null")).as("a separator").isEqualTo(new Result(0, "", ""));
+        assertThat(new Command().run("sort", "--field-separator", "|", ":::", "/dev/null")).isEqualTo(new Result(0, "", ""));
+        assertThat(new Command().run("echo", "select 1;", "x", ":::", "a").err()).as("a statement").isEmpty();
         assertThat(new Command().run("[", "{}", ">", "0", "]", ":::", "1").err()).doesNotContain("is passed");
         assertThat(new Command().run("find", folder.toString(), "-exec", "echo", "{}", ";", ":::", "-prune").err()).doesNotContain("is passed");
     }

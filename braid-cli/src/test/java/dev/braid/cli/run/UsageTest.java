@@ -92,6 +92,7 @@ class UsageTest {
             --load high echo              | --load high: not a load; say for example 4, or 100% for one running process for each processor
             --cluster a:1 --load 4 echo   | --load 4: with --cluster, processes run at members, not on this machine; leave --load out
             --cluster a:1 --wd / echo     | --wd /: with --cluster, a process runs in the folder of its member
+            --wd ... echo                 | --wd ...: Braid creates no temporary folder for each line; say for example --wd work/{#}
             --jsonl -u echo               | --jsonl and -u: each JSON object
             --sshlogin=host echo          | --sshlogin: Braid has no such option; say braid run -a hosts ssh {} COMMAND
             -d ab echo                    | -d ab: must be the one byte that ends each line; say for example , or '\\t' or '\\0'
