@@ -1,14 +1,15 @@
 package dev.braid.cli.input;
 
 import dev.braid.cli.text.Bytes;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends each record of a table with a NUL, because the fields of a record may contain line breaks. Drops empty records. For use by one thread
- * at a time.
+ * Ends each record of a table with a NUL, because the fields of a record may contain line breaks. Drops records whose fields are all
+ * blank, which is how spreadsheets write an empty row. For use by one thread at a time.
  */
 final class CsvStream extends ChunkStream {
 
@@ -16,6 +17,11 @@ final class CsvStream extends ChunkStream {
 
     private final InputStream text;
     private final byte[] buffer = new byte[65_536];
+    private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+
+    /** The beginning of the current record, as long as it is empty. */
+    private final ByteArrayOutputStream undecided = new ByteArrayOutputStream();
+
     private long lineNumber = 1;
     private long quoteLineNumber;
     private boolean isEmptyRecord = true;
@@ -38,8 +44,8 @@ final class CsvStream extends ChunkStream {
 
     @Override
     void readChunk() throws IOException {
-        int kept = 0;
-        while (kept == 0) {
+        kept.reset();
+        while (kept.size() == 0) {
             int count = text.read(buffer);
             if (count < 0) {
                 if (scanner != null && scanner.isInQuotes()) {
@@ -47,35 +53,42 @@ final class CsvStream extends ChunkStream {
                 }
                 break;
             }
-            kept = endRecords(count);
+            endRecords(count);
         }
-        setChunk(buffer, kept);
+        setChunk(kept.toByteArray(), kept.size());
     }
 
-    /** Moves the kept bytes together and returns their number. */
-    private int endRecords(int count) throws IOException {
+    private void endRecords(int count) throws IOException {
         int from = 0;
         if (scanner == null) {
             String beginning = Bytes.of(buffer, 0, count).latin1();
             from = CsvSyntax.named(beginning).isPresent() ? beginning.indexOf('\n') : 0;
             scanner = scanner(beginning);
         }
-        int kept = 0;
         for (int i = from; i < count; i++) {
             byte b = buffer[i];
             if (b == RECORD_END.character()) {
                 throw new IOException("line " + lineNumber + " has a NUL byte, which no table has; is this UTF-16 without a byte order mark?");
             }
             boolean wasInQuotes = scanner.isInQuotes();
-            boolean isEnd = scanner.next((char) (b & 0xff)) == CsvSyntax.Kind.RECORD_END;
+            CsvSyntax.Kind kind = scanner.next((char) (b & 0xff));
             quoteLineNumber = wasInQuotes ? quoteLineNumber : lineNumber;
             lineNumber += b == '\n' ? 1 : 0;
-            if (!isEnd || !isEmptyRecord) {
-                buffer[kept++] = isEnd ? RECORD_END.character() : b;
-            }
-            isEmptyRecord = isEnd;
+            keep(b, kind);
         }
-        return kept;
+    }
+
+    private void keep(byte b, CsvSyntax.Kind kind) throws IOException {
+        if (isEmptyRecord && kind.isContent((char) (b & 0xff))) {
+            isEmptyRecord = false;
+            undecided.writeTo(kept);
+        }
+        boolean isEnd = kind == CsvSyntax.Kind.RECORD_END;
+        (isEmptyRecord ? undecided : kept).write(isEnd ? RECORD_END.character() : b);
+        if (isEnd) {
+            isEmptyRecord = true;
+            undecided.reset();
+        }
     }
 
     private CsvSyntax.Scanner scanner(String beginning) throws IOException {

@@ -28,6 +28,7 @@ public record CsvSyntax(char separator) {
             char c = record.charAt(i);
             switch (scanner.next(c)) {
                 case TEXT -> field.append(c);
+                case FIELD_QUOTE -> field.setLength(0); // only blanks may stand before it
                 case QUOTE -> {}
                 case FIELD_END -> {
                     fields.add(new Bytes(field.toString()));
@@ -89,7 +90,7 @@ public record CsvSyntax(char separator) {
                 widths.add(width);
             }
             width = kind == Kind.RECORD_END ? 1 : kind == Kind.FIELD_END ? width + 1 : width;
-            isEmpty = kind == Kind.RECORD_END;
+            isEmpty = kind == Kind.RECORD_END || (isEmpty && !kind.isContent(text.charAt(i)));
         }
         return widths.isEmpty() ? List.of(width) : widths;
     }
@@ -97,10 +98,17 @@ public record CsvSyntax(char separator) {
     /** What a character is. */
     enum Kind {
         TEXT,
-        /** A quote around a field, or the first of two that stand for one. */
+        /** The quote with which a field begins. */
+        FIELD_QUOTE,
+        /** The quote after a field, or the first of two that stand for one. */
         QUOTE,
         FIELD_END,
-        RECORD_END
+        RECORD_END;
+
+        /** Returns whether a character of this kind keeps its record from being empty. */
+        boolean isContent(char c) {
+            return this == TEXT && c > ' ';
+        }
     }
 
     /** Reads a table character by character. */
@@ -114,18 +122,18 @@ public record CsvSyntax(char separator) {
 
         Kind next(char c) {
             if (c == '"' && (isInQuotes || isAtFieldStart || wasQuoteEnd)) {
-                boolean isDoubled = wasQuoteEnd;
+                Kind kind = isAtFieldStart ? Kind.FIELD_QUOTE : wasQuoteEnd ? Kind.TEXT : Kind.QUOTE;
                 wasQuoteEnd = isInQuotes;
                 isInQuotes = !isInQuotes;
                 isAtFieldStart = false;
-                return isDoubled ? Kind.TEXT : Kind.QUOTE;
+                return kind;
             }
             wasQuoteEnd = false;
             if (isInQuotes) {
                 return Kind.TEXT;
             }
             boolean isRecordEnd = c == '\n' || c == '\r'; // older Macs write the latter alone
-            isAtFieldStart = c == separator || isRecordEnd;
+            isAtFieldStart = c == separator || isRecordEnd || (isAtFieldStart && c == ' ');
             return c == separator ? Kind.FIELD_END : isRecordEnd ? Kind.RECORD_END : Kind.TEXT;
         }
 

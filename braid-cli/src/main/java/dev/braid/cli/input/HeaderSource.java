@@ -20,7 +20,7 @@ public final class HeaderSource implements LineSource {
     public @Nullable Line next() {
         Line line = lines.next();
         if (names == null && line != null) {
-            names = line.arguments();
+            names = line.arguments().stream().map(name -> new Bytes(name.latin1().trim())).toList();
             line = lines.next();
         }
         return line == null || names == null ? null : line.withNames(names, line.number() - 1);

@@ -12,8 +12,11 @@ import java.util.stream.Collectors;
 /** The names of columns, which placeholders may use in place of their numbers: {@code {name}}, {@code {name.}}, {@code {name//}}. */
 final class ColumnNames {
 
-    /** Matches an argument that can only be meant for a placeholder. */
-    private static final Pattern NAMED = Pattern.compile("\\{([^{}]+)}");
+    /** Matches braces that may hold a name, but not curl's <code>%{http_code}</code>. */
+    private static final Pattern BRACES = Pattern.compile(Template.NOT_AFTER_OTHERS + "(?<!%)\\{([^{}]+?)(?:" + Template.FORM + ")?}");
+
+    /** Matches one word, in UTF-8. */
+    private static final Pattern WORD = Pattern.compile("[a-zA-Z_\\x80-\\xff][\\w\\x80-\\xff-]*");
 
     private final List<Bytes> names;
 
@@ -37,13 +40,18 @@ final class ColumnNames {
         return Matcher.quoteReplacement("{" + (names.indexOf(new Bytes(match.group(1))) + 1) + form + "}");
     }
 
-    /** Returns what is wrong with a command in which numbers have replaced the names: the first argument that names no column. */
+    /** Returns what is wrong with a command in which numbers have replaced the names: the first name that no column has. */
     Optional<String> problem(List<Bytes> command) {
         return command.stream()
-                .map(argument -> NAMED.matcher(argument.latin1()))
-                .filter(named -> named.matches() && !Template.hasPlaceholder(new Bytes(named.group())))
+                .flatMap(argument -> BRACES.matcher(argument.latin1()).results())
+                .filter(braces -> isMeantAsName(braces.group(1)))
                 .findFirst()
-                .map(named -> new Bytes(named.group()) + ": no column has this name; there are "
-                        + names.stream().map(name -> "{" + name + "}").collect(Collectors.joining(", ")));
+                .map(braces -> new Bytes(braces.group()) + ": no column has this name; there are "
+                        + names.stream().map(name -> "{" + name + "}").collect(Collectors.joining(", "))
+                        + ". If the braces are text, as for awk, put a blank after the first");
+    }
+
+    private boolean isMeantAsName(String text) {
+        return WORD.matcher(text).matches() || names.stream().anyMatch(name -> name.latin1().equalsIgnoreCase(text));
     }
 }

@@ -24,7 +24,8 @@ class CsvTest {
     private static final String EXCEL = "\"Name\";\"Preis\"\r\n\"Müller; Söhne\";\"1,5\"\r\n\"Sagt \"\"ja\"\"\";\"2\"\r\n";
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "from an old Mac", "UTF-16", "with a mark", "with a separator line", "without a last line end"})
+    @ValueSource(strings = {"UTF-8", "from an old Mac", "UTF-16", "with a mark", "with a separator line", "without a last line end",
+        "with empty rows", "with blanks after separators"})
     void a_table_reads_the_same_however_it_was_saved(String form) {
         byte[] file = switch (form) {
             case "from an old Mac" -> EXCEL.replace("\r\n", "\r").getBytes(StandardCharsets.UTF_8);
@@ -32,6 +33,8 @@ class CsvTest {
             case "with a mark" -> ("\ufeff" + EXCEL).getBytes(StandardCharsets.UTF_8);
             case "with a separator line" -> ("sep=;\r\n" + EXCEL).getBytes(StandardCharsets.UTF_8);
             case "without a last line end" -> EXCEL.stripTrailing().getBytes(StandardCharsets.UTF_8);
+            case "with empty rows" -> EXCEL.replace("\r\n", "\r\n;\r\n  \r\n\"\";\"\"\r\n").concat(";").getBytes(StandardCharsets.UTF_8);
+            case "with blanks after separators" -> EXCEL.replace("\";\"", "\"; \"").getBytes(StandardCharsets.UTF_8);
             default -> EXCEL.getBytes(Charset.forName(form));
         };
 
@@ -79,7 +82,8 @@ class CsvTest {
                     .map(record -> record.stream().map(field -> "\"" + field.replace("\"", "\"\"") + "\"").collect(Collectors.joining(";")))
                     .collect(Collectors.joining("\n"));
 
-            assertThat(read(written.getBytes(StandardCharsets.UTF_8), Optional.of(new CsvSyntax(';')))).as(written).isEqualTo(table);
+            assertThat(read(written.getBytes(StandardCharsets.UTF_8), Optional.of(new CsvSyntax(';')))).as(written)
+                    .isEqualTo(table.stream().filter(record -> !String.join("", record).isBlank()).toList());
         }
     }
 
