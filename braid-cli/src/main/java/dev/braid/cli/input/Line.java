@@ -2,6 +2,7 @@ package dev.braid.cli.input;
 
 import dev.braid.cli.text.Bytes;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,6 +34,11 @@ public record Line(
     /** Returns a copy with other arguments. */
     Line withArguments(List<Bytes> others) {
         return new Line(number, content, others, columnNames, readAt, problem, standardInput);
+    }
+
+    /** Returns a copy with one text in place of its content and of each argument. */
+    public Line replacing(Bytes text) {
+        return new Line(number, text, Collections.nCopies(arguments.size(), text), columnNames, readAt, problem, standardInput);
     }
 
     /** Returns a copy without the text for standard input, which may be large. */

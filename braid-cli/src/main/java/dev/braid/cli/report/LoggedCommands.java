@@ -1,0 +1,79 @@
+package dev.braid.cli.report;
+
+import dev.braid.cli.input.Line;
+import dev.braid.cli.task.Template;
+import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.ShellQuoter;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The commands in a job log, without their quotes. A log may be longer than the memory, so their words are kept in a Bloom filter, which misses
+ * some differences in a log of millions of lines. For use by one thread at a time.
+ */
+final class LoggedCommands {
+
+    private static final int FILTER_SHIFT = 6; // 2^26 bits
+    private static final int ANY_PLACE = 0;
+
+    /** The forms of a line that tell it from its neighbours, which its folder does not. */
+    private static final Template FORMS = Template.ofText(Stream.of("{}", "{.}", "{/}", "{/.}").map(Bytes::of).toList(), Integer.MAX_VALUE);
+
+    /** An argument of which no form is a word of any command. */
+    private static final Bytes IMPOSSIBLE = Bytes.of("\0/\0");
+
+    private final BitSet filter = new BitSet();
+
+    void add(int number, Bytes quotedCommand) {
+        List<Bytes> command = ShellQuoter.unquote(quotedCommand);
+        for (int i = 0; i < command.size(); i++) {
+            filter.set(hash(number, command.get(i), place(command, i)));
+            filter.set(hash(number, command.get(i), ANY_PLACE));
+        }
+        filter.set(hash(number, join(command), ANY_PLACE));
+    }
+
+    /**
+     * Returns whether the command with the number of a line was run for this line. If its fixed words are those of the template, all others
+     * must be the same, but for the slot. Otherwise the user has mended the command, or GNU parallel ran it, and a trace of the line is enough.
+     */
+    boolean isFor(Line line, Template template) {
+        int number = (int) line.number();
+        List<Bytes> command = template.fill(line, 1);
+        List<Bytes> inOtherSlot = template.fill(line, 2);
+        List<Integer> differing = IntStream.range(0, command.size())
+                .filter(i -> command.get(i).equals(inOtherSlot.get(i)) && !filter.get(hash(number, command.get(i), place(command, i))))
+                .boxed()
+                .toList();
+        if (differing.isEmpty()) {
+            return true;
+        }
+        List<Bytes> ofOtherLine = template.fill(line.replacing(IMPOSSIBLE), 1);
+        boolean isOtherCommand = differing.stream().anyMatch(i -> command.get(i).equals(ofOtherLine.get(i)));
+        Stream<Bytes> ownWords = command.stream().filter(word -> !ofOtherLine.contains(word));
+        Stream<Bytes> forms = Stream.concat(FORMS.fill(line, 1).stream(), Stream.of(join(ShellQuoter.unquote(line.content()))));
+        return isOtherCommand && Stream.concat(ownWords, forms).anyMatch(word -> filter.get(hash(number, word, ANY_PLACE)));
+    }
+
+    /** Returns a number for the index of a word and the length of its command. */
+    private static int place(List<Bytes> command, int index) {
+        return command.size() << 16 | index;
+    }
+
+    private static Bytes join(List<Bytes> command) {
+        return new Bytes(command.stream().map(Bytes::latin1).collect(Collectors.joining(" ")));
+    }
+
+    private static int hash(int number, Bytes word, int place) {
+        return mix(mix(mix(word.hashCode()) + number) + place) >>> FILTER_SHIFT;
+    }
+
+    /** Spreads similar numbers. */
+    private static int mix(int value) {
+        int product = value * 0x9e3779b9;
+        return product ^ product >>> 15;
+    }
+}
