@@ -4,6 +4,7 @@ import dev.braid.cli.os.CommandLine;
 import dev.braid.cli.os.Environment;
 import dev.braid.cli.os.FdInput;
 import dev.braid.cli.os.FdOutput;
+import dev.braid.cli.os.MachineStatus;
 import dev.braid.cli.os.Terminal;
 import dev.braid.cli.run.Console;
 import dev.braid.cli.run.ExitStatus;
@@ -69,7 +70,8 @@ public final class Main {
                 OptionalInt.of(OUT),
                 () -> Terminal.columns(ERR),
                 Environment::get,
-                signals);
+                signals,
+                MachineStatus.ofLinux());
     }
 
     /** Runs the command and returns its exit status. */

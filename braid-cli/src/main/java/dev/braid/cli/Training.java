@@ -54,6 +54,7 @@ public final class Training {
                 real.outDescriptor(),
                 real.columns(),
                 variable -> Bytes.of(Map.of("TERM", "xterm", "LANG", "C.UTF-8").getOrDefault(variable, "")),
-                real.signals());
+                real.signals(),
+                real.machine());
     }
 }

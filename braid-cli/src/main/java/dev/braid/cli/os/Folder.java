@@ -6,10 +6,12 @@ import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.StreamSupport;
 
 /** Creates and deletes folders whose names may consist of any bytes. */
@@ -17,6 +19,8 @@ public final class Folder {
 
     private static final String UNIQUE = "XXXXXX";
     private static final int DEFAULT_MODE = 0777;
+    private static final int PRIVATE_MODE = 0700;
+    private static final int MAX_PATH_BYTES = 4096;
 
     private Folder() {}
 
@@ -45,18 +49,36 @@ public final class Folder {
      * @throws IOException if that fails; the message names the folder and says why
      */
     public static void createAll(Bytes folder) throws IOException {
+        create(folder, DEFAULT_MODE);
+    }
+
+    /** Like {@link #createAll}, but only this user may read the new folder. */
+    public static void createPrivate(Bytes folder) throws IOException {
+        create(folder, PRIVATE_MODE);
+    }
+
+    private static void create(Bytes folder, int mode) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             Libc libc = new Libc(arena);
-            int result = libc.makeFolder(NativeStrings.of(arena, folder), DEFAULT_MODE);
+            int result = libc.makeFolder(NativeStrings.of(arena, folder), mode);
             int slash = folder.latin1().lastIndexOf('/');
             if (result == -Libc.ENOENT && slash > 0) {
                 createAll(new Bytes(folder.latin1().substring(0, slash)));
-                result = libc.makeFolder(NativeStrings.of(arena, folder), DEFAULT_MODE);
+                result = libc.makeFolder(NativeStrings.of(arena, folder), mode);
             }
             boolean exists = result == -Libc.EEXIST && libc.access(NativeStrings.of(arena, new Bytes(folder.latin1() + "/.")), 0) == 0;
             if (result < 0 && !exists) {
                 throw new IOException(folder + ": " + libc.describe(result));
             }
+        }
+    }
+
+    /** Returns the absolute name of a folder, without links; empty if it cannot be found out. */
+    public static Optional<Bytes> realName(Bytes folder) {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment name = arena.allocate(MAX_PATH_BYTES);
+            boolean isKnown = new Libc(arena).realPath(NativeStrings.of(arena, folder), name);
+            return isKnown ? Optional.of(new Bytes(name.getString(0, StandardCharsets.ISO_8859_1))) : Optional.empty();
         }
     }
 

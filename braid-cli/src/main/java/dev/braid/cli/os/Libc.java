@@ -302,6 +302,11 @@ public final class Libc {
         return (int) call(function("mkdir"), path.address(), mode, 0, 0, 0, 0);
     }
 
+    /** Stores the absolute name of a file, without links, in {@code PATH_MAX} bytes. Returns false if that fails. */
+    public boolean realPath(MemorySegment path, MemorySegment result) {
+        return invoke(function("realpath"), path.address(), result.address(), 0, 0, 0, 0) != 0;
+    }
+
     public void removeFile(MemorySegment path) {
         call(function("unlink"), path.address(), 0, 0, 0, 0, 0);
     }

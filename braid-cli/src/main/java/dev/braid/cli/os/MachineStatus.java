@@ -7,6 +7,9 @@ import java.nio.file.Path;
 /** What the machine is doing at the moment. */
 public interface MachineStatus {
 
+    /** Returns how many bytes of memory the machine has. */
+    long totalMemory();
+
     /** Returns how many bytes new processes can use without swapping. */
     long freeMemory();
 
@@ -20,15 +23,24 @@ public interface MachineStatus {
             private static final long KIB = 1024;
 
             @Override
+            public long totalMemory() {
+                return memory("MemTotal:");
+            }
+
+            @Override
             public long freeMemory() {
-                long available = value(Path.of("/proc/meminfo"), "MemAvailable:");
-                return available < 0 ? Long.MAX_VALUE : available * KIB;
+                return memory("MemAvailable:");
             }
 
             @Override
             public long load() {
                 Path statistics = Path.of("/proc/stat");
                 return value(statistics, "procs_running ") - 1 + value(statistics, "procs_blocked "); // without this thread
+            }
+
+            private static long memory(String name) {
+                long kib = value(Path.of("/proc/meminfo"), name);
+                return kib < 0 ? Long.MAX_VALUE : kib * KIB;
             }
 
             private static long value(Path file, String name) {

@@ -69,6 +69,9 @@ final class Spawner {
     int spawn(Workspace workspace, Program program, StandardStreams streams) throws SpawnException {
         Libc libc = workspace.libc();
         Optional<Bytes> folder = program.spec().folder();
+        if (folder.isPresent() && !Libc.hasFunction(CHANGE_FOLDER)) {
+            throw SpawnException.failed(program.file(), "--wd needs glibc 2.29 or newer; say sh -c 'cd … && …' _ {}");
+        }
         if (folder.isEmpty() && streams.in() < 0) {
             long ends = (long) streams.out() << 32 | streams.err();
             MemorySegment cached = cachedActions.size() < MAX_CACHED ? cachedActions.computeIfAbsent(ends, _ -> prepareActions(libc, structure(), streams)) : cachedActions.get(ends);

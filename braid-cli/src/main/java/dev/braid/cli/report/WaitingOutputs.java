@@ -87,7 +87,7 @@ public final class WaitingOutputs implements AutoCloseable {
 
     private void createFolder() throws IOException {
         if (!hasFolder) {
-            Folder.createAll(folder);
+            Folder.createPrivate(folder);
             hasFolder = true;
         }
     }

@@ -4,6 +4,7 @@ import dev.braid.Context;
 import dev.braid.cli.input.Line;
 import dev.braid.cli.run.HaltPolicy.Event;
 import dev.braid.cli.run.RunOptions.Retries;
+import dev.braid.cli.task.LineOutcome;
 import dev.braid.cli.task.TaskResult;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,9 +38,14 @@ final class AttemptCounter {
         return 1 + failures.getOrDefault(line.number(), 0);
     }
 
-    /** Returns whether a failed line is to run again. */
+    /** Returns whether a line is to run again, unless the run stops: its process was cancelled, or has failed and attempts remain. */
     boolean isToRetry(TaskResult result) {
-        return result.outcome().isFailure() && failures.containsKey(result.line().number());
+        return result.outcome() == LineOutcome.CANCELLED || (result.outcome().isFailure() && failures.containsKey(result.line().number()));
+    }
+
+    /** Returns the wait before the next process of a line. */
+    Duration backoff(TaskResult result) {
+        return result.outcome().isFailure() ? retries.backoffAfter(attemptNumber(result.line()) - 1) : Duration.ZERO;
     }
 
     /** Records a failed attempt. Its processes may still be running. */
@@ -55,15 +61,14 @@ final class AttemptCounter {
     /** Returns whether a finished attempt is followed by another. */
     boolean shouldRetry(TaskResult result) {
         Line line = result.line();
-        int failureCount = failures.getOrDefault(line.number(), 0);
-        if (failureCount == 0 || !result.outcome().isFailure()) {
+        if (!isToRetry(result)) {
             failures.remove(line.number());
             return false;
         }
         if (limit.isReached()) {
             return false; // but it stays to be retried: its next attempt was cancelled
         }
-        if (!canRetry(line, failureCount)) { // the deadline has come closer since the failure
+        if (result.outcome().isFailure() && !canRetry(line, attemptNumber(line) - 1)) { // the deadline has come closer since the failure
             recordFinalFailure(line);
             return false;
         }

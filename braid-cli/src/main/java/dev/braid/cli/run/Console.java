@@ -1,6 +1,7 @@
 package dev.braid.cli.run;
 
 import dev.braid.cli.os.FdOutput;
+import dev.braid.cli.os.MachineStatus;
 import dev.braid.cli.os.ReaderGoneException;
 import dev.braid.cli.text.Bytes;
 import dev.braid.view.internal.terminal.Style;
@@ -16,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 
 /**
- * The streams, terminal, environment and signals of a run.
+ * The streams, terminal, environment, signals and machine of a run.
  *
  * @param outDescriptor the descriptor of standard output, to notice when its reader closes it; empty if there is none to watch
  * @param columns the width of the terminal at standard error; 0 while another program uses that terminal
@@ -29,7 +30,8 @@ public record Console(
         OptionalInt outDescriptor,
         IntSupplier columns,
         Function<String, Bytes> environment,
-        Signals signals) {
+        Signals signals,
+        MachineStatus machine) {
 
     /** Tells which streams are terminals. */
     public record Terminals(boolean in, boolean out, boolean err) {}

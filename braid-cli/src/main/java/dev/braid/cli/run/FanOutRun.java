@@ -2,14 +2,15 @@ package dev.braid.cli.run;
 
 import dev.braid.CancellableContext;
 import dev.braid.FanOut;
+import dev.braid.Retry;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.Line;
-import dev.braid.cli.os.MachineStatus;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.report.Report;
 import dev.braid.cli.report.Tally;
 import dev.braid.cli.run.HaltPolicy.Event;
+import dev.braid.cli.run.MachineGate.GatedResult;
 import dev.braid.cli.run.RunOptions.Pace;
 import dev.braid.cli.task.LineOutcome;
 import dev.braid.cli.task.LineRunner;
@@ -56,8 +57,8 @@ final class FanOutRun {
     private final MachineGate gate;
     private final AttemptCounter attemptCounter;
 
-    /** The numbers of the lines that were taken from the input and not printed. */
-    private final NavigableSet<Long> open = new ConcurrentSkipListSet<>();
+    /** The numbers of the lines that queue for the screen: in order from when they are taken, otherwise from their end on. */
+    private final NavigableSet<Long> queue = new ConcurrentSkipListSet<>();
 
     /** Lines taken from the input and not yet started, by number. */
     private final ConcurrentNavigableMap<Long, Line> claimed = new ConcurrentSkipListMap<>();
@@ -66,7 +67,8 @@ final class FanOutRun {
 
     /** @param context all tasks run in it; failures cancel it */
     FanOutRun(
-            RunOptions options, CancellableContext context, Input input, LineRunner runner, Report report, RecordFiles files, Tally tally, Screen screen, Trace trace) {
+            RunOptions options, CancellableContext context, Input input, LineRunner runner, MachineGate gate,
+            Report report, RecordFiles files, Tally tally, Screen screen, Trace trace) {
         this.options = options;
         this.pace = options.pace();
         this.context = context;
@@ -78,7 +80,7 @@ final class FanOutRun {
         this.screen = screen;
         this.trace = trace;
         this.limit = new HaltLimit(options.halt(), input, context);
-        this.gate = new MachineGate(pace.room(), MachineStatus.ofLinux(), message -> screen.printError("braid run: " + message));
+        this.gate = gate;
         this.attemptCounter = new AttemptCounter(pace.retries(), context, limit);
     }
 
@@ -108,12 +110,26 @@ final class FanOutRun {
         FanOut policy = trace.observe(
                 FanOut.limit(pace.jobs()).withGrace(NO_WARNING).withWindow(window()), RunResult.timedOut(options.limits().run()).reason());
         policy = options.limits().task().map(policy::withTaskTimeout).orElse(policy);
-        policy = pace.retries().isNone() ? policy : policy.withRetry(pace.retries().toPolicy(this::shouldRetry));
+        policy = pace.retries().isNone() && pace.room().memory() == 0 ? policy : policy.withRetry(retry());
         return pace.rate().map(policy::withRate).orElse(policy);
     }
 
-    private boolean shouldRetry(@Nullable Object candidate) {
-        return candidate instanceof Optional<?> attempt && attempt.orElse(null) instanceof TaskResult result && attemptCounter.shouldRetry(result);
+    /** Leaves the number of attempts and their backoff to the counter, because a process that the gate has ended is not counted. */
+    private Retry retry() {
+        return Retry.times(Integer.MAX_VALUE)
+                .unless(Exception.class)
+                .onResult(attempt -> resultOf(attempt).filter(this::awaitRetry).isPresent())
+                .delayFrom(Object.class, attempt -> resultOf(attempt).map(attemptCounter::backoff));
+    }
+
+    private static Optional<TaskResult> resultOf(@Nullable Object attempt) {
+        return attempt instanceof Optional<?> result ? result.map(TaskResult.class::cast) : Optional.empty();
+    }
+
+    /** Returns whether a line runs again. Waits for room here, between two attempts, where no time-out of a process runs. */
+    private boolean awaitRetry(TaskResult result) {
+        boolean isStopped = attemptCounter.isToRetry(result) && !gate.awaitRoom();
+        return !isStopped && attemptCounter.shouldRetry(result);
     }
 
     /** Returns how many results may wait: in order, for a slow task before them; otherwise only for the reader of the output. */
@@ -146,13 +162,12 @@ final class FanOutRun {
             public boolean hasNext() {
                 try {
                     unprinted.awaitRoom();
-                    if (input.hasNext()) {
-                        gate.awaitRoom();
-                        return true;
-                    }
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                     return false; // the run is over
+                }
+                if (input.hasNext()) {
+                    return gate.awaitRoom();
                 }
                 limit.recheck(); // the number of lines is known at the end of the input
                 return false;
@@ -161,7 +176,9 @@ final class FanOutRun {
             @Override
             public Line next() {
                 Line line = input.next();
-                open.add(line.number());
+                if (isOrdered()) {
+                    queue.add(line.number());
+                }
                 claimed.put(line.number(), line);
                 return line;
             }
@@ -174,6 +191,7 @@ final class FanOutRun {
         Optional<TaskResult> done = files.unprintedResult(line);
         if (done.isPresent()) {
             claimed.remove(line.number());
+            queue.add(line.number());
             unprinted.add(done.get());
             tally.countStarted();
             tally.countEnded(line, done.get().outcome());
@@ -190,16 +208,13 @@ final class FanOutRun {
         }
         claimed.remove(line.number());
         unprinted.remove(line).ifPresent(last -> last.output().close());
-        TaskResult result = runTask(line, lineWithInput);
-        boolean isFinal = result.outcome() != LineOutcome.CANCELLED && !attemptCounter.isToRetry(result);
-        if (isFinal && !isPrintedNext(line)) {
-            result = files.logWaiting(result);
-        }
+        GatedResult ended = runTask(line, lineWithInput);
+        TaskResult result = attemptCounter.isToRetry(ended.result()) ? ended.result() : enqueue(ended.result());
         unprinted.add(result);
         if (result.outcome() == LineOutcome.OK) {
             limit.recordEnd(line, Event.SUCCESS);
         }
-        if (result.outcome() == LineOutcome.CANCELLED) {
+        if (result.outcome() == LineOutcome.CANCELLED && !ended.isPostponed()) {
             new CountDownLatch(1).await(); // its interrupt, sent or on its way, marks the task as cancelled
         }
         if (result.output().hasPendingOutput()) {
@@ -221,17 +236,20 @@ final class FanOutRun {
         }
     }
 
-    /** Returns whether the output of a line has to wait for nothing. */
-    private boolean isPrintedNext(Line line) {
-        return isOrdered() ? open.first() == line.number() : unprinted.all().isEmpty();
+    /** Puts a finished line into the queue. If it has to wait there, it is logged now, and the returned result has its output in files. */
+    private TaskResult enqueue(TaskResult result) {
+        long number = result.line().number();
+        queue.add(number);
+        boolean isNext = queue.first() == number && (isOrdered() || queue.last() == number);
+        return isNext ? result : files.logWaiting(result);
     }
 
-    private TaskResult runTask(Line line, Line lineWithInput) throws InterruptedException {
+    private GatedResult runTask(Line line, Line lineWithInput) throws InterruptedException {
         LineOutcome outcome = LineOutcome.CANCELLED;
         try {
-            TaskResult result = gate.run(() -> runner.run(lineWithInput, attemptCounter.attemptNumber(line), new Listener(line)));
-            outcome = result.outcome();
-            return result;
+            GatedResult ended = gate.run(() -> runner.run(lineWithInput, attemptCounter.attemptNumber(line), new Listener(line)));
+            outcome = ended.result().outcome();
+            return ended;
         } finally {
             tally.countEnded(line, outcome);
         }
@@ -273,14 +291,14 @@ final class FanOutRun {
             output.printErrorOutput(result, screen);
             files.logPrinted(result);
         }
-        open.remove(result.line().number());
+        queue.remove(result.line().number());
     }
 
     /** Returns the result of a line that was to run again when the run was stopped. */
-    private TaskResult cancel(TaskResult failed) {
-        tally.uncountEnded(failed.line(), failed.outcome());
-        tally.countEnded(failed.line(), LineOutcome.CANCELLED);
-        return failed.cancelled();
+    private TaskResult cancel(TaskResult last) {
+        tally.uncountEnded(last.line(), last.outcome());
+        tally.countEnded(last.line(), LineOutcome.CANCELLED);
+        return last.cancelled();
     }
 
     /**

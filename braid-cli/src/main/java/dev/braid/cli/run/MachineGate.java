@@ -19,7 +19,7 @@ final class MachineGate {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    /** After so many pauses, the user is told what the run waits for. */
+    /** After this number of pauses, a message says why the run waits. */
     private static final int PAUSES_UNTIL_MESSAGE = 100;
 
     /** Below this part of the memory that must be free, a process is ended. */
@@ -34,6 +34,9 @@ final class MachineGate {
         private static final long serialVersionUID = 1;
     }
 
+    /** @param isPostponed whether the gate has cancelled the process, so that its line must run again */
+    record GatedResult(TaskResult result, boolean isPostponed) {}
+
     private final MachineRoom room;
     private final MachineStatus machine;
     private final Consumer<String> messages;
@@ -41,20 +44,26 @@ final class MachineGate {
     /** The contexts of the running processes, the youngest last. */
     private final Deque<CancellableContext> running = new ConcurrentLinkedDeque<>();
 
-    /** @param messages receives what a long wait is for */
+    /** @param messages receives the reason for a long wait, and for the end of a process */
     MachineGate(MachineRoom room, MachineStatus machine, Consumer<String> messages) {
         this.room = room;
         this.machine = machine;
         this.messages = messages;
     }
 
-    /** Waits until another process may start. Blocking. */
-    void awaitRoom() throws InterruptedException {
-        for (int pauses = 0; !room.isAny() && !hasRoom(); pauses++) {
-            if (pauses == PAUSES_UNTIL_MESSAGE) {
-                messages.accept("waiting for room: " + (machine.freeMemory() >> 20) + " MB of memory are free, and the load is " + machine.load());
+    /** Waits until another process may start. Returns false, and keeps the interrupt, if the thread is interrupted before. */
+    boolean awaitRoom() {
+        try {
+            for (int pauses = 0; !room.isAny() && !hasRoom(); pauses++) {
+                if (pauses == PAUSES_UNTIL_MESSAGE) {
+                    messages.accept("waiting for room: " + (machine.freeMemory() >> 20) + " MB of memory are free, and the load is " + machine.load());
+                }
+                Thread.sleep(PAUSE);
             }
-            Thread.sleep(PAUSE);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 
@@ -62,32 +71,29 @@ final class MachineGate {
         return machine.freeMemory() >= room.memory() && machine.load() < Math.max(LEAST_LOAD, room.load());
     }
 
-    /** Runs a process, again and again as long as the gate ends it. Blocking. */
-    TaskResult run(Supplier<TaskResult> process) throws InterruptedException {
+    /** Runs a process, which is cancelled if memory runs short. Blocking. */
+    GatedResult run(Supplier<TaskResult> process) throws InterruptedException {
         if (room.memory() == 0) {
-            return process.get();
+            return new GatedResult(process.get(), false);
         }
-        while (true) {
-            CancellableContext context = Context.current().withCancel();
-            running.addLast(context);
-            TaskResult result;
-            try {
-                result = context.call(process::get);
-            } finally {
-                running.remove(context);
+        CancellableContext context = Context.current().withCancel();
+        running.addLast(context);
+        try {
+            TaskResult result = context.call(process::get);
+            boolean isPostponed = result.outcome() == LineOutcome.CANCELLED && context.cause().orElse(null) instanceof ShortageException;
+            if (isPostponed) {
+                messages.accept(result.line() + " was ended because memory is short, and runs again later");
             }
-            if (!(context.cause().orElse(null) instanceof ShortageException) || result.outcome() != LineOutcome.CANCELLED) {
-                return result;
-            }
-            result.output().close();
-            awaitRoom();
+            return new GatedResult(result, isPostponed);
+        } finally {
+            running.remove(context);
         }
     }
 
     /** Ends the youngest process if memory is short and another one runs. */
-    void relieve() {
-        boolean isEndingOne = running.stream().anyMatch(context -> context.cause().isPresent());
-        if (running.size() > 1 && !isEndingOne && machine.freeMemory() < SHORTAGE * room.memory()) {
+    private void relieve() {
+        boolean isEndingOne = running.stream().anyMatch(Context::isCancelled);
+        if (machine.freeMemory() < SHORTAGE * room.memory() && running.size() > 1 && !isEndingOne) {
             CancellableContext youngest = running.peekLast();
             if (youngest != null) {
                 youngest.cancel(new ShortageException());

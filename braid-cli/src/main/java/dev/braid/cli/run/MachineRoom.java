@@ -1,5 +1,7 @@
 package dev.braid.cli.run;
 
+import dev.braid.cli.os.MachineStatus;
+
 /**
  * What the machine must have left for another process to start.
  *
@@ -7,6 +9,14 @@ package dev.braid.cli.run;
  * @param load how many running threads there must be fewer than; infinite for any
  */
 record MachineRoom(long memory, double load) {
+
+    /** Refuses a room that the machine can never have. */
+    void check(MachineStatus machine) throws UsageException {
+        if (memory > 0 && memory > machine.totalMemory()) {
+            throw new UsageException("--memfree: this machine has only " + (machine.totalMemory() >> 20)
+                    + " MB of memory, so no process would ever start; say a smaller size");
+        }
+    }
 
     boolean isAny() {
         return memory == 0 && load == Double.POSITIVE_INFINITY;

@@ -55,13 +55,13 @@ final class RecordFiles implements AutoCloseable {
         }
     }
 
-    /** Returns whether an earlier run has done a line and printed its output. Must be called by one thread at a time. */
+    /** Returns whether an earlier run has done a line, and warns if that was another line. Must be called by one thread at a time. */
     boolean isDone(Line line) {
         if (!earlier.isDone(line.number())) {
             return false;
         }
         earlier.compare(line, template, message -> screen.printError("braid run: " + message));
-        return waiting.flatMap(outputs -> outputs.leftBy(line.number())).isEmpty();
+        return true;
     }
 
     /** Returns the result of a line that an earlier run has done and not printed; empty if the line must run. */

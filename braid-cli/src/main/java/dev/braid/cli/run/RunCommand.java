@@ -78,7 +78,7 @@ public final class RunCommand {
         try {
             Template template = template();
             try (RecordFiles files = new RecordFiles(options.records(), template, screen);
-                    Input input = new Input(new MappedSource(options.sources().open(console), line -> line.withProblem(template.problem(line))), files::isDone)) {
+                    Input input = input(template, files)) {
                 return options.isDryRun() ? new DryRun(template, jobs(options.pace().jobs()), screen).run(input) : run(template, input, files);
             }
         } catch (SpawnException e) {
@@ -88,6 +88,11 @@ public final class RunCommand {
             console.printError("braid run: " + e.getMessage());
             return ExitStatus.FAILED;
         }
+    }
+
+    private Input input(Template template, RecordFiles files) {
+        var lines = new MappedSource(options.sources().open(console), line -> line.withProblem(template.problem(line)));
+        return new Input(lines, line -> files.isDone(line) && (options.isDryRun() || files.unprintedResult(line).isEmpty()));
     }
 
     /**
@@ -120,6 +125,7 @@ public final class RunCommand {
 
     private int run(Template template, Input input, RecordFiles files) throws UsageException {
         FileConflicts.check(options);
+        options.pace().room().check(console.machine());
         try (ScratchSpace scratch = new ScratchSpace(console.temporaryFolder());
                 Processes processes = new Processes(programs, options.limits().grace());
                 ProcessRunner runner = processRunner(processes);
@@ -146,7 +152,8 @@ public final class RunCommand {
         LineRunner runner = new LineRunner(template, options.command().folder(), processRunner, trace, report::open);
         Context context = options.limits().run().map(canceller.context()::withTimeout).orElse(canceller.context());
         int jobs = jobs(processRunner.limitJobs(options.pace().jobs()));
-        FanOutRun run = new FanOutRun(options.withJobs(jobs), context.withCancel(), input, runner, report, files, tally, screen, trace);
+        MachineGate gate = new MachineGate(options.pace().room(), console.machine(), message -> screen.printError("braid run: " + message));
+        FanOutRun run = new FanOutRun(options.withJobs(jobs), context.withCancel(), input, runner, gate, report, files, tally, screen, trace);
         canceller.listen(run);
         EndedRun endedRun = runAndReport(run, input, context);
         trace.runEnded(endedRun, canceller.finishRun()).ifPresent(console::printError);

@@ -1,15 +1,12 @@
 package dev.braid.cli.run;
 
 import dev.braid.Rate;
-import dev.braid.Retry;
 import dev.braid.cli.task.Template;
 import dev.braid.cli.text.Bytes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The parsed command line of {@code braid run}.
@@ -67,12 +64,6 @@ record RunOptions(
         Duration backoffAfter(int failures) {
             double factor = Math.pow(2, failures - 1.0);
             return backoff.map(first -> Duration.ofNanos((long) (first.toNanos() * factor))).orElse(Duration.ZERO); // the cast saturates
-        }
-
-        /** Returns a policy that retries results for which {@code shouldRetry} is true. */
-        Retry toPolicy(Predicate<@Nullable Object> shouldRetry) {
-            Retry retry = Retry.times(attempts - 1).onResult(shouldRetry).unless(Exception.class);
-            return backoff.map(first -> retry.backoff(first, 2)).orElse(retry);
         }
     }
 

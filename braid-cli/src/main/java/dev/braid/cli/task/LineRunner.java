@@ -124,10 +124,12 @@ public final class LineRunner {
 
         private TaskResult run(List<Bytes> command) throws SpawnException, InterruptedException, IOException {
             Optional<Bytes> processFolder = folder.map(name -> name.fillText(line, slot));
+            Map<String, String> variables = variables();
             if (processFolder.isPresent()) {
                 Folder.createAll(processFolder.get());
+                variables.put("PWD", Folder.realName(processFolder.get()).filter(Bytes::isText).map(Bytes::text).orElse("")); // none rather than a wrong one
             }
-            ProcessSpec process = new ProcessSpec(command, variables(), processFolder, line.standardInput());
+            ProcessSpec process = new ProcessSpec(command, variables, processFolder, line.standardInput());
             ProcessEnd end = processes.run(process, this::takeOutput, taskTrace.err(), this);
             output.finish();
             return result(outcome(end), end.termination(), end.leftBackgroundProcesses() ? describeBackgroundProcesses() : "");

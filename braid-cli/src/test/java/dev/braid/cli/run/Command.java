@@ -1,5 +1,6 @@
 package dev.braid.cli.run;
 
+import dev.braid.cli.os.MachineStatus;
 import dev.braid.cli.os.ReaderGoneException;
 import dev.braid.cli.text.Bytes;
 import java.io.ByteArrayInputStream;
@@ -51,6 +52,7 @@ final class Command {
     private OutputStream out = new PrintedOutput();
     private ByteArrayOutputStream err = new PrintedOutput();
     private Console.Terminals terminals = new Console.Terminals(false, false, false);
+    private MachineStatus machine = MachineStatus.ofLinux();
 
     private static Path scratch() {
         try {
@@ -130,6 +132,11 @@ final class Command {
         return this;
     }
 
+    Command on(MachineStatus status) {
+        machine = status;
+        return this;
+    }
+
     /** Makes standard error a terminal with colours. */
     Command atTerminal() {
         terminals = new Console.Terminals(false, false, true);
@@ -193,7 +200,7 @@ final class Command {
             }
         };
         var console = new Console(in, out, err, terminals, OptionalInt.empty(), () -> 100,
-                variable -> Bytes.of(environment.getOrDefault(variable, "")), signals);
+                variable -> Bytes.of(environment.getOrDefault(variable, "")), signals, machine);
         int status = command.run(console);
         sent.join();
         String printed = out instanceof PrintedOutput bytes ? bytes.toString(StandardCharsets.UTF_8) : "";

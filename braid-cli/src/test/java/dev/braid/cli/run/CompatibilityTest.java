@@ -68,6 +68,23 @@ class CompatibilityTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"{Year}", "old/{Year}/", "{yaer.}.txt", "{first name}", "x{First name/}"})
+    void a_name_that_no_column_has_runs_nothing_wherever_it_stands(String argument) throws UsageException {
+        Result result = Command.reading("First Name,year\na,2020\n").run("--csv", "--header", ":", "echo", "{year}", argument);
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err()).contains("}: no column has this name; there are {First Name}, {year}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{print $1}", "{ print }", "{\"a\":1}", "${HOME}", "%{http_code}", "{a,b}"})
+    void other_braces_are_text_beside_the_names_of_columns(String argument) throws UsageException {
+        assertThat(Command.reading("name, year\na,2020\n").run("--csv", "--header", ":", "echo", "{year}", argument))
+                .isEqualTo(new Result(0, "2020 " + argument + "\n", ""));
+    }
+
     @Test
     void quoted_columns_are_cut_with_a_warning_or_read_as_a_table() throws UsageException {
         String table = "\"Müller; Söhne\";\"1,5\"\n";
@@ -85,6 +102,7 @@ class CompatibilityTest {
 
         assertThat(new Command().run("--wd", folder.resolve("in").toString(), "./tool", ":::", "a").out()).isEqualTo("a\n" + folder.resolve("in") + "\n");
         assertThat(new Command().run("--workdir", folder + "/new/{}", "pwd", ":::", "a b").out()).as("created").isEqualTo(folder + "/new/a b\n");
+        assertThat(new Command().run("--wd", folder + "/new/../ä", "printenv", ":::", "PWD").out()).isEqualTo(folder.toRealPath() + "/ä\n");
         assertThat(new Command().run("--wd", "/dev/null/x", "pwd", ":::", "a").err()).contains("/dev/null/x: Not a directory");
     }
 

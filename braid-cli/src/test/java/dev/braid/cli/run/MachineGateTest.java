@@ -1,129 +1,141 @@
 package dev.braid.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.braid.Context;
-import dev.braid.cli.input.Line;
 import dev.braid.cli.os.MachineStatus;
-import dev.braid.cli.output.Screen;
-import dev.braid.cli.task.FinishedOutput;
-import dev.braid.cli.task.LineOutcome;
-import dev.braid.cli.task.TaskResult;
-import dev.braid.cli.task.Template;
-import dev.braid.cli.text.Bytes;
-import java.time.Instant;
-import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
+import dev.braid.cli.run.Command.Result;
+import java.io.IOException;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Processes run only while the machine has room for them. */
 class MachineGateTest {
 
-    private static final Line LINE = new Line(1, Bytes.of("a"), Instant.EPOCH);
+    /** The old line runs until the young one was ended, which takes the memory in its first run. */
+    private static final String OLD_AND_YOUNG = """
+            cd "$0"
+            if [ $1 = old ]; then
+              touch old; until [ -e ended ]; do sleep 0.01; done
+            elif [ ! -e ended ]; then
+              echo discarded; trap 'touch ended; exit' TERM; touch taken; while :; do sleep 0.01; done
+            fi 2>/dev/null
+            echo $1
+            """;
 
-    /** A machine whose state the test sets. */
-    private static final class Machine implements MachineStatus {
+    /** A machine with 1 GB of memory. */
+    private record Machine(LongSupplier free, LongSupplier running) implements MachineStatus {
 
-        private volatile long freeMemory = 100;
-        private volatile long load;
+        @Override
+        public long totalMemory() {
+            return 1 << 30;
+        }
 
         @Override
         public long freeMemory() {
-            return freeMemory;
+            return free.getAsLong();
         }
 
         @Override
         public long load() {
-            return load;
+            return running.getAsLong();
         }
     }
 
-    private final Machine machine = new Machine();
+    @TempDir
+    private Path folder = Path.of("");
 
     @ParameterizedTest
     @CsvSource({"100, 4, 100, 3, true", "100, 4, 99, 3, false", "100, 4, 100, 4, false", "0, 0, 5, 0, true", "0, 0, 5, 1, false"})
     void a_process_starts_only_with_enough_memory_and_below_the_load(long memory, double maxLoad, long free, long load, boolean hasRoom) {
-        machine.freeMemory = free;
-        machine.load = load;
+        var gate = new MachineGate(new MachineRoom(memory, maxLoad), new Machine(() -> free, () -> load), _ -> {});
 
-        assertThat(new MachineGate(new MachineRoom(memory, maxLoad), machine, _ -> {}).hasRoom()).isEqualTo(hasRoom);
+        assertThat(gate.hasRoom()).isEqualTo(hasRoom);
     }
 
     @Test
-    void the_youngest_process_ends_when_half_of_the_memory_is_left_and_runs_again() throws Exception {
-        var gate = new MachineGate(new MachineRoom(100, Double.POSITIVE_INFINITY), machine, _ -> {});
-        var isOldRunning = new CountDownLatch(1);
-        var isYoungRunning = new CountDownLatch(1);
-        var mayOldEnd = new CountDownLatch(1);
-        var wasOldEnded = new AtomicBoolean();
-        var youngRuns = new AtomicInteger();
-        try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            Future<TaskResult> old = threads.submit(() -> gate.run(() -> {
-                isOldRunning.countDown();
-                await(mayOldEnd);
-                wasOldEnded.set(Context.current().isCancelled());
-                return result(LineOutcome.OK);
-            }));
-            isOldRunning.await();
-            Future<TaskResult> young = threads.submit(() -> gate.run(() -> {
-                if (youngRuns.incrementAndGet() == 2) {
-                    return result(LineOutcome.OK);
-                }
-                var end = new CountDownLatch(1);
-                try (Context.Registration _ = Context.current().onCancel(_ -> end.countDown())) {
-                    isYoungRunning.countDown();
-                    await(end);
-                }
-                return result(LineOutcome.CANCELLED);
-            }));
-            isYoungRunning.await();
-
-            gate.relieve(); // there is enough
-            machine.freeMemory = 49;
-            gate.relieve();
-            machine.freeMemory = 100;
-
-            assertThat(young.get().outcome()).isEqualTo(LineOutcome.OK);
-            assertThat(youngRuns).hasValue(2);
-            machine.freeMemory = 1;
-            gate.relieve(); // the last process is never ended, because nothing would make progress
-            mayOldEnd.countDown();
-            old.get();
-            assertThat(wasOldEnded).isFalse();
-        }
+    void more_memory_than_the_machine_has_is_refused() {
+        assertThatThrownBy(() -> Command.reading("a\n").on(new Machine(() -> 100, () -> 0)).run("--timeout", "5", "--memfree", "2G", "echo"))
+                .isInstanceOf(UsageException.class)
+                .hasMessage("--memfree: this machine has only 1024 MB of memory, so no process would ever start; say a smaller size");
     }
 
-    private static void await(CountDownLatch latch) {
+    @Test
+    void each_attempt_waits_for_room() throws Exception {
+        var looks = new AtomicInteger();
+        LongSupplier highAfterFailure = () -> exists("failed") && looks.incrementAndGet() < 3 ? 9 : exists("failed") ? createForZero("idle") : 0;
+
+        Result result = Command.reading("a\n").on(new Machine(() -> 100, highAfterFailure)).run(
+                "-j1", "--load", "4", "--retries", "2", "sh", "-c", "cd $0; touch failed; [ -e idle ] && echo $1", folder.toString());
+
+        assertThat(result).isEqualTo(new Result(0, "a\n", ""));
+    }
+
+    @Test
+    void the_youngest_process_ends_when_half_of_the_memory_is_left_and_its_line_runs_again() throws Exception {
+        Result result = oldAndYoung(() -> exists("taken") && !exists("ended") ? 49 : 100).run(
+                "-j2", "--memfree", "100", "sh", "-c", OLD_AND_YOUNG, folder.toString());
+
+        assertThat(result).isEqualTo(new Result(0, "old\nyoung\n", "braid run: line 2 (\"young\") was ended because memory is short, and runs again later\n"));
+    }
+
+    @Test
+    void the_wait_for_memory_is_no_part_of_the_time_out_of_a_process() throws Exception {
+        var looks = new AtomicInteger(); // twenty in each second, at most
+        Result result = oldAndYoung(() -> exists("taken") && (!exists("ended") || looks.incrementAndGet() < 50) ? 49 : 100).run(
+                "-j2", "--memfree", "100", "--task-timeout", "2", "sh", "-c", OLD_AND_YOUNG, folder.toString());
+
+        assertThat(result.status()).as(result.err()).isZero();
+        assertThat(result.out()).isEqualTo("old\nyoung\n");
+    }
+
+    @Test
+    void a_line_that_waits_for_memory_when_the_run_stops_was_cancelled() throws Exception {
+        Path log = folder.resolve("log");
+
+        Result result = oldAndYoung(() -> exists("taken") ? 49 : 100).run(
+                "-j2", "--memfree", "100", "--halt", "soon", "--joblog", log.toString(), "sh", "-c", OLD_AND_YOUNG + "exit 3", folder.toString());
+
+        assertThat(result.out()).isEqualTo("old\n");
+        assertThat(result.err()).contains("0 done, 1 failed, 1 cancelled");
+        assertThat(Files.readAllLines(log)).hasSize(2).last().asString().startsWith("1\t");
+    }
+
+    @Test
+    void the_only_process_is_not_ended() throws Exception {
+        var looks = new AtomicInteger();
+        LongSupplier shortWhileRunning = () -> !exists("taken") ? 100 : looks.incrementAndGet() < 3 ? 0 : createForZero("seen");
+
+        Result result = Command.reading("a\n").on(new Machine(shortWhileRunning, () -> 0)).run(
+                "--memfree", "100", "sh", "-c", "cd $0; touch taken; until [ -e seen ]; do sleep 0.01; done; echo $1", folder.toString());
+
+        assertThat(result).isEqualTo(new Result(0, "a\n", ""));
+    }
+
+    /** Returns a command whose second line comes when the first one runs. */
+    private Command oldAndYoung(LongSupplier freeMemory) {
+        var lines = new SequenceInputStream(Command.lines("old\n"), Command.linesAfter(folder.resolve("old"), "young\n"));
+        return new Command().in(lines).on(new Machine(freeMemory, () -> 0));
+    }
+
+    private boolean exists(String file) {
+        return Files.exists(folder.resolve(file));
+    }
+
+    private long createForZero(String file) {
         try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
+            Files.writeString(folder.resolve(file), "");
+            return 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-    }
-
-    private static TaskResult result(LineOutcome outcome) {
-        var output = new FinishedOutput() {
-            @Override
-            public boolean hasPendingOutput() {
-                return false;
-            }
-
-            @Override
-            public void printOutput(TaskResult result, Screen screen) {}
-
-            @Override
-            public void printErrorOutput(TaskResult result, Screen screen) {}
-
-            @Override
-            public void close() {}
-        };
-        return new TaskResult(LINE, Template.of(List.of(Bytes.of("echo")), 1), 1, 1, Instant.EPOCH, Instant.EPOCH, outcome, null, "", 0, output);
     }
 }

@@ -5,14 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.cli.run.Command.Result;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files of a run: the job log, with which a later run resumes, and the stored outputs. */
@@ -157,6 +164,55 @@ class RecordsTest {
     }
 
     @Test
+    void a_dry_run_leaves_out_lines_whose_outputs_wait() throws Exception {
+        Path output = Files.writeString(Files.createDirectory(folder.resolve("jobs.log.waiting")).resolve("2.out"), "2\n");
+        Files.writeString(log, HEADER + "\n2\t:\t0.0\t0.0\t0\t2\t0\t0\techo 2\n");
+
+        assertThat(Command.reading(numbers(1, 3)).run("--dry-run", "--joblog", log.toString(), "--resume", "echo")).isEqualTo(new Result(0, "echo 1\necho 3\n", ""));
+        assertThat(output).exists();
+    }
+
+    @Test
+    void only_the_user_can_read_outputs_that_wait() throws Exception {
+        String script = "[ $1 = 2 ] && echo secret || { until grep -q '^2' $0; do sleep 0.01; done; stat -c %a $0.waiting; }";
+
+        assertThat(Command.reading(numbers(1, 2)).run("-j2", "--joblog", log.toString(), "sh", "-c", script, log.toString()).out()).isEqualTo("700\nsecret\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--group", "--unordered"})
+    void a_line_is_logged_at_once_while_the_reader_holds_up_another(String order) throws Exception {
+        Path printing = folder.resolve("printing");
+        var logWhileHeldUp = new CompletableFuture<String>();
+        var reader = new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int from, int length) {
+                if (!logWhileHeldUp.isDone()) {
+                    logWhileHeldUp.complete(createAndAwaitEntry(printing));
+                }
+            }
+        };
+
+        Command.reading(numbers(1, 2)).out(reader).run(
+                order, "-j2", "--joblog", log.toString(), "sh", "-c", "[ $1 = 1 ] || until [ -e $0 ]; do sleep 0.01; done; echo $1", printing.toString());
+
+        assertThat(logWhileHeldUp.get()).startsWith("2\t");
+    }
+
+    /** Returns the first entry of the log; an empty text if there is none within ten seconds. */
+    private String createAndAwaitEntry(Path file) {
+        try {
+            Files.createFile(file);
+            for (int looks = 0; looks < 10_000 && Files.readAllLines(log).size() < 2; looks++) {
+                LockSupport.parkNanos(1_000_000);
+            }
+            return Files.readAllLines(log).stream().skip(1).findFirst().orElse("");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
     void a_new_run_forgets_what_waited() throws Exception {
         Path waiting = Files.createDirectory(folder.resolve("jobs.log.waiting"));
         Files.writeString(waiting.resolve("1.out"), "old\n");
@@ -177,7 +233,33 @@ class RecordsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"gzip 'c d'", "gzip -9 c\\ d > log", "sh -c 'gzip \"$1\"' _ 'c d'", "echo 'c d'", "echo /x/'c d'"})
+    @CsvSource(delimiter = '|', textBlock = """
+            echo {} {//}        | d/b d/c       | d/a d/b d/c     | 1 2
+            echo -j 1 {}        | 1 2           | 0 1 2           | 1 2
+            echo out/{}.txt     | b c           | b a c           | 2
+            echo                | a b ::: 1 2   | a b ::: 1 2 3   | 3 4
+            echo {2} {1}        | a ::: b       | b ::: a         | 1
+            echo out/{}.txt {%} | a b c d       | a b c d e       |
+            echo {%}            | a b c d       | a b c d e       |
+            """)
+    void with_the_same_command_just_the_lines_that_differ_cause_warnings(String command, String before, String now, @Nullable String differing) throws Exception {
+        new Command().run(("-j4 --joblog " + log + " " + command + " ::: " + before).split(" "));
+
+        Result result = new Command().run(("--joblog " + log + " --resume " + command + " ::: " + now).split(" "));
+
+        assertThat(result.err().lines().map(warning -> warning.split(" ")[3])).containsExactly(differing == null ? new String[0] : differing.split(" "));
+    }
+
+    @Test
+    void with_another_command_just_the_lines_that_differ_cause_warnings() throws Exception {
+        new Command().run("--joblog", log.toString(), "echo", "{}", "{//}", "out/{}.txt", ":::", "d/a", "d/b");
+
+        assertThat(new Command().run("--joblog", log.toString(), "--resume", "echo", "-e", "out/{}.txt", "x", ":::", "d/a", "d/c").err())
+                .hasLineCount(1).contains("line 2 (\"d/c\") is left out");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gzip 'c d'", "gzip -9 c\\ d > log", "sh -c 'gzip \"$1\"' _ 'c d'", "echo -e 'c d'", "cat /x/'c d'"})
     void the_same_line_in_another_command_causes_none(String command) throws Exception {
         Files.writeString(log, HEADER + "\n1\t:\t0.0\t0.0\t0\t2\t0\t0\t" + command + "\n");
 
