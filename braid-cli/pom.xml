@@ -46,10 +46,6 @@
           <compilerArgs combine.children="append">
             <arg>-XDignore.symbol.file</arg>
             <arg>-Xlint:-options</arg>
-            <!-- For NativeCall, which also works without them. -->
-            <arg>--add-exports=java.base/jdk.internal.access=dev.braid.cli</arg>
-            <arg>--add-exports=java.base/jdk.internal.foreign.abi=dev.braid.cli</arg>
-            <arg>--add-exports=java.base/jdk.internal.foreign.abi.x64=dev.braid.cli</arg>
           </compilerArgs>
         </configuration>
       </plugin>

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The tarball, unpacked and then moved to another folder, on a machine without a JDK. */
 class PackageIT {
 
+    private static final String EXPORTS = "--add-exports=java.base/jdk.internal.{access,foreign.abi,foreign.abi.x64}=dev.braid.cli ";
     private static final Path MODULE = Path.of("").toAbsolutePath();
 
     @TempDir
@@ -55,9 +56,18 @@ class PackageIT {
     }
 
     @Test
+    void calls_into_C_need_no_generated_class_on_the_known_JDK() throws Exception {
+        String java = "braid/lib/braid/runtime/bin/java --enable-native-access=dev.braid.cli -Xlog:class+load ";
+        String command = "-m dev.braid.cli/dev.braid.cli.Main --version";
+        boolean isKnown = System.getProperty("os.arch", "").equals("amd64") && Runtime.version().feature() == 25;
+
+        assertThat(run(java + EXPORTS + command).out().contains("DowncallStub")).isEqualTo(!isKnown);
+        assertThat(run(java + command).out()).as("without the exports").contains("DowncallStub", "\nbraid ");
+    }
+
+    @Test
     void the_start_up_cache_is_still_valid_in_another_folder() throws Exception {
-        String exports = "--add-exports=java.base/jdk.internal.{access,foreign.abi,foreign.abi.x64}=dev.braid.cli ";
-        String options = exports + "-XX:+UseSerialGC -Xmx128m --enable-native-access=dev.braid.cli -XX:AOTCache=braid/lib/braid/start-up.aot -XX:AOTMode=on";
+        String options = EXPORTS + "-XX:+UseSerialGC -Xmx128m --enable-native-access=dev.braid.cli -XX:AOTCache=braid/lib/braid/start-up.aot -XX:AOTMode=on";
 
         assertThat(run("braid/lib/braid/runtime/bin/java " + options + " -m dev.braid.cli/dev.braid.cli.Main run echo ::: a")).isEqualTo(new Result(0, "a\n", ""));
     }

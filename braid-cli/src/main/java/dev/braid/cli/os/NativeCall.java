@@ -8,18 +8,15 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import jdk.internal.access.SharedSecrets;
-import jdk.internal.foreign.abi.ABIDescriptor;
-import jdk.internal.foreign.abi.CapturableState;
-import jdk.internal.foreign.abi.NativeEntryPoint;
-import jdk.internal.foreign.abi.VMStorage;
-import jdk.internal.foreign.abi.x64.X86_64Architecture;
-import jdk.internal.foreign.abi.x64.X86_64Architecture.Regs;
+import java.lang.reflect.Array;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Links the method handle through which {@link Libc} calls all functions. There are two ways, because Java's linker generates classes for
  * it at each start, which takes a fifth of the start's processor time. On x86-64 and JDK 25 the handle is made from the JDK's internal classes
- * instead, if the launcher has exported them.
+ * instead, if the launcher has exported them. They are reached by reflection, so that any later JDK compiles this class.
  */
 @SuppressWarnings("restricted")
 final class NativeCall {
@@ -31,13 +28,15 @@ final class NativeCall {
     /** The version whose internal classes are known to fit. */
     private static final String KNOWN_JDK = "25";
 
+    private static final String ABI = "jdk.internal.foreign.abi.";
+
     private NativeCall() {}
 
     static MethodHandle link() {
         if (System.getProperty("os.arch", "").equals("amd64") && System.getProperty("java.specification.version", "").equals(KNOWN_JDK)) {
             try {
-                return Internals.link();
-            } catch (LinkageError e) {
+                return linkByInternals();
+            } catch (ReflectiveOperationException | IllegalArgumentException e) {
                 // not started by the launcher
             }
         }
@@ -61,22 +60,38 @@ final class NativeCall {
         return MemorySegment.ofAddress(address).reinterpret(Integer.BYTES);
     }
 
-    /** A class of its own, because it cannot be loaded by every JDK. */
-    private static final class Internals {
+    private static MethodHandle linkByInternals() throws ReflectiveOperationException {
+        Object[] none = storages();
+        Object[] arguments = storages("rdi", "rsi", "rdx", "rcx", "r8", "r9");
+        Object[] result = storages("rax");
+        Object[] scratch = storages("r10", "r11");
+        Object abi = call(ABI + "x64.X86_64Architecture", "abiFor", null, arguments, none, result, none, 0, scratch, none, 16, 0, scratch[0], scratch[1]);
+        Object[] places = Arrays.copyOf(none, 2 + arguments.length);
+        places[0] = call(ABI + "ABIDescriptor", "targetAddrStorage", abi);
+        places[1] = call(ABI + "ABIDescriptor", "capturedStateStorage", abi);
+        System.arraycopy(arguments, 0, places, 2, arguments.length);
+        Object captured = call(ABI + "CapturableState", "maskFromName", null, "errno");
+        Object entryPoint = call(ABI + "NativeEntryPoint", "make", null, abi, places, result, TYPE, false, captured, true, false);
+        Object handles = call("jdk.internal.access.SharedSecrets", "getJavaLangInvokeAccess", null);
+        return (MethodHandle) call("jdk.internal.access.JavaLangInvokeAccess", "nativeMethodHandle", handles, entryPoint);
+    }
 
-        private static final VMStorage[] NONE = {};
-        private static final VMStorage[] RESULT = {Regs.rax};
-        private static final VMStorage[] SCRATCH = {Regs.r10, Regs.r11};
-
-        static MethodHandle link() {
-            VMStorage[] arguments = {Regs.rdi, Regs.rsi, Regs.rdx, Regs.rcx, Regs.r8, Regs.r9};
-            ABIDescriptor abi = X86_64Architecture.abiFor(arguments, NONE, RESULT, NONE, 0, SCRATCH, NONE, 16, 0, SCRATCH[0], SCRATCH[1]);
-            VMStorage[] places = {
-                abi.targetAddrStorage(), abi.capturedStateStorage(), Regs.rdi, Regs.rsi, Regs.rdx, Regs.rcx, Regs.r8, Regs.r9
-            };
-            int captured = CapturableState.maskFromName("errno");
-            return SharedSecrets.getJavaLangInvokeAccess()
-                    .nativeMethodHandle(NativeEntryPoint.make(abi, places, RESULT, TYPE, false, captured, true, false));
+    /** Returns an array of the JDK's objects for these registers. */
+    private static Object[] storages(String... registers) throws ReflectiveOperationException {
+        Object[] storages = (Object[]) Array.newInstance(Class.forName(ABI + "VMStorage"), registers.length);
+        for (int i = 0; i < registers.length; i++) {
+            storages[i] = Class.forName(ABI + "x64.X86_64Architecture$Regs").getField(registers[i]).get(null);
         }
+        return storages;
+    }
+
+    /** @param target null for a static method */
+    private static Object call(String type, String name, @Nullable Object target, Object... arguments) throws ReflectiveOperationException {
+        for (Method method : Class.forName(type).getDeclaredMethods()) {
+            if (method.getName().equals(name)) {
+                return method.invoke(target, arguments);
+            }
+        }
+        throw new NoSuchMethodException(type + "." + name);
     }
 }
