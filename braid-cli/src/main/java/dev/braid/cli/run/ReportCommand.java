@@ -31,7 +31,7 @@ public final class ReportCommand {
         Bytes source = args.getFirst();
         try (var text = new TextStream(FdInput.open(source))) {
             var runs = new StoredRuns(text);
-            if (runs.isEmpty()) {
+            if (runs.isEmpty() && !runs.isCutOff()) {
                 throw new UsageException(source + ": has no line; write it by braid run --jsonl … > " + source);
             }
             Bytes page = args.size() == 2 ? args.get(1) : defaultName(source);

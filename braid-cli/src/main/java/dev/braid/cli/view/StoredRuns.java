@@ -62,20 +62,20 @@ public final class StoredRuns {
     }
 
     /**
-     * Reads the rest, and writes the log of the runs.
+     * Reads the rest, and writes the log of the runs; without any line, that of an empty run.
      *
      * @throws IOException if the rest cannot be read
      */
     public void writeTo(LineSink sink) throws IOException {
-        now = next.orElseThrow().queued();
+        now = next.map(StoredLine::queued).orElseGet(() -> TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
         var log = new RunLog(sink, Duration.ZERO, TimeUnit.NANOSECONDS.toMillis(now), () -> now);
-        for (long id = 1; next.isPresent(); id++) {
+        for (long id = 1; id == 1 || next.isPresent(); id++) {
             writeRun(id, log);
         }
     }
 
     private void writeRun(long id, RunLog log) throws IOException {
-        long begin = next.orElseThrow().queued();
+        long begin = next.map(StoredLine::queued).orElse(now);
         now = begin;
         var run = new Replay(log, new Run(id, RecordingTrace.NAME, OptionalInt.empty(), OptionalLong.empty()), begin);
         var numbers = new SeenNumbers();

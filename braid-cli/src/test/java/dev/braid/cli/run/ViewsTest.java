@@ -235,6 +235,15 @@ class ViewsTest {
     }
 
     @Test
+    void a_file_that_was_cut_off_in_its_first_line_is_an_empty_run() throws Exception {
+        Command.Result result = report(store(Command.reading("a\n").run("--jsonl", "echo").out().substring(0, 20), StandardCharsets.UTF_8));
+
+        assertThat(result.status()).isZero();
+        assertThat(result.err()).contains("run.jsonl: the last line is cut off, and is left out");
+        assertThat(log()).contains("\"succeeded\":0,\"failed\":0");
+    }
+
+    @Test
     void lines_that_cannot_be_read_are_left_out_and_counted() throws Exception {
         String lines = Command.reading("a\nb\n").run("--jsonl", "echo").out();
 
