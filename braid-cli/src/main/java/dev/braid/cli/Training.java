@@ -7,13 +7,14 @@ import dev.braid.cli.run.SystemSignals;
 import dev.braid.cli.text.Bytes;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Exercises typical runs, so that the JVM records which classes they load and which methods are worth compiling. The launcher builds its
- * start-up cache from that ({@code -XX:AOTCacheOutput}). Its output belongs in {@code /dev/null}.
+ * Exercises typical runs, so that the JVM records which classes they load. The launcher builds its start-up cache from that
+ * ({@code -XX:AOTCacheOutput}). Its output belongs in {@code /dev/null}.
  */
 public final class Training {
 
@@ -28,8 +29,8 @@ public final class Training {
             "run --no-such-option",
             "--version");
 
-    /** Enough tasks for the JVM to find their methods worth compiling. */
-    private static final int TASK_COUNT = 3_000;
+    /** Enough tasks for results to wait for each other. */
+    private static final int TASK_COUNT = 200;
 
     private Training() {}
 
@@ -39,7 +40,7 @@ public final class Training {
         Main.run(Stream.of("run", "-j", "8", "true").map(Bytes::of).toList(), console("x\n".repeat(TASK_COUNT), false));
         for (String run : RUNS) {
             List<Bytes> words = Stream.of(run.split(" ")).map(word -> Bytes.of(word.replace('_', ' '))).toList();
-            Main.run(words, console("a\nb c\n", true));
+            Main.run(new ArrayList<>(words), console("a\nb c\n", true)); // the class of the real arguments
         }
         CommandLine.arguments(args);
     }
