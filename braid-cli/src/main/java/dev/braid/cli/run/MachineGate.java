@@ -19,6 +19,9 @@ final class MachineGate {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
+    /** How long the previous process may take until it counts in the load. */
+    private static final Duration TIME_TO_START = Duration.ofMillis(20);
+
     /** After this number of pauses, a message says why the run waits. */
     private static final int PAUSES_UNTIL_MESSAGE = 100;
 
@@ -54,6 +57,9 @@ final class MachineGate {
     /** Waits until another process may start. Returns false, and keeps the interrupt, if the thread is interrupted before. */
     boolean awaitRoom() {
         try {
+            if (room.limitsLoad()) {
+                Thread.sleep(TIME_TO_START);
+            }
             for (int pauses = 0; !room.isAny() && !hasRoom(); pauses++) {
                 if (pauses == PAUSES_UNTIL_MESSAGE) {
                     messages.accept("waiting for room: " + (machine.freeMemory() >> 20) + " MB of memory are free, and the load is " + machine.load());
@@ -68,7 +74,7 @@ final class MachineGate {
     }
 
     boolean hasRoom() {
-        return machine.freeMemory() >= room.memory() && machine.load() < Math.max(LEAST_LOAD, room.load());
+        return machine.freeMemory() >= room.memory() && (!room.limitsLoad() || machine.load() < Math.max(LEAST_LOAD, room.load()));
     }
 
     /** Runs a process, which is cancelled if memory runs short. Blocking. */

@@ -19,6 +19,10 @@ record MachineRoom(long memory, double load) {
     }
 
     boolean isAny() {
-        return memory == 0 && load == Double.POSITIVE_INFINITY;
+        return memory == 0 && !limitsLoad();
+    }
+
+    boolean limitsLoad() {
+        return load != Double.POSITIVE_INFINITY;
     }
 }
