@@ -74,7 +74,9 @@ final class Spawner {
         }
         if (folder.isEmpty() && streams.in() < 0) {
             long ends = (long) streams.out() << 32 | streams.err();
-            MemorySegment cached = cachedActions.size() < MAX_CACHED ? cachedActions.computeIfAbsent(ends, _ -> prepareActions(libc, structure(), streams)) : cachedActions.get(ends);
+            MemorySegment cached = cachedActions.size() < MAX_CACHED
+                    ? cachedActions.computeIfAbsent(ends, _ -> prepareActions(libc, structure(), streams))
+                    : cachedActions.get(ends);
             if (cached != null) {
                 return spawn(workspace, program, cached);
             }

@@ -29,7 +29,7 @@ final class ColumnNames {
         String anyName = names.stream()
                 .map(Bytes::latin1)
                 .sorted(Comparator.comparingInt(String::length).reversed())
-                .map(Pattern::quote)
+                .map(name -> name.isEmpty() ? "(?!)" : Pattern.quote(name)) // {} is no column's name
                 .collect(Collectors.joining("|"));
         Pattern placeholder = Pattern.compile(Template.NOT_AFTER_OTHERS + "\\{(" + anyName + ")(" + Template.FORM + ")?}");
         return command.stream().map(argument -> new Bytes(placeholder.matcher(argument.latin1()).replaceAll(this::toNumber))).toList();

@@ -12,10 +12,12 @@ public final class BashSyntax {
     private static final char QUOTED = '_';
 
     private static final Pattern SYNTAX = Pattern.compile(
-            "(?<!&)&>|\\|&|<<<|[<>]\\(|\\$'|(?:^|[;&|(!{\\n]|\\b(?:if|while|until|then|do|else|elif)) *\\[\\[(?=\\s)|(?<!\\$)\\{(?:-?\\d+\\.\\.-?\\d+|\\w\\.\\.\\w)(?:\\.\\.-?\\d+)?}");
+            "(?<!&)&>|\\|&|<<<|[<>]\\(|\\$'"
+                    + "|(?:^|[;&|(!{\\n]|\\b(?:if|while|until|then|do|else|elif)) *\\[\\[(?=\\s)"
+                    + "|(?<!\\$)\\{(?:-?\\d+\\.\\.-?\\d+|\\w\\.\\.\\w)(?:\\.\\.-?\\d+)?}");
 
     /** Matches {@code {a,b}}, but not {@code {1,2}} of a regular expression, nor JSON. */
-    private static final Pattern ALTERNATIVES = Pattern.compile("(?<!\\$)\\{(?!\\d*,\\d*})[^\\s{}:'\"]*,[^\\s{}:'\"]*}");
+    private static final Pattern ALTERNATIVES = Pattern.compile("(?<!\\$)\\{(?!\\d*,\\d*})[^\\s{}:'\",]*,[^\\s{}:'\"]*}");
 
     private static final Pattern COMMENT = Pattern.compile("(?<![^\\s;&|(])#.*");
 

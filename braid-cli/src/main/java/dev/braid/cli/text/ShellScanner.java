@@ -95,7 +95,7 @@ final class ShellScanner {
             depth += c == '(' || c == '{' ? 1 : c == ')' || c == '}' ? -1 : 0;
             inner.scanNext();
         }
-        at = inner.at;
+        at = Math.min(inner.at, line.length()); // a quote in it may have no end
         line.substring(from, at).chars().forEach(c -> receiver.accept((char) c, Kind.QUOTED));
     }
 

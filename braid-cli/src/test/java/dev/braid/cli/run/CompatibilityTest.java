@@ -61,6 +61,7 @@ class CompatibilityTest {
         assertThat(Command.reading("name\tprice\nä.jpg\t5\nb\t6\n").run("--header", ":", "echo", "{price}", "{name.}", "{#}").out()).isEqualTo("5 ä 1\n6 b 2\n");
         assertThat(new Command().run("--header", ":", "echo", "{b}{a}", ":::", "a", "1", "2", ":::", "b", "x").out()).isEqualTo("x1\nx2\n");
         assertThat(Command.reading("name;price\n\"a;b\";\"1,5\"\n").run("--csv", "--header", ":", "echo", "{price}", "{name}").out()).isEqualTo("1,5 a;b\n");
+        assertThat(Command.reading(",name\n0,a\n").run("--csv", "--header", ":", "echo", "{}", "{name}").out()).as("a column without a name").isEqualTo("0 a a\n");
         assertThat(Command.reading("name\na\n").run("--header", ":", "echo", "{nme}")).satisfies(result -> {
             assertThat(result.status()).isEqualTo(1);
             assertThat(result.out()).isEmpty();

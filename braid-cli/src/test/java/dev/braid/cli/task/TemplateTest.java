@@ -81,13 +81,13 @@ class TemplateTest {
     @Test
     void columns_can_have_names() {
         List<Bytes> names = bytes("name", "unit price", "a.b");
-        Template template = Template.of(bytes("x", "{name}", "{name.}.png", "{unit price}", "{a.b/}", "{3}", "${name}", "{other} text"), 3);
+        Template template = Template.of(bytes("x", "{name}", "{name.}.png", "{unit price}", "{a.b/}", "{3}", "${name}", "{other one} text"), 3);
 
         assertThat(template.fill(line(names, "p/q.jpg", "5", "r/s"), 1)).extracting(Bytes::latin1)
-                .containsExactly("x", "p/q.jpg", "p/q.png", "5", "s", "r/s", "${name}", "{other} text");
+                .containsExactly("x", "p/q.jpg", "p/q.png", "5", "s", "r/s", "${name}", "{other one} text");
         assertThat(template.problem(line(names, "a", "b", "c"))).isEmpty();
         assertThat(Template.of(bytes("x", "{nme}"), 3).problem(line(names, "a", "b", "c")))
-                .isEqualTo("{nme}: no column has this name; there are {name}, {unit price}, {a.b}");
+                .isEqualTo("{nme}: no column has this name; there are {name}, {unit price}, {a.b}. If the braces are text, as for awk, put a blank after the first");
         assertThat(Template.of(bytes("x"), 3).fill(line(names, "a", "b", "c"), 1)).hasSize(4);
     }
 

@@ -1,8 +1,11 @@
 package dev.braid.cli.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +45,18 @@ class BashSyntaxTest {
     })
     void syntax_that_sh_has_is_not(String line) {
         assertThat(BashSyntax.findIn(line)).isEmpty();
+    }
+
+    @Test
+    void any_text_can_be_read_also_if_its_quotes_have_no_end() {
+        var random = new Random(53);
+        String characters = "\"'\\$(){}<a ,x7\n";
+        for (int round = 0; round < 50_000; round++) {
+            String line = random.ints(random.nextInt(12), 0, characters.length()).mapToObj(i -> characters.substring(i, i + 1)).collect(Collectors.joining());
+
+            assertThatCode(() -> BashSyntax.findIn(line)).as(line).doesNotThrowAnyException();
+            assertThatCode(() -> ShellQuoter.unquote(Bytes.of(line))).as(line).doesNotThrowAnyException();
+        }
     }
 
     @Test
