@@ -91,7 +91,10 @@ public final class RunCommand {
     }
 
     private Input input(Template template, RecordFiles files) {
-        var lines = new MappedSource(options.sources().open(console), line -> line.withProblem(template.problem(line)));
+        Optional<Template> folder = options.command().folder();
+        var lines = new MappedSource(
+                options.sources().open(console),
+                line -> line.withProblem(template.problem(line)).withProblem(folder.map(name -> name.problem(line)).orElse("")));
         return new Input(lines, line -> files.isDone(line) && (options.isDryRun() || files.unprintedResult(line).isEmpty()));
     }
 

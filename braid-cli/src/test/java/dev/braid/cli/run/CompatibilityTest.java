@@ -104,6 +104,7 @@ class CompatibilityTest {
         assertThat(new Command().run("--wd", folder.resolve("in").toString(), "./tool", ":::", "a").out()).isEqualTo("a\n" + folder.resolve("in") + "\n");
         assertThat(new Command().run("--workdir", folder + "/new/{}", "pwd", ":::", "a b").out()).as("created").isEqualTo(folder + "/new/a b\n");
         assertThat(new Command().run("--wd", folder + "/new/../ä", "printenv", ":::", "PWD").out()).isEqualTo(folder.toRealPath() + "/ä\n");
+        assertThat(Command.reading("a\n1\n").run("--header", ":", "--wd", folder + "/{A}", "true").err()).contains("{A}: no column has this name");
         assertThat(new Command().run("--wd", "/dev/null/x", "pwd", ":::", "a").err()).contains("/dev/null/x: Not a directory");
     }
 
