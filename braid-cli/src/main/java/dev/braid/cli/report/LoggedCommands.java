@@ -6,7 +6,6 @@ import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.ShellQuoter;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,7 +32,7 @@ final class LoggedCommands {
             filter.set(hash(number, command.get(i), place(command, i)));
             filter.set(hash(number, command.get(i), ANY_PLACE));
         }
-        filter.set(hash(number, join(command), ANY_PLACE));
+        filter.set(hash(number, Bytes.join(command), ANY_PLACE));
     }
 
     /**
@@ -54,17 +53,13 @@ final class LoggedCommands {
         List<Bytes> ofOtherLine = template.fill(line.replacing(IMPOSSIBLE), 1);
         boolean isOtherCommand = differing.stream().anyMatch(i -> command.get(i).equals(ofOtherLine.get(i)));
         Stream<Bytes> ownWords = command.stream().filter(word -> !ofOtherLine.contains(word));
-        Stream<Bytes> forms = Stream.concat(FORMS.fill(line, 1).stream(), Stream.of(join(ShellQuoter.unquote(line.content()))));
+        Stream<Bytes> forms = Stream.concat(FORMS.fill(line, 1).stream(), Stream.of(Bytes.join(ShellQuoter.unquote(line.content()))));
         return isOtherCommand && Stream.concat(ownWords, forms).anyMatch(word -> filter.get(hash(number, word, ANY_PLACE)));
     }
 
     /** Returns a number for the index of a word and the length of its command. */
     private static int place(List<Bytes> command, int index) {
         return command.size() << 16 | index;
-    }
-
-    private static Bytes join(List<Bytes> command) {
-        return new Bytes(command.stream().map(Bytes::latin1).collect(Collectors.joining(" ")));
     }
 
     private static int hash(int number, Bytes word, int place) {

@@ -60,7 +60,7 @@ final class MachineGate {
             if (room.limitsLoad()) {
                 Thread.sleep(TIME_TO_START);
             }
-            for (int pauses = 0; !room.isAny() && !hasRoom(); pauses++) {
+            for (int pauses = 0; !hasRoom(); pauses++) {
                 if (pauses == PAUSES_UNTIL_MESSAGE) {
                     messages.accept("waiting for room: " + (machine.freeMemory() >> 20) + " MB of memory are free, and the load is " + machine.load());
                 }
@@ -74,7 +74,8 @@ final class MachineGate {
     }
 
     boolean hasRoom() {
-        return machine.freeMemory() >= room.memory() && (!room.limitsLoad() || machine.load() < Math.max(LEAST_LOAD, room.load()));
+        boolean hasMemory = room.memory() == 0 || machine.freeMemory() >= room.memory();
+        return hasMemory && (!room.limitsLoad() || machine.load() < Math.max(LEAST_LOAD, room.load()));
     }
 
     /** Runs a process, which is cancelled if memory runs short. Blocking. */

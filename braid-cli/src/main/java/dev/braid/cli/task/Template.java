@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -49,7 +48,7 @@ public final class Template {
             }
             StringBuilder text = new StringBuilder(texts.getFirst());
             for (int i = 0; i < placeholders.size(); i++) {
-                text.append(placeholders.get(i).values(line, slot).stream().map(Bytes::latin1).collect(Collectors.joining(" "))).append(texts.get(i + 1));
+                text.append(Bytes.join(placeholders.get(i).values(line, slot)).latin1()).append(texts.get(i + 1));
             }
             command.add(new Bytes(text.toString()));
         }
@@ -217,7 +216,7 @@ public final class Template {
 
     /** Returns the text for a line, if this is a template of a text. */
     public Bytes fillText(Line line, int slot) {
-        return new Bytes(fill(line, slot).stream().map(Bytes::latin1).collect(Collectors.joining(" ")));
+        return Bytes.join(fill(line, slot));
     }
 
     private Named named(List<Bytes> names) {

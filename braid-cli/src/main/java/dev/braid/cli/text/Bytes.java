@@ -4,7 +4,9 @@ import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,11 @@ public record Bytes(String latin1) implements Serializable {
     /** Returns the bytes from {@code from}, inclusive, to {@code to}, exclusive. */
     public static Bytes of(byte[] bytes, int from, int to) {
         return new Bytes(new String(bytes, from, to - from, StandardCharsets.ISO_8859_1));
+    }
+
+    /** Returns the words with a space between each two. */
+    public static Bytes join(List<Bytes> words) {
+        return new Bytes(words.stream().map(Bytes::latin1).collect(Collectors.joining(" ")));
     }
 
     /** Returns a copy of the bytes. */
