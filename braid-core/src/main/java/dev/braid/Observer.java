@@ -92,6 +92,13 @@ public interface Observer {
     interface OfRun {
 
         /**
+         * The run is a parallel stage of a pipeline. Called once, after {@link Observer#observe} and by the same thread.
+         *
+         * @param waits may be kept, and read by any thread until the run has ended
+         */
+        default void stageStarted(StageWaits waits) {}
+
+        /**
          * A task was forked, and waits for a thread and a slot. Called by the thread that forks it, before the task can begin; so by
          * several threads at once, and always before the end of the run. Not called for other tasks: those of collections and maps exist
          * from the beginning ({@link Run#tasks}), the rest from when they begin.
@@ -155,6 +162,13 @@ public interface Observer {
             return OfAttempt.NOBODY;
         }
 
+        /**
+         * The task has a key ({@link FanOut#withLimitPer}). Called once, by the task's thread, before the function.
+         *
+         * @param key its text; only keys that are strings, numbers, addresses and similar values of the JDK are reported
+         */
+        default void keyed(String key) {}
+
         /** See {@link Observer#taskRetried}. */
         default void retried(Outcome<?> attempt, Duration backOff) {}
 
@@ -196,6 +210,19 @@ public interface Observer {
          * @param outcome the outcome of the attempt; {@link Outcome.Cancelled} also if the other attempt of a hedge was faster
          */
         default void ended(Outcome<?> outcome) {}
+    }
+
+    /** How long a parallel stage of a pipeline has waited for the stages around it so far, including a wait in progress. */
+    interface StageWaits {
+
+        /** Returns a number that the stages of one pipeline have in common, unique in this JVM. */
+        long pipeline();
+
+        /** Returns the time in which the stage had room for a task, and waited for the next element. */
+        Duration forInput();
+
+        /** Returns the time in which the stage after it, or the sink, did not ask for a result. */
+        Duration forOutput();
     }
 
     /**

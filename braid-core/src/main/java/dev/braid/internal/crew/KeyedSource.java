@@ -57,6 +57,11 @@ public final class KeyedSource implements Source {
             return task;
         }
 
+        /** Returns its key; null if it has none. */
+        public @Nullable Object key() {
+            return slots == null ? null : slots.key;
+        }
+
         /** Returns what its key function threw, or null. Such a task is not set aside; it fails with this. */
         public @Nullable Throwable failure() {
             return failure;

@@ -3,6 +3,7 @@ package dev.braid.internal.observe;
 import dev.braid.Observer;
 import dev.braid.Observer.OfRun;
 import dev.braid.Observer.Run;
+import dev.braid.Observer.StageWaits;
 import dev.braid.Observer.Summary;
 import dev.braid.Observer.Task;
 import dev.braid.internal.flight.Flight;
@@ -34,6 +35,9 @@ public final class RunObservation extends ObserverCaller {
 
     /** Returns the running tasks; written before the run has a task. */
     private Supplier<List<TaskObservation>> runningTasks = List::of;
+
+    /** Null unless the run is a stage of a pipeline; written before the run begins. */
+    private @Nullable StageWaits stageWaits;
 
     /** The observers' state that is set on the thread while the run's start is reported. */
     private final ObserverSnapshot snapshot;
@@ -95,12 +99,21 @@ public final class RunObservation extends ObserverCaller {
         return isReportedAsRun ? run.id() : nextId();
     }
 
+    /** Makes the run a stage of a pipeline, before it begins. */
+    public void setStageWaits(StageWaits waits) {
+        stageWaits = waits;
+    }
+
     /** Reports the start of the run. {@code tasks} returns the tasks that are running when it is called, for the watchdog. */
     public void begin(Supplier<List<TaskObservation>> tasks) {
         runningTasks = tasks;
         ObserverWatchdog.INSTANCE.add(this);
         if (listeners == null) {
             listeners = observe();
+        }
+        StageWaits waits = stageWaits;
+        if (waits != null) {
+            callEach(listeners, listener -> listener.stageStarted(waits));
         }
     }
 

@@ -1,9 +1,11 @@
 package dev.braid.internal.run;
 
 import dev.braid.TaskFunction;
+import dev.braid.internal.context.ElementText;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.SafeText;
 import dev.braid.internal.crew.KeyedSource.KeyedTask;
+import dev.braid.internal.observe.TaskObservation;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +38,17 @@ final class KeyedTaskFunction<T, R extends @Nullable Object> implements TaskFunc
                 throw Exceptions.<RuntimeException>sneakyThrow(explained);
             }
         }
+        if (run.policy().hasObservers()) {
+            reportKey(ElementText.of(keyed.key()));
+        }
         return function.apply((T) keyed.task());
+    }
+
+    private static void reportKey(String key) {
+        TaskObservation observation = TaskWorker.requireCurrent().observation();
+        if (observation != null && !key.isEmpty()) {
+            observation.keyed(key);
+        }
     }
 
     private Throwable explain(KeyedTask keyed, Throwable thrown) {

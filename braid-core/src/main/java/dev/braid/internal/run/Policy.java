@@ -532,6 +532,10 @@ public final class Policy implements FanOut {
                 : new Window(windowSize(), limited);
     }
 
+    public boolean hasObservers() {
+        return !options.observers.isEmpty();
+    }
+
     /** Creates the observation of a run that begins now; null if there are no observers. */
     public @Nullable RunObservation observation(OptionalLong tasks, ObserverSnapshot observerSnapshot) {
         return RunObservation.of(options.observers, label(), limitIfAny(), tasks, observerSnapshot);

@@ -4,6 +4,7 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.crew.IteratorSource;
 import dev.braid.internal.run.Execution;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The run of a parallel stage: tasks pulled from upstream, and results for one reader. */
 public final class ParallelRun extends NestedRun {
@@ -11,8 +12,12 @@ public final class ParallelRun extends NestedRun {
     private final ResultBuffer results;
     private final IteratorSource tasks;
 
-    ParallelRun(Function<ContextNode, Execution<?, ?, ?>> opening, ResultBuffer results, IteratorSource tasks) {
+    /** Null if the stage has no observers. */
+    private final @Nullable StageTimer timer;
+
+    ParallelRun(Function<ContextNode, Execution<?, ?, ?>> opening, ResultBuffer results, IteratorSource tasks, @Nullable StageTimer timer) {
         super(opening);
+        this.timer = timer;
         this.results = results;
         this.tasks = tasks;
     }
@@ -24,7 +29,13 @@ public final class ParallelRun extends NestedRun {
      * @param afterWaiting called after each wait
      */
     public Object take(Runnable beforeWaiting, Runnable afterWaiting) throws InterruptedException {
-        return results.take(execution().crew(), beforeWaiting, afterWaiting);
+        if (timer == null) {
+            return results.take(execution().crew(), beforeWaiting, afterWaiting);
+        }
+        timer.onReaderArrived();
+        Object result = results.take(execution().crew(), beforeWaiting, afterWaiting);
+        timer.onReaderLeft();
+        return result;
     }
 
     /** Returns whether a result can be taken, or none will come. */

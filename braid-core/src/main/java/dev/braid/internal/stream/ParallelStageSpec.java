@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes a parallel stage of a pipeline to its run.
  *
+ * @param pipeline the number of the pipeline, for observers
  * @param name the name of the run, if its policy has none
  * @param tasks returns the next element from upstream, null at the end; called by one thread at a time; may block
  * @param limit limits how many tasks are taken at a time, besides the policy
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param isTask returns whether an element is a task for the policy, or passes through unchanged
  */
 public record ParallelStageSpec(
+        long pipeline,
         String name,
         Upstream tasks,
         SourceLimit limit,

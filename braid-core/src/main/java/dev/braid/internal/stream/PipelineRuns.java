@@ -4,6 +4,7 @@ import dev.braid.FanOut;
 import dev.braid.TaskFunction;
 import dev.braid.internal.attempt.AttemptLayers;
 import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.crew.ForkSource;
 import dev.braid.internal.crew.IteratorSource;
@@ -11,6 +12,7 @@ import dev.braid.internal.crew.Source;
 import dev.braid.internal.fanin.ListFanIn;
 import dev.braid.internal.fanin.NoResultFanIn;
 import dev.braid.internal.fanin.Window;
+import dev.braid.internal.observe.RunObservation;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.Execution;
 import dev.braid.internal.run.KeyLimit;
@@ -21,6 +23,7 @@ import dev.braid.internal.run.UndeliveredResults;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the runs that carry out a pipeline. */
@@ -91,7 +94,9 @@ public final class PipelineRuns {
         Policy own = Policy.of(policy).forStage(stage.name(), stage.isTask(), keyLimit(Policy.of(policy), stage), onTheirWay.handler());
         ContextSnapshot captured = capture(policy);
         var function = captured.wrap(stage.function());
-        var source = new IteratorSource(stage.tasks(), own.computing() ? stage.tasks()::isRepeatable : null);
+        StageTimer timer = own.hasObservers() ? new StageTimer(stage.pipeline(), CurrentContext.node().host()) : null;
+        Supplier<@Nullable Object> tasks = timer == null ? stage.tasks() : () -> timer.pull(stage.tasks());
+        var source = new IteratorSource(tasks, own.computing() ? stage.tasks()::isRepeatable : null);
         Source limited = stage.limit().limit(source);
         Window window = own.newWindow();
         var results = new ResultBuffer(window, stage.ordered());
@@ -104,9 +109,22 @@ public final class PipelineRuns {
                         limited,
                         ofTasks(stage, onTheirWay.<Object, Object>track(AttemptLayers.wrap(function, own.attempts(), parent))),
                         fanIn,
-                        own.observation(source.size(), captured.observerSnapshot())),
+                        ofStage(own.observation(source.size(), captured.observerSnapshot()), timer)),
                 results,
-                source);
+                source,
+                timer);
+    }
+
+    private static @Nullable RunObservation ofStage(@Nullable RunObservation observation, @Nullable StageTimer timer) {
+        if (observation != null && timer != null) {
+            observation.setStageWaits(timer);
+        }
+        return observation;
+    }
+
+    /** Returns a number for a pipeline that begins, which nothing else has. */
+    public static long nextId() {
+        return RunObservation.nextId();
     }
 
     /** Returns {@code function} for tasks; other elements pass through it, and no policy sees them. */

@@ -23,6 +23,7 @@ public final class PipelineRun {
 
     private final FanOut policy;
     private final ContextSnapshot contextSnapshot;
+    private final long id = PipelineRuns.nextId();
     private final GraphPrinter printer;
     private final UndeliveredResults results;
     private final DeadlockDetector deadlocks = new DeadlockDetector();
@@ -49,6 +50,11 @@ public final class PipelineRun {
             all = all.and(Policy.of(node.stage().unnamed().policy()).discardHandler());
         }
         return all;
+    }
+
+    /** Returns the number by which observers know the pipeline. */
+    public long id() {
+        return id;
     }
 
     /** The loop of a sink, which pulls from the last stage. */

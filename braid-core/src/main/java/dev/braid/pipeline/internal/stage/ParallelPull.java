@@ -52,6 +52,7 @@ public final class ParallelPull extends Pull {
         StageFunction.Prepared prepared = stage.function.preparation().prepare();
         afterTasks = prepared.closing();
         ParallelStageSpec spec = new ParallelStageSpec(
+                opening.run().id(),
                 name,
                 tasks,
                 prepared.limit(),

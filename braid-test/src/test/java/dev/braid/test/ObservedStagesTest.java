@@ -1,0 +1,104 @@
+package dev.braid.test;
+
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.Context;
+import dev.braid.FanOut;
+import dev.braid.Observer;
+import dev.braid.Observer.StageWaits;
+import dev.braid.pipeline.Pipeline;
+import dev.braid.test.junit.VirtualTimeTest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+
+/** What observers learn of the stages of a pipeline, and of the keys of tasks. */
+class ObservedStagesTest {
+
+    private static final List<Integer> ELEMENTS = IntStream.range(0, 1_000).boxed().toList();
+
+    private final Map<String, StageWaits> stages = new ConcurrentHashMap<>();
+    private final Queue<String> keys = new ConcurrentLinkedQueue<>();
+
+    private final FanOut policy = FanOut.limit(2).withWindow(4).withObserver(new Observer() {
+        @Override
+        public OfRun observe(Run run) {
+            return new OfRun() {
+                @Override
+                public void stageStarted(StageWaits waits) {
+                    stages.put(run.name(), waits);
+                }
+
+                @Override
+                public OfTask taskStarted(Task task) {
+                    return new OfTask() {
+                        @Override
+                        public void keyed(String key) {
+                            keys.add(task.index() + ": " + key);
+                        }
+                    };
+                }
+            };
+        }
+    });
+
+    private static int work(int element, int millis) throws InterruptedException {
+        Context.sleep(ofMillis(millis));
+        return element;
+    }
+
+    private StageWaits stage(String name) {
+        return Objects.requireNonNull(stages.get(name));
+    }
+
+    /** Returns the tenths of the whole time that a stage has waited for input and for output. */
+    private List<Long> tenths(String name) {
+        return List.of(tenths(stage(name).forInput()), tenths(stage(name).forOutput()));
+    }
+
+    private static long tenths(Duration time) {
+        return Math.round(10.0 * time.toNanos() / VirtualTime.elapsed().toNanos());
+    }
+
+    @VirtualTimeTest
+    void the_stage_before_a_slow_one_waits_for_output_and_the_one_after_it_for_input() throws Exception {
+        Pipeline.from(ELEMENTS)
+                .parallel(policy.withName("before"), element -> work(element, 1))
+                .parallel(policy.withName("slow"), element -> work(element, 50))
+                .parallel(policy.withName("after"), element -> work(element, 1))
+                .toList();
+
+        assertThat(List.of(tenths("before"), tenths("slow"), tenths("after"))).containsExactly(List.of(0L, 10L), List.of(0L, 0L), List.of(10L, 0L));
+        assertThat(stages.values()).extracting(StageWaits::pipeline).containsOnly(stage("slow").pipeline());
+    }
+
+    @VirtualTimeTest
+    void a_stage_waits_for_a_slow_sink() throws Exception {
+        Pipeline.from(ELEMENTS).parallel(policy.withName("last"), element -> work(element, 1)).forEach(element -> work(element, 50));
+
+        assertThat(tenths("last")).containsExactly(0L, 10L);
+    }
+
+    @VirtualTimeTest
+    void each_pipeline_has_its_own_number_and_a_plain_run_is_no_stage() throws Exception {
+        Pipeline.from(List.of(1)).parallel(policy.withName("one"), element -> element).toList();
+        Pipeline.from(List.of(1)).parallel(policy.withName("other"), element -> element).toList();
+        policy.withName("plain").map(List.of(1), element -> element);
+
+        assertThat(stages).containsOnlyKeys("one", "other");
+        assertThat(stage("one").pipeline()).isNotEqualTo(stage("other").pipeline());
+    }
+
+    @VirtualTimeTest
+    void a_key_is_reported_if_it_is_a_value_of_the_JDK() throws Exception {
+        policy.withLimitPer((Integer number) -> number == 0 ? new Object() : "host " + number, 1).map(List.of(0, 7), number -> number);
+
+        assertThat(keys).containsExactly("1: host 7");
+    }
+}
