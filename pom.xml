@@ -328,6 +328,8 @@
                 <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                 <useModulePath>false</useModulePath>
                 <argLine>-Xmx1g</argLine>
+                <!-- With it the command prints progress, which tests that compare its messages do not expect. -->
+                <excludedEnvironmentVariables>CI</excludedEnvironmentVariables>
                 <trimStackTrace>false</trimStackTrace>
                 <systemPropertyVariables>
                   <braid.launcher>${project.basedir}/../braid</braid.launcher>

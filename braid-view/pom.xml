@@ -26,6 +26,13 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
+    <dependency>
+      <!-- Its files are copied into this jar, below. As a dependency it is in the bill of materials. -->
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>uplot</artifactId>
+      <version>${uplot.version}</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>

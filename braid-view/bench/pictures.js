@@ -1,9 +1,9 @@
-// Takes pictures of reports: pictures.js FOLDER-OF-REPORTS FOLDER-OF-PICTURES
+// Takes pictures of reports: pictures.js FOLDER-OF-REPORTS FOLDER-FOR-THE-MANUAL FOLDER-FOR-TROUBLES
 
 import { mkdirSync } from 'node:fs';
 import { chromium } from 'playwright-core';
 
-const [reports, pictures] = process.argv.slice(2);
+const [reports, manual, troubles] = process.argv.slice(2);
 const SHOTS = [
   { report: 'crawl', picture: 'crawl-light', width: 1200, height: 760 },
   { report: 'crawl', picture: 'crawl-dark', width: 1200, height: 760, colorScheme: 'dark' },
@@ -11,14 +11,17 @@ const SHOTS = [
   { report: 'lines', picture: 'lines', width: 1200, height: 700, colorScheme: 'dark' },
   { report: 'lines', picture: 'lines-narrow', width: 390, height: 800 },
 ];
+const SCREENS = { telephone: [390, 800], laptop: [1366, 768], wide: [2560, 1300] };
+const TROUBLES = ['hung', 'causes', 'stage', 'crawl', 'killed', 'runs', 'million'].flatMap(report => Object.entries(SCREENS)
+  .map(([screen, [width, height]]) => ({ report, folder: troubles, picture: `${report}-${screen}`, width, height })));
 
-mkdirSync(pictures, { recursive: true });
+mkdirSync(troubles, { recursive: true });
 const browser = await chromium.launch({ executablePath: process.env.BROWSER });
-for (const { report, picture, width, height, colorScheme } of SHOTS) {
+for (const { report, folder = manual, picture, width, height, colorScheme } of [...SHOTS, ...TROUBLES]) {
   const page = await browser.newPage({ viewport: { width, height }, colorScheme });
   await page.goto(`file://${reports}/${report}.html`);
-  await page.waitForFunction(() => document.querySelector('#histogram canvas')); // the last part that appears
-  await page.screenshot({ path: `${pictures}/${picture}.png` });
+  await page.waitForFunction(() => document.querySelector('#tasks td, #runs td')); // the last parts that appear
+  await page.screenshot({ path: `${folder}/${picture}.png` });
   await page.close();
 }
 await browser.close();

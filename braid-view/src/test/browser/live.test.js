@@ -20,10 +20,24 @@ test('a person watches a run, looks at a failure and cancels the rest', async ()
   assert.notDeepEqual(await picture(), grown, 'the picture is another one after zooming');
 
   await awaitText(page, '#failures', 'connection refused');
-  await page.locator('#failures button, #failures a').first().click();
+  await page.locator('#failures a').first().click();
   await awaitText(page, '#task', 'java.io.IOException: connection refused');
 
+  await page.locator('#headline').selectText();
+  const selected = () => page.evaluate(() => getSelection().toString());
+  const text = await selected();
+  console.log('last');
+  await ended(450);
+  assert.match(text, /connection refused/);
+  assert.equal(await selected(), text, 'selected text stays while the run goes on');
+  await awaitText(page, '#left', 'time left unknown');
+
   await page.click('#cancel');
+  await page.click('#keep');
+  await page.click('#cancel');
+  await awaitText(page, '#question', 'It has 8 running tasks');
+  assert.equal(await page.textContent('#outcome'), 'Running', 'nothing is cancelled before the answer');
+  await page.click('#confirm');
   await awaitText(page, '#outcome', 'Cancelled');
   await awaitText(page, '#state', 'cancelled on the live page');
   assert.deepEqual(page.errors, []);

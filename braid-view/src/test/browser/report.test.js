@@ -1,6 +1,7 @@
 // Reports as people open them: from a file, without a network.
 
 import assert from 'node:assert/strict';
+import { statSync } from 'node:fs';
 import { test } from 'node:test';
 import { assertAccessible, awaitText, open } from './browser.js';
 
@@ -29,9 +30,41 @@ test('a report fits a telephone', async () => {
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
 });
 
-test('a report that was cut off says so', async () => {
-  const page = await open(`file://${process.env.CUT_OFF}`);
+test('a report without an end is running if it was written a moment ago, and loads itself again until it is cut off', async () => {
+  const written = statSync(process.env.REPORT).mtimeMs;
+  const page = await open(`file://${process.env.CUT_OFF}`, { prepare: opened => opened.clock.install({ time: written }) });
+  await awaitText(page, '#outcome', 'Running');
+  await page.clock.setSystemTime(written + 60_000);
   await awaitText(page, '#outcome', 'Cut off');
+  await awaitText(page, '#headline', 'probably killed');
+});
+
+test('the address names run and task, and the history goes back', async () => {
+  const page = await open(report);
+  await page.locator('#failures a').last().click();
+  const name = await page.textContent('#task-name');
+  assert.match(page.url(), /#run=\d+&task=\d*7$/);
+  const other = await open(page.url());
+  await awaitText(other, '#task-name', name);
+  await page.goBack();
+  await page.locator('#task').waitFor({ state: 'hidden' });
+  await awaitText(await open(`${report}#run=999999`), '#missing', 'The link names run 999999, which is not here');
+});
+
+test('a filter and a search narrow the table', async () => {
+  const page = await open(report);
+  await page.click('[data-only=failed]');
+  await awaitText(page, '#tasks output', '1–3 of 3');
+  await page.fill('#search', '</b> 2');
+  await awaitText(page, '#tasks output', '1–1 of 1');
+  await page.reload();
+  await awaitText(page, '#found', '1 found');
+});
+
+test('a report uses a wide screen, and keeps its colours on paper', async () => {
+  const page = await open(report, { viewport: { width: 2560, height: 1300 } });
+  assert.ok((await page.locator('#board').boundingBox()).width > 2400);
+  assert.equal(await page.locator('#legend .failed').evaluate(item => getComputedStyle(item, '::before').printColorAdjust), 'exact');
 });
 
 test('one finger pans the timeline or scrolls the page, two fingers zoom', async () => {

@@ -10,6 +10,7 @@ test('speedscope shows the tasks of a trace, also of one that was cut off', asyn
   const speedscope = dirname(createRequire(import.meta.url).resolve('speedscope/package.json'));
   for (const trace of [process.env.TRACE, process.env.CUT_OFF_TRACE]) {
     const page = await open(`file://${speedscope}/dist/release/index.html`);
+    page.on('console', message => message.type() === 'warning' && /frame/i.test(message.text()) && page.errors.push(message.text()));
     await page.setInputFiles('input[type=file]', trace);
     await awaitText(page, 'body', 'crawl (pid');
     assert.deepEqual(page.errors, []);

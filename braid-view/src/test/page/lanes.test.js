@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Log } from '../../main/resources/dev/braid/view/internal/page/log.js';
 import { View, Lanes, laneNumbers } from '../../main/resources/dev/braid/view/internal/page/lanes.js';
-import { search } from '../../main/resources/dev/braid/view/internal/page/search.js';
 import { crawl, many } from './sample.js';
 
 const runOf = text => {
@@ -90,19 +89,4 @@ test('what is drawn of a part is what is drawn of the whole', () => {
 test('tasks that arrive out of order are drawn in order', () => {
   const run = runOf('{"braid":1}\n{"run":1,"began":0}\n{"run":1,"ended":[[0,0,500,10,0],[1,0,100,10,0],[2,0,300,10,0]]}\n');
   assert.deepEqual(lanesOf(run).byRow[0], [1, 2, 0]);
-});
-
-test('a search finds names, messages and causes, whatever their case', () => {
-  const run = runOf(crawl());
-  assert.equal(search(run, '  '), null);
-  assert.deepEqual(search(run, 'PRODUCTS/1114').rows.map(row => run.nameOf(row)), ['https://archive.example/products/1114']);
-  assert.equal(search(run, 'connection refused').rows.length, 8);
-  assert.equal(search(run, 'timeoutexception').rows.length, 10);
-  assert.equal(search(run, 'no such text').rows.length, 0);
-});
-
-test('matches come in the order of their start', () => {
-  const run = runOf(crawl()), starts = search(run, 'archive').rows.map(row => run.tasks.start[row]);
-  assert.ok(starts.length > 20);
-  assert.deepEqual(starts, [...starts].sort((a, b) => a - b));
 });

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Log } from '../../main/resources/dev/braid/view/internal/page/log.js';
+import { Log, readLogs } from '../../main/resources/dev/braid/view/internal/page/log.js';
 import { OUTCOMES } from '../../main/resources/dev/braid/view/internal/page/run.js';
-import { failureGroups } from '../../main/resources/dev/braid/view/internal/page/statistics.js';
+import { failureGroups } from '../../main/resources/dev/braid/view/internal/page/causes.js';
 import { samples, crawl, cutOff, many } from './sample.js';
 
 const read = (...texts) => {
@@ -50,7 +50,7 @@ test('the stages of a pipeline stand in their order, though the last one begins 
 test('failures that are only counted belong to their cause', () => {
   const run = read(HEAD, BEGIN, '{"run":7,"cause":1,"kind":"IOException","text":"down"}\n',
     '{"run":7,"ended":[[3,0,200,600,1,"",{"cause":1}]],"blocks":[[0,900,100,5,40,0,90]],"failures":[1,40]}\n').first;
-  assert.deepEqual(failureGroups(run).map(({ text, count, rows }) => [text, count, rows.length]), [['down', 41, 1]]);
+  assert.deepEqual(failureGroups([run]).map(({ text, count, tasks }) => [text, count, tasks.length]), [['down', 41, 1]]);
 });
 
 test('an incomplete last line is ignored, and what stands before it is read', () => {
@@ -101,11 +101,30 @@ test('a run is outermost if the log has none around it', () => {
   const log = read(HEAD, ...[[1], [2, 1], [3], [4, 3], [5, 4]].map(([run, outer]) => `${JSON.stringify({ run, began: run, in: outer && [outer] })}\n`));
   assert.equal(log.first.id, 1);
   assert.equal(log.newest.id, 3);
-  assert.deepEqual(log.allWithin(log.newest).map(run => run.id), [4, 5]);
+  assert.deepEqual(log.newest.allWithin.map(run => run.id), [4, 5]);
 });
 
 test('the outermost run is shown first, and a task knows the runs within it', () => {
   const log = read(samples.nested());
   assert.equal(log.first.name, 'import');
-  assert.deepEqual(log.within(log.runs.get(3), 11).map(run => run.name), ['rows of file 11']);
+  assert.deepEqual(log.runs.get(3).runsWithin(log.runs.get(3).rowOf(11)).map(run => run.name), ['rows of file 11']);
+});
+
+test('a file keeps all its runs, and a live page forgets the oldest', () => {
+  const text = HEAD + Array.from({ length: 10_001 }, (_, run) => `{"run":${run},"began":0}\n{"run":${run},"end":1}\n`).join('');
+  const live = new Log({ isLive: true });
+  live.readAll(text);
+  assert.deepEqual([read(text).runs.size, live.runs.size], [10_001, 5_001]);
+});
+
+test('a log grows while a run without an end has written a line a moment ago', () => {
+  const open = read(HEAD, BEGIN, '{"run":7,"now":2000000}\n');
+  assert.deepEqual([4_000, 14_000, 16_000].map(now => open.isGrowing(now)), [true, true, false]);
+  assert.equal(read(HEAD, BEGIN, '{"run":7,"end":2000000}\n').isGrowing(4_000), false);
+});
+
+test('a comparison has two logs, whose runs may have the same ids', () => {
+  const logs = readLogs(`{"file":"old"}\n${HEAD}${BEGIN}{"file":"new"}\n${HEAD}${BEGIN.replace('crawl', 'other')}`);
+  assert.deepEqual(logs.map(log => [log.file, log.runs.get(7).name]), [['old', 'crawl'], ['new', 'other']]);
+  assert.equal(readLogs(HEAD + BEGIN).length, 1);
 });

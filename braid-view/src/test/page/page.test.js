@@ -10,12 +10,30 @@ test('the joined modules are one script, in which no name is declared twice', ()
   new Script(`'use strict';${script}`);
 });
 
-test('the page has less than 95,000 bytes without uPlot', () => {
-  assert.ok(Buffer.byteLength(script + read('page.css') + read('page.html')) < 95_000);
+test('the page has less than 160,000 bytes without uPlot', () => {
+  assert.ok(Buffer.byteLength(script + read('page.css') + read('page.html')) < 160_000);
 });
 
 test('the page needs nothing that its security policy forbids', () => {
   assert.doesNotMatch(read('page.html'), /\s(style|on\w+)=/);
   assert.doesNotMatch(script, /innerHTML|outerHTML|insertAdjacentHTML|document\.write|\beval\(|new Function|<\/script|<!--/);
   assert.doesNotMatch(read('page.css'), /@import|url\(/);
+});
+
+/** By WCAG 2. */
+function contrast(...colours) {
+  const linear = value => value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4;
+  const luminance = colour => [0.2126, 0.7152, 0.0722]
+    .reduce((total, weight, i) => total + weight * linear(parseInt(colour.slice(1 + 2 * i, 3 + 2 * i), 16) / 255), 0);
+  const [dark, light] = colours.map(luminance).sort((a, b) => a - b);
+  return (light + 0.05) / (dark + 0.05);
+}
+
+test('bars stand out from the ground, and names from their bars, in light and dark', () => {
+  const [light, dark] = read('page.css').split('@media').slice(0, 2)
+    .map(part => Object.fromEntries([...part.matchAll(/--([\w-]+): (#\w{6});/g)].map(([, name, colour]) => [name, colour])));
+  for (const colour of [light, { ...light, ...dark }]) {
+    for (const bar of ['succeeded', 'failed', 'running', 'cancelled']) assert.ok(contrast(colour[bar], colour.ground) >= 3, `${bar} on ${colour.ground}`);
+    for (const bar of ['succeeded', 'failed', 'running']) assert.ok(contrast(colour[bar], colour[`${bar}-ink`]) >= 4.5, `a name on ${colour[bar]}`);
+  }
 });

@@ -16,7 +16,7 @@ import java.util.List;
 
 /**
  * An observer that shows its runs in a browser while they are in progress: the page of a {@link Report}, which grows, and has a button that
- * cancels a run.
+ * cancels a run after a question.
  *
  * <pre>{@code
  * LivePage page = LivePage.open();
@@ -36,7 +36,7 @@ public final class LivePage implements Observer, AutoCloseable {
     static final String CAUSE = "cancelled on the live page";
 
     private static final OfRun NOBODY = new OfRun() {};
-    private static final Duration INTERVAL = Duration.ofMillis(200);
+    private static final Duration INTERVAL = Duration.ofMillis(50);
 
     private final PageServer server;
     private final Recorder recorder;

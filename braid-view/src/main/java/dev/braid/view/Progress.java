@@ -23,9 +23,10 @@ import java.util.List;
  * crawl: ████████░░░░░░░░░░░░ 412/1000 done, 64 running, 3 failed, 41/s, 15 s left, 524 waiting, https://example.org/a (12 s)
  * }</pre>
  *
- * <p>The progress is one line on standard error, which is redrawn in place and replaced by the result. Runs of less than 0.3 seconds show
- * none. If standard error is no terminal, nothing is printed. {@code NO_COLOR} is respected; with {@code CI} or {@code TERM=dumb}, a new
- * line is printed every few seconds instead.
+ * <p>The progress is one line on standard error, in the last row of the terminal, and at the end the result is printed. What tasks print
+ * scrolls above it. Runs of less than 0.3 seconds show none. {@code NO_COLOR} is respected. With {@code TERM=dumb}, and in a terminal whose
+ * size {@code stty} cannot tell, a new line is printed now and then instead. So it is where {@code CI} is set, also without a terminal;
+ * elsewhere nothing is printed without one.
  *
  * <p>One object serves any number of policies. Of several runs at once, the one that began first is shown.
  */
@@ -40,20 +41,22 @@ public final class Progress implements Observer {
         this.observer = observer;
     }
 
-    /** Returns an observer that shows progress on standard error, if that is a terminal. */
+    /** Returns an observer that shows progress on standard error, if that is a terminal or {@code CI} is set. */
     public static Progress toTerminal() {
-        return new Progress(ErrorTerminal.find().<Observer>map(terminal -> {
-            TerminalVariables variables = TerminalVariables.ofProcess();
-            ProgressForm form = variables.canRedraw() ? ProgressForm.REDRAWN : ProgressForm.PRINTED;
-            var format = new ProgressLine(variables.style(), variables.glyphs());
-            var view = new TerminalProgress(terminal, form, format, run -> ProgressLine.printable(run.run().name()) + ": ", System::nanoTime);
-            return new Recorder(INTERVAL, List.of(view));
-        }).orElse(new Observer() {
-            @Override
-            public OfRun observe(Run run) {
-                return NOBODY;
-            }
-        }));
+        TerminalVariables variables = TerminalVariables.ofProcess();
+        if (!ErrorTerminal.isTerminal() && !variables.isCi()) {
+            return new Progress(new Observer() {
+                @Override
+                public OfRun observe(Run run) {
+                    return NOBODY;
+                }
+            });
+        }
+        ErrorTerminal terminal = ErrorTerminal.ofProcess();
+        ProgressForm form = variables.canRedraw() && terminal.columns() > 0 ? ProgressForm.REDRAWN : ProgressForm.PRINTED;
+        var format = new ProgressLine(variables.style(), variables.glyphs());
+        var view = new TerminalProgress(terminal, form, format, run -> ProgressLine.printable(run.run().name()) + ": ", System::nanoTime);
+        return new Progress(new Recorder(INTERVAL, List.of(view)));
     }
 
     @Override

@@ -14,11 +14,12 @@ import java.nio.file.Path;
  * static final FanOut CRAWL = FanOut.limit(64).withName("crawl").withObserver(Report.toFile(Path.of("crawl.html")));
  * }</pre>
  *
- * <p>The file grows while runs are in progress, and is complete when the call returns. Reload the page to see more. If the program is
+ * <p>The file grows while runs are in progress, and is complete when the call returns. If the program is
  * killed, the report shows what happened until then, and says that it was cut off.
  *
  * <p>Tasks have the names of the strings, numbers, paths, URIs and other values of the JDK that they work on; others have the run's name and
- * a number. So the file may contain secrets, and only its owner can read it.
+ * a number. The keys of {@link dev.braid.FanOut#withLimitPer} are shown likewise. So the file may contain secrets, and only its owner
+ * can read it.
  *
  * <p>One object serves any number of policies, which share the file.
  */

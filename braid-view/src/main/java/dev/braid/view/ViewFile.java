@@ -16,7 +16,9 @@ import java.util.Objects;
 /** Creates observers that write runs to a file. */
 final class ViewFile {
 
-    private static final Duration INTERVAL = Duration.ofMillis(200);
+    /** Short, because the caller of a run waits at its end until the rest is written. */
+    private static final Duration INTERVAL = Duration.ofMillis(25);
+
     private static final System.Logger LOG = System.getLogger("dev.braid.view");
 
     private ViewFile() {}

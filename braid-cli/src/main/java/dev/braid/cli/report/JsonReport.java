@@ -4,10 +4,10 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.braid.cli.input.Line;
 import dev.braid.cli.os.Signal;
+import dev.braid.cli.output.ExcerptSink;
 import dev.braid.cli.output.ScratchSpace;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.output.Spool;
-import dev.braid.cli.output.TailSink;
 import dev.braid.cli.process.TerminationStatus;
 import dev.braid.cli.task.LineOutcome;
 import dev.braid.cli.task.TaskOutput;
@@ -126,7 +126,7 @@ public final class JsonReport implements Report {
         @Override
         public void printErrorOutput(TaskResult result, Screen target) {
             if (FailureText.isWanted(result)) {
-                target.write((toOut, toErr) -> target.printError(failures.format(result, TailSink.lastLines(err))));
+                target.write((toOut, toErr) -> target.printError(failures.format(result, ExcerptSink.lastLines(err))));
             }
         }
     }

@@ -1,13 +1,13 @@
 package dev.braid.cli.report;
 
 import dev.braid.cli.input.Line;
+import dev.braid.cli.output.ExcerptSink;
 import dev.braid.cli.output.LineSink;
 import dev.braid.cli.output.LineSink.StreamChoice;
 import dev.braid.cli.output.LiveSink;
 import dev.braid.cli.output.PieceSink;
 import dev.braid.cli.output.ScratchSpace;
 import dev.braid.cli.output.Screen;
-import dev.braid.cli.output.TailSink;
 import dev.braid.cli.process.Sink;
 import dev.braid.cli.task.TaskOutput;
 import dev.braid.cli.task.TaskResult;
@@ -53,12 +53,12 @@ public final class LineReport implements Report {
 
         private final LiveSink out;
         private final LiveSink err;
-        private final TailSink tail;
+        private final ExcerptSink tail;
 
         LineOutput(LiveSink out, LiveSink err) {
             this.out = out;
             this.err = err;
-            this.tail = new TailSink(err);
+            this.tail = new ExcerptSink(err);
         }
 
         @Override
@@ -89,7 +89,7 @@ public final class LineReport implements Report {
         @Override
         public void printErrorOutput(TaskResult result, Screen target) {
             if (FailureText.isWanted(result)) {
-                target.printError(failures.format(result, tail.lines()));
+                target.printError(failures.format(result, tail.lastLines()));
             }
         }
 

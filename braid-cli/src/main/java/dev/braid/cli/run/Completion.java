@@ -30,6 +30,9 @@ public final class Completion {
                 mapfile -t COMPREPLY < <(compgen -W '%MEMBER%' -- "$word")
                 return
               fi
+              if [[ ${COMP_WORDS[1]} == report && $word == -* ]]; then
+                mapfile -t COMPREPLY < <(compgen -W '--compare --help' -- "$word")
+              fi
               [[ ${COMP_WORDS[1]} == run ]] || return
               # Finds the command, which stands after the options and their values. bash makes a word of the = in --jobs=4.
               for ((i = 2; i < COMP_CWORD; i++)); do
@@ -77,6 +80,8 @@ public final class Completion {
               compadd -- run report member members --help --version
             elif [[ $words[2] == member && $words[CURRENT] == -* ]]; then
               compadd -- %MEMBER%
+            elif [[ $words[2] == report ]]; then
+              _arguments '--compare[show what has changed between two runs]' '*:file:_files'
             elif [[ $words[2] == run ]]; then
               shift words
               ((CURRENT--))

@@ -110,8 +110,8 @@ final class Help {
                                     U+FFFD in it, and a second field with the exact bytes,
                                     such as stdout_base64
                   --progress MODE   show progress: auto (default): a bar if standard error
-                                    is a terminal; plain: a line from time to time;
-                                    none. NO_COLOR, TERM=dumb and CI are respected
+                                    is a terminal, plain if CI is set; plain: a line from
+                                    time to time; none. NO_COLOR and TERM=dumb are respected
               -t, --verbose         print each command to standard error before it runs
             Outputs of processes that are ended with the run are not printed, except with
             --line-buffer, -u and --jsonl. Outputs that have to wait and do not fit into
@@ -181,8 +181,14 @@ final class Help {
             braid report FILE [PAGE]
 
             Writes a page, HTML, that shows a run: what ran when, what was slow, what failed
-            and why. FILE is the output of braid run --jsonl. PAGE is by default the same
-            name with .html. Only you can read it.
+            and why. FILE is the output of braid run --jsonl, or a page. PAGE is by default
+            the same name with .html. Only you can read it.
+
+              braid report --compare OLD NEW [PAGE]
+
+            shows what has changed between two such files: the tasks that fail now, are
+            slower, or are gone, and the times before and after. PAGE is by default the name
+            of NEW with -compared.html.
 
             braid run --report PAGE writes such a page at once, with the attempts of retried
             lines.

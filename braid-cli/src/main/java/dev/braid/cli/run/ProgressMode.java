@@ -2,7 +2,7 @@ package dev.braid.cli.run;
 
 /** How progress is shown. */
 enum ProgressMode {
-    /** A bar if standard error is a terminal, and a summary if it has news. */
+    /** A bar if standard error is a terminal, lines if CI is set, and a summary if it has news. */
     AUTO,
     /** A line every few seconds. */
     PLAIN,

@@ -1,17 +1,16 @@
 package dev.braid.cli.run;
 
-import dev.braid.cli.input.TextStream;
 import dev.braid.cli.os.FdFile;
-import dev.braid.cli.os.FdInput;
 import dev.braid.cli.text.Bytes;
-import dev.braid.cli.view.StoredRuns;
 import dev.braid.cli.view.ViewFile;
 import dev.braid.view.internal.file.ReportWriter;
 import java.io.IOException;
 import java.util.List;
 
-/** Implements {@code braid report}: writes the page of a run whose JSON lines were kept. */
+/** Implements {@code braid report}: writes the page of an earlier run, or one that compares two. */
 public final class ReportCommand {
+
+    private static final Bytes COMPARE = Bytes.of("--compare");
 
     private ReportCommand() {}
 
@@ -20,41 +19,63 @@ public final class ReportCommand {
         if (OptionValues.isHelp(args)) {
             return console.print(Help.REPORT);
         }
-        for (Bytes arg : args) {
-            if (arg.latin1().startsWith("-")) {
-                throw new UsageException(arg + ": there is no such option; say ./" + arg + " for a file with this name");
+        List<Bytes> files = args.stream().filter(arg -> !arg.equals(COMPARE)).toList();
+        for (Bytes file : files) {
+            if (file.latin1().startsWith("-")) {
+                throw new UsageException(file + ": there is no such option; say ./" + file + " for a file with this name");
             }
         }
-        if (args.isEmpty() || args.size() > 2) {
+        return console.print((args.contains(COMPARE) ? compare(files, console) : show(files, console)) + "\n");
+    }
+
+    /** Returns the name of the page. */
+    private static Bytes show(List<Bytes> files, Console console) throws UsageException {
+        if (files.isEmpty() || files.size() > 2) {
             throw new UsageException("say which file braid run --jsonl has written, and if you like the name of the page: braid report run.jsonl run.html");
         }
-        Bytes source = args.getFirst();
-        try (var text = new TextStream(FdInput.open(source))) {
-            var runs = new StoredRuns(text);
-            if (runs.isEmpty() && !runs.isCutOff()) {
-                throw new UsageException(source + ": has no line; write it by braid run --jsonl … > " + source);
-            }
-            Bytes page = args.size() == 2 ? args.get(1) : defaultName(source);
-            if (FdFile.isSame(source, page)) {
-                throw new UsageException(page + " is the file to be read; name another one for the page");
-            }
-            runs.writeTo(create(page, console));
-            reportLeftOut(runs, source, console);
-            return console.print(page + "\n");
-        } catch (IOException e) {
-            throw new UsageException(source + ": cannot be read: " + e.getMessage());
+        try (var run = StoredFile.open(files.getFirst())) {
+            Bytes page = files.size() == 2 ? files.getLast() : defaultName(files, "braid report ", ".html");
+            requireOther(page, files.subList(0, 1));
+            run.writeTo(create(page, console), console);
+            return page;
         }
     }
 
-    private static Bytes defaultName(Bytes source) throws UsageException {
-        if (source.latin1().startsWith("/dev/")) {
-            throw new UsageException("name the page, too: braid report " + source + " run.html");
+    private static Bytes compare(List<Bytes> files, Console console) throws UsageException {
+        if (files.size() < 2 || files.size() > 3) {
+            throw new UsageException("--compare: say the old run, the new one, and if you like the name of the page: "
+                    + "braid report --compare old.jsonl new.jsonl changes.html");
         }
-        Bytes page = new Bytes(source.latin1().replaceFirst("\\.jsonl?$", "") + ".html");
+        try (var before = StoredFile.open(files.get(0)); var after = StoredFile.open(files.get(1))) {
+            Bytes page = files.size() == 3 ? files.getLast() : defaultName(files, "braid report --compare ", "-compared.html");
+            requireOther(page, files.subList(0, 2));
+            ReportWriter writer = create(page, console);
+            writer.beginCompared(files.get(0).text());
+            before.writeTo(writer, console);
+            writer.beginCompared(files.get(1).text());
+            after.writeTo(writer, console);
+            return page;
+        }
+    }
+
+    /** Returns the name of the last source with another ending. */
+    private static Bytes defaultName(List<Bytes> sources, String command, String ending) throws UsageException {
+        String typed = command + Bytes.join(sources);
+        if (sources.getLast().latin1().startsWith("/dev/")) {
+            throw new UsageException("name the page, too: " + typed + " run" + ending);
+        }
+        Bytes page = new Bytes(sources.getLast().latin1().replaceFirst("\\.(jsonl?|html)$", "") + ending);
+        requireOther(page, sources);
         if (FdFile.exists(page)) {
-            throw new UsageException(page + " exists already; to replace it, say braid report " + source + " " + page);
+            throw new UsageException(page + " exists already; to replace it, say " + typed + " " + page);
         }
         return page;
+    }
+
+    private static void requireOther(Bytes page, List<Bytes> sources) throws UsageException {
+        if (sources.stream().anyMatch(source -> FdFile.isSame(source, page))) {
+            throw new UsageException(page + " is the file to be read; name another one for the page");
+        }
     }
 
     private static ReportWriter create(Bytes page, Console console) throws UsageException {
@@ -62,16 +83,6 @@ public final class ReportCommand {
             return new ReportWriter(new ViewFile(page), failure -> console.printError("braid report: " + page + " is incomplete: " + failure.getMessage()));
         } catch (IOException e) {
             throw new UsageException(page + ": cannot be written: " + e.getMessage());
-        }
-    }
-
-    private static void reportLeftOut(StoredRuns runs, Bytes source, Console console) {
-        if (runs.leftOut() > 0) {
-            String lines = runs.leftOut() == 1 ? "a line cannot be read, and is" : runs.leftOut() + " lines cannot be read, and are";
-            console.printError("braid report: " + source + ": " + lines + " left out");
-        }
-        if (runs.isCutOff()) {
-            console.printError("braid report: " + source + ": the last line is cut off, and is left out");
         }
     }
 }

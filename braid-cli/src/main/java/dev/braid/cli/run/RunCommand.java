@@ -135,7 +135,7 @@ public final class RunCommand {
                 RunViews _ = views) {
             Report report = files.withResultFiles(report(scratch));
             RunCanceller canceller = new RunCanceller(console, screen, processes, runner, scratch);
-            progressForm().ifPresent(form -> views.addProgress(form, console));
+            progressForm().ifPresent(form -> views.addProgress(form, options.output().delivery(), console));
             views.open(options.views(), canceller);
             files.openJobLog(); // last, because this empties the file
             return runLines(template, input, runner, report, files, canceller);
@@ -270,7 +270,9 @@ public final class RunCommand {
     private Optional<ProgressForm> progressForm() {
         boolean isInputTyped = options.sources().hasStandardInput() && console.terminals().in();
         return switch (options.output().progress()) {
-            case AUTO -> console.canDraw() && !isInputTyped ? Optional.of(ProgressForm.REDRAWN) : Optional.empty();
+            case AUTO -> console.terminalVariables().isCi()
+                    ? Optional.of(ProgressForm.PRINTED)
+                    : console.canDraw() && !isInputTyped ? Optional.of(ProgressForm.REDRAWN) : Optional.empty();
             case PLAIN -> Optional.of(ProgressForm.PRINTED);
             case NONE -> Optional.empty();
         };

@@ -40,13 +40,16 @@ final class RunViews implements AutoCloseable {
     }
 
     /** Shows progress in this form. */
-    void addProgress(ProgressForm form, Console console) {
+    void addProgress(ProgressForm form, Delivery delivery, Console console) {
         var terminal = new TerminalProgress(
                 new ScreenStatus(screen, console.columns()),
                 form,
                 new ProgressLine(console.style(), console.terminalVariables().glyphs()),
                 _ -> form == ProgressForm.PRINTED ? "braid run: " : "",
                 System::nanoTime);
+        if (delivery == Delivery.ORDERED) {
+            terminal.watchOrder();
+        }
         progress = Optional.of(terminal);
         views.add(terminal);
     }

@@ -10,6 +10,7 @@ import dev.braid.cli.process.TerminationStatus;
 import dev.braid.cli.task.ProcessRunner.ProcessEnd;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.DurationText;
+import dev.braid.cli.text.ShellQuoter;
 import dev.braid.cli.trace.Trace;
 import java.io.IOException;
 import java.time.Instant;
@@ -186,11 +187,21 @@ public final class LineRunner {
 
         private TaskResult result(LineOutcome outcome, @Nullable TerminationStatus termination, String problem) {
             TaskResult result = new TaskResult(line.withoutInput(), template, number, slot, start, Instant.now(), outcome, termination, problem, outputBytes, output);
-            taskTrace.onEnd(result);
+            taskTrace.onEnd(result, this::commandForShell);
             if (outcome.isFailure()) {
                 onFailure();
             }
             return result;
+        }
+
+        /** Returns the command that runs the line again; empty if the line has none. */
+        private String commandForShell() {
+            if (!line.problem().isEmpty()) {
+                return "";
+            }
+            String command = ShellQuoter.quote(template.fill(line, slot));
+            return folder.map(name -> "(cd -- " + ShellQuoter.quote(name.fillText(line, slot)) + " && " + command + ")").orElse(command)
+                    + (line.standardInput().size() == 0 ? "" : " # with block " + line.number() + " as standard input");
         }
     }
 }

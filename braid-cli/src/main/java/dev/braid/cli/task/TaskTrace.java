@@ -1,7 +1,7 @@
 package dev.braid.cli.task;
 
 import dev.braid.cli.os.Signal;
-import dev.braid.cli.output.TailSink;
+import dev.braid.cli.output.ExcerptSink;
 import dev.braid.cli.process.Sink;
 import dev.braid.cli.process.TerminationStatus;
 import dev.braid.cli.text.Bytes;
@@ -10,12 +10,14 @@ import dev.braid.cli.trace.EndedProcess.Failure;
 import dev.braid.cli.trace.EndedProcess.Result;
 import dev.braid.cli.trace.EndedProcess.StartedProcess;
 import dev.braid.cli.trace.Trace;
+import dev.braid.cli.trace.Transcript;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 
-/** Reports one task to the trace of the run. Keeps the last lines of its output if tracing is enabled. */
+/** Reports one task to the trace of the run. Keeps an excerpt of its output if tracing is enabled. */
 public final class TaskTrace {
 
     private final Trace trace;
@@ -25,8 +27,8 @@ public final class TaskTrace {
 
     TaskTrace(Trace trace, TaskOutput output) {
         this.trace = trace;
-        this.out = trace.isEnabled() ? new TailSink(output.out()) : output.out();
-        this.err = trace.isEnabled() ? new TailSink(output.err()) : output.err();
+        this.out = trace.isEnabled() ? new ExcerptSink(output.out()) : output.out();
+        this.err = trace.isEnabled() ? new ExcerptSink(output.err()) : output.err();
     }
 
     Sink out() {
@@ -47,18 +49,28 @@ public final class TaskTrace {
         }
     }
 
-    void onEnd(TaskResult result) {
-        if (trace.isEnabled()) {
-            trace.processEnded(toEndedProcess(result, startedProcess, result.outcome().isFailure() ? lastLines() : List.of()));
+    /** @param command returns the command that runs the line again */
+    void onEnd(TaskResult result, Supplier<String> command) {
+        if (!(out instanceof ExcerptSink output && err instanceof ExcerptSink errors)) {
+            return;
         }
+        trace.processEnded(result.outcome() == LineOutcome.OK
+                ? toEndedProcess(result, startedProcess, List.of(), Transcript.NONE)
+                : toEndedProcess(result, startedProcess, lastLines(errors, output), new Transcript(command.get(), errors.text(), output.text())));
     }
 
-    /** Returns the data that is still known after the task: all but the last lines of output. */
+    private static List<String> lastLines(ExcerptSink errors, ExcerptSink output) {
+        List<String> lines = errors.lastLines();
+        return lines.isEmpty() ? output.lastLines() : lines;
+    }
+
+    /** Returns the data that is still known after the task: all but its output. */
     public static EndedProcess toEndedProcess(TaskResult result) {
-        return toEndedProcess(result, Optional.empty(), List.of());
+        return toEndedProcess(result, Optional.empty(), List.of(), Transcript.NONE);
     }
 
-    private static EndedProcess toEndedProcess(TaskResult result, Optional<StartedProcess> startedProcess, List<String> lastLines) {
+    private static EndedProcess toEndedProcess(
+            TaskResult result, Optional<StartedProcess> startedProcess, List<String> lastLines, Transcript transcript) {
         Optional<TerminationStatus> termination = result.terminationIfAny();
         return new EndedProcess(
                 result.line().number(),
@@ -67,7 +79,8 @@ public final class TaskTrace {
                 termination.filter(e -> !e.isBySignal()).map(e -> OptionalInt.of(e.exitStatus())).orElse(OptionalInt.empty()),
                 termination.filter(TerminationStatus::isBySignal).map(e -> Signal.name(e.signal())),
                 result(result.outcome()),
-                result.outcome().isFailure() ? Optional.of(failure(result, lastLines)) : Optional.empty());
+                result.outcome().isFailure() ? Optional.of(failure(result, lastLines)) : Optional.empty(),
+                transcript);
     }
 
     private static Result result(LineOutcome outcome) {
@@ -87,14 +100,5 @@ public final class TaskTrace {
             message = "timed out";
         }
         return new Failure(type, message, result.problem(), lastLines);
-    }
-
-    private List<String> lastLines() {
-        List<String> lines = lines(err);
-        return lines.isEmpty() ? lines(out) : lines;
-    }
-
-    private static List<String> lines(Sink sink) {
-        return sink instanceof TailSink tail ? tail.lines() : List.of();
     }
 }

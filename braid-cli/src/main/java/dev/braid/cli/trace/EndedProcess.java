@@ -13,6 +13,7 @@ import java.util.OptionalInt;
  * @param signal the signal that ended the process, such as {@code SIGKILL}
  * @param result the result of the line
  * @param failure the details if the line failed
+ * @param transcript {@link Transcript#NONE} if the line has succeeded, or if the trace must not contain the command
  */
 public record EndedProcess(
         long lineNumber,
@@ -21,7 +22,15 @@ public record EndedProcess(
         OptionalInt status,
         Optional<String> signal,
         Result result,
-        Optional<Failure> failure) {
+        Optional<Failure> failure,
+        Transcript transcript) {
+
+    /** Creates one without a transcript. */
+    public EndedProcess(
+            long lineNumber, List<String> command, Optional<StartedProcess> started, OptionalInt status, Optional<String> signal, Result result,
+            Optional<Failure> failure) {
+        this(lineNumber, command, started, status, signal, result, failure, Transcript.NONE);
+    }
 
     /**
      * Returns a copy without the text of the command, which may contain secrets. Drops the detail of a failure as well unless the process

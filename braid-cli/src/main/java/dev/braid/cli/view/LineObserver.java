@@ -5,6 +5,7 @@ import dev.braid.Outcome;
 import dev.braid.Propagator;
 import dev.braid.cli.input.Line;
 import dev.braid.cli.trace.EndedProcess;
+import dev.braid.cli.trace.EndedProcess.Failure;
 import dev.braid.cli.trace.EndedRun;
 import dev.braid.view.internal.model.RecordedAttempt;
 import dev.braid.view.internal.model.RecordedRun;
@@ -65,7 +66,7 @@ final class LineObserver implements Observer {
     void processEnded(EndedProcess process) {
         LineTask line = CURRENT.get();
         if (line != null) {
-            line.process = process;
+            line.finish(process);
         }
     }
 
@@ -120,9 +121,19 @@ final class LineObserver implements Observer {
         }
 
         void begin() {
-            recorded.begin();
-            if (attempt != null) {
+            if (attempt == null) {
+                recorded.begin();
+            } else {
                 attempt.begin();
+            }
+        }
+
+        void finish(EndedProcess ended) {
+            process = ended;
+            if (attempt == null) {
+                recorded.finish();
+            } else {
+                attempt.finish();
             }
         }
 
@@ -144,7 +155,9 @@ final class LineObserver implements Observer {
 
                 @Override
                 public void ended(Outcome<?> outcome) {
-                    recordedAttempt.ended(toReportedOutcome(outcome));
+                    if (process != null) { // otherwise the run was stopped before anything was started
+                        recordedAttempt.ended(toReportedOutcome(process, outcome));
+                    }
                 }
             };
         }
@@ -156,21 +169,20 @@ final class LineObserver implements Observer {
 
         @Override
         public void ended(Outcome<?> outcome, Duration elapsed) {
-            if (process != null) { // otherwise the run was stopped before anything was started
-                recorded.ended(toReportedOutcome(outcome), elapsed);
+            if (process != null) {
+                recorded.ended(toReportedOutcome(process, outcome), elapsed);
             }
         }
 
-        private Outcome<?> toReportedOutcome(Outcome<?> outcome) {
-            EndedProcess ended = process;
-            if (ended == null) {
-                return outcome;
-            }
+        private Outcome<?> toReportedOutcome(EndedProcess ended, Outcome<?> outcome) {
             int attempts = Math.max(1, outcome.attempts());
             return switch (ended.result()) {
                 case SUCCESS -> new Outcome.Success<>(text, attempts);
-                case FAILURE -> new Outcome.Failure<>(new ProcessFailure(ended.failure().orElseThrow(), text), attempts);
-                case CANCELLED -> new Outcome.Cancelled<>(new StopReason("the run was stopped"), Optional.empty(), attempts);
+                case FAILURE -> {
+                    Failure failure = ended.failure().orElseThrow();
+                    yield new Outcome.Failure<>(new ProcessFailure(failure.message(), failure.detail(), ended.transcript()), attempts);
+                }
+                case CANCELLED -> ProcessFailure.cancelled(ended.transcript(), attempts);
             };
         }
     }

@@ -1,33 +1,42 @@
 package dev.braid.cli.view;
 
-import dev.braid.cli.trace.EndedProcess.Failure;
+import dev.braid.Outcome;
+import dev.braid.cli.trace.Transcript;
 import dev.braid.view.internal.model.FailureDetails;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
 /**
- * The failure of a process, as views show it: the exit status, the last line of its output and, as details, the lines before. In the message,
- * {} stands for the input line, so that failures that differ only in that have one cause.
+ * The end of a process that has failed or was cancelled, as views show it. Its message is the line that says what went wrong;
+ * a process that was ended from outside has not said that.
  */
 final class ProcessFailure extends Exception implements FailureDetails {
 
     private static final long serialVersionUID = 1;
 
+    /** Nobody copies a longer one, and each failure has its own. */
+    private static final int MAX_COMMAND_LENGTH = 16_000;
+
     private final String kind;
     private final String detail;
+    private final String command;
 
-    ProcessFailure(Failure failure, String line) {
-        super(withPlaceholder(message(failure), line), null, false, false);
-        this.kind = failure.message();
-        this.detail = String.join("\n", failure.lastLines());
+    /**
+     * Creates a failure.
+     *
+     * @param kind such as the exit status
+     * @param problem what the command itself knows about it; empty if nothing
+     */
+    ProcessFailure(String kind, String problem, Transcript transcript) {
+        super(problem.isEmpty() && kind.startsWith("exit status") ? FailureLine.of(transcript.errors(), transcript.output()) : problem, null, false, false);
+        boolean hasBoth = !transcript.errors().isEmpty() && !transcript.output().isEmpty();
+        this.kind = kind;
+        this.detail = transcript.errors() + (hasBoth ? "\n\n[standard output]\n" : "") + transcript.output();
+        this.command = transcript.command().length() > MAX_COMMAND_LENGTH ? "" : transcript.command();
     }
 
-    private static String message(Failure failure) {
-        return !failure.detail().isEmpty() || failure.lastLines().isEmpty() ? failure.detail() : failure.lastLines().getLast();
-    }
-
-    /** Replaces the line where it is not a part of a word. */
-    private static String withPlaceholder(String message, String line) {
-        return line.isEmpty() ? message : message.replaceAll("(?<![\\p{L}\\p{N}])" + Pattern.quote(line) + "(?![\\p{L}\\p{N}])", "{}");
+    /** Returns the outcome of a process that was ended with its run. */
+    static Outcome<?> cancelled(Transcript transcript, int attempts) {
+        return new Outcome.Cancelled<>(new StopReason("the run was stopped"), Optional.of(new ProcessFailure("cancelled", "", transcript)), attempts);
     }
 
     @Override
@@ -38,5 +47,10 @@ final class ProcessFailure extends Exception implements FailureDetails {
     @Override
     public String detail() {
         return detail;
+    }
+
+    @Override
+    public String command() {
+        return command;
     }
 }

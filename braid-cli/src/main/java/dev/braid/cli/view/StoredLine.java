@@ -2,9 +2,11 @@ package dev.braid.cli.view;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.braid.cli.output.TailSink;
+import dev.braid.Outcome;
+import dev.braid.cli.output.ExcerptSink;
 import dev.braid.cli.text.Bytes;
-import dev.braid.cli.trace.EndedProcess.Failure;
+import dev.braid.cli.text.ShellQuoter;
+import dev.braid.cli.trace.Transcript;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -12,6 +14,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,9 +33,9 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
     /**
      * The process of a line.
      *
-     * @param failure empty if the line has not failed
+     * @param result how it ended
      */
-    record StoredProcess(long start, long end, int slot, Optional<Failure> failure) {
+    record StoredProcess(long start, long end, int slot, Outcome<?> result) {
 
         Duration duration() {
             return Duration.ofNanos(end - start);
@@ -58,8 +61,9 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
         String queued = "";
         String start = "";
         String end = "";
-        var out = new TailSink((_, _) -> {});
-        var err = new TailSink((_, _) -> {});
+        List<Bytes> command = List.of();
+        var out = new ExcerptSink((_, _) -> {});
+        var err = new ExcerptSink((_, _) -> {});
         String field = "";
         if (!json.isExpectedStartObjectToken()) {
             throw new IllegalArgumentException("no object");
@@ -74,6 +78,8 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
                 case "seq" -> number = json.getLongValue();
                 case "slot" -> slot = json.getIntValue();
                 case "input" -> text = json.getText();
+                case "argv" -> command = readWords(json, word -> Bytes.of(word.getText()));
+                case "argv_base64" -> command = readWords(json, word -> Bytes.of(word.getBinaryValue(), 0, word.getBinaryValue().length));
                 case "outcome" -> outcome = json.getText();
                 case "problem" -> problem = json.getText();
                 case "exit" -> ending = "exit status " + json.getIntValue();
@@ -89,26 +95,46 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
         if (number < 0 || outcome.isEmpty() || queued.isEmpty() || start.isEmpty() != end.isEmpty()) {
             throw new IllegalArgumentException("a field is missing");
         }
-        Optional<Failure> failure = switch (outcome) {
-            case "timeout" -> Optional.of(new Failure("", "timed out", problem, lastLines(out, err)));
-            case "failed" -> Optional.of(new Failure("", ending, problem, lastLines(out, err)));
-            default -> Optional.empty();
+        Outcome<?> result = switch (outcome) {
+            case "timeout", "failed" -> new Outcome.Failure<>(
+                    new ProcessFailure(outcome.equals("failed") ? ending : "timed out", problem, transcript(command, err, out)), 1);
+            case "cancelled" -> ProcessFailure.cancelled(transcript(command, err, out), 1);
+            default -> new Outcome.Success<>(text, 1);
         };
-        Optional<StoredProcess> process = start.isEmpty() ? Optional.empty() : Optional.of(new StoredProcess(nanos(start), nanos(end), slot, failure));
+        Optional<StoredProcess> process = start.isEmpty() ? Optional.empty() : Optional.of(new StoredProcess(nanos(start), nanos(end), slot, result));
         return new StoredLine(number, Bytes.of(text).toString(), outcome, nanos(queued), process);
     }
 
     /** Adds a text, or the next part of it. Outputs of successes are not needed, and not even decoded. */
-    private static void addOutput(JsonParser json, String outcome, TailSink tail) throws IOException {
+    private static void addOutput(JsonParser json, String outcome, ExcerptSink excerpt) throws IOException {
         if (!outcome.equals("ok")) {
             byte[] bytes = json.getText().getBytes(StandardCharsets.UTF_8);
-            tail.accept(bytes, bytes.length);
+            excerpt.accept(bytes, bytes.length);
         }
     }
 
-    private static List<String> lastLines(TailSink out, TailSink err) {
-        List<String> lines = err.lines();
-        return lines.isEmpty() ? out.lines() : lines;
+    private static Transcript transcript(List<Bytes> command, ExcerptSink err, ExcerptSink out) {
+        return new Transcript(ShellQuoter.quote(command), err.text(), out.text());
+    }
+
+    private interface WordReader {
+
+        Bytes read(JsonParser word) throws IOException;
+    }
+
+    /** Reads an array of strings. */
+    private static List<Bytes> readWords(JsonParser json, WordReader reader) throws IOException {
+        List<Bytes> words = new ArrayList<>();
+        if (!json.isExpectedStartArrayToken()) {
+            throw new IllegalArgumentException("no array");
+        }
+        while (json.nextToken() == JsonToken.VALUE_STRING) {
+            words.add(reader.read(json));
+        }
+        if (json.currentToken() != JsonToken.END_ARRAY) {
+            throw new IllegalArgumentException("no string");
+        }
+        return words;
     }
 
     /** Parses what {@link Instant#toString} prints. {@link Instant#parse} alone would take half of the time for a file. */

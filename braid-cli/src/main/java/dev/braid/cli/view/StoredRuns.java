@@ -3,8 +3,6 @@ package dev.braid.cli.view;
 import dev.braid.Observer.End;
 import dev.braid.Observer.Run;
 import dev.braid.Observer.Summary;
-import dev.braid.Outcome;
-import dev.braid.cli.view.StoredLine.StoredProcess;
 import dev.braid.view.internal.log.LineSink;
 import dev.braid.view.internal.log.RunLog;
 import dev.braid.view.internal.model.Replay;
@@ -85,19 +83,14 @@ public final class StoredRuns {
             outcomes.merge(line.outcome(), 1L, Long::sum);
             line.process().ifPresentOrElse(process -> {
                 now = Math.max(now, process.end());
-                run.addEnded(line.number(), line.text(), process.slot() - 1, process.start(), outcome(line, process), process.duration());
+                run.addEnded(line.number(), line.text(), process.slot() - 1, process.start(), process.result(), process.duration());
             }, run::addNotStarted);
         }
-        run.end(summary(outcomes, Duration.ofNanos(now - begin)));
-    }
-
-    private static Outcome<?> outcome(StoredLine line, StoredProcess process) {
-        if (line.outcome().equals("cancelled")) {
-            return new Outcome.Cancelled<>(new StopReason("cancelled"), Optional.empty(), 1);
+        if (next.isEmpty() && isCutOff()) {
+            run.breakOff();
+        } else {
+            run.end(summary(outcomes, Duration.ofNanos(now - begin)));
         }
-        return process.failure()
-                .<Outcome<?>>map(failure -> new Outcome.Failure<>(new ProcessFailure(failure, line.text()), 1))
-                .orElse(new Outcome.Success<>(line.text(), 1));
     }
 
     private static Summary summary(Map<String, Long> outcomes, Duration elapsed) {

@@ -3,7 +3,9 @@ package dev.braid.cli.run;
 import static dev.braid.cli.run.Numbers.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,10 +43,24 @@ class ProgressModeTest {
     }
 
     @Test
-    void CI_gets_a_summary_and_no_bar() throws UsageException {
-        String err = Command.reading("0.4\n0.4\n").atTerminal().with("CI", "true").run("-j", "1", "sleep").err();
+    void CI_gets_plain_lines_and_a_summary_with_or_without_a_terminal() throws Exception {
+        String withoutTerminal = untilSeen("running", "1\n").with("CI", "true").run("sh", "-c", wait).err();
+        Files.delete(folder.resolve("seen"));
+        String atTerminal = untilSeen("running", "1\n").atTerminal().with("CI", "true").run("sh", "-c", wait).err();
 
-        assertThat(err).doesNotContain("running").contains("braid run: 2 done in");
+        assertThat(List.of(withoutTerminal, atTerminal))
+                .allSatisfy(err -> assertThat(err).startsWith("braid run: 0/1 done, 1 running").contains("1 done in").doesNotContain("\r"));
+    }
+
+    @Test
+    void ordered_output_says_which_line_holds_it_back_and_which_have_failed_meanwhile() throws UsageException {
+        String script = "case $1 in slow) " + wait + ";; bad) echo no disk >&2; exit 3;; esac";
+
+        String err = untilSeen("outputs wait", "slow\nbad\ngood\n").run("-k", "-j", "3", "--progress", "plain", "sh", "-c", script, "_").err();
+
+        assertThat(err).containsSubsequence(
+                "braid run: bad has failed, exit status 3: no disk (its output follows in order)\n", "\nno disk\nbraid run: line 2")
+                .contains("2 outputs wait for slow (");
     }
 
     @Test
@@ -63,9 +79,9 @@ class ProgressModeTest {
 
     @Test
     void plain_progress_is_a_line_now_and_then() throws UsageException {
-        String err = untilSeen("running\n", "1\n").run("--progress", "plain", "sh", "-c", wait).err();
+        String err = untilSeen("running", "1\n").run("--progress", "plain", "sh", "-c", wait).err();
 
-        assertThat(err).startsWith("braid run: 0/1 done, 1 running\n").contains("braid run: 1 done in").doesNotContain(ESCAPE);
+        assertThat(err).startsWith("braid run: 0/1 done, 1 running, time left unknown\n").contains("braid run: 1 done in").doesNotContain(ESCAPE);
     }
 
     @Test

@@ -85,19 +85,59 @@ class ViewsTest {
     }
 
     @Test
-    void a_failed_line_has_its_last_output_and_those_alike_one_cause() throws Exception {
+    void failed_lines_that_print_alike_have_one_cause() throws Exception {
         Command.reading(numbers(1, 30)).run(command(List.of("-k", "--report", page.toString()), TENTH_FAILS));
 
         assertThat(log())
                 .containsOnlyOnce("\"kind\":")
-                .contains("\"kind\":\"exit status 3\",\"text\":\"no {}\",\"detail\":\"no ");
+                .contains("\"kind\":\"exit status 3\",\"text\":\"no ", "\"pattern\":\"no …\"");
     }
 
     @Test
-    void a_retried_line_has_its_attempts() throws Exception {
+    void a_failed_line_is_titled_by_its_exception_and_has_both_outputs_whole_without_colours() throws Exception {
+        String script = "echo starting; { printf '\\033[31ma.DbException: locked\\033[0m\\n'; yes '\tat a.Db.run(Db.java:9)' | head -200; } >&2; exit 1";
+        String lines = Command.reading("a\n").run("--jsonl", "--report", page.toString(), "sh", "-c", script).out();
+        String expected = "\"text\":\"a.DbException: locked\",\"detail\":\"a.DbException: locked" + "\\n\\tat a.Db.run(Db.java:9)".repeat(200)
+                + "\\n\\n[standard output]\\nstarting\"";
+
+        assertThat(log()).contains(expected);
+        report(store(lines, StandardCharsets.UTF_8), page);
+        assertThat(log()).as("of the JSON lines").contains(expected);
+    }
+
+    @Test
+    void a_line_that_was_killed_is_not_titled_by_what_it_last_printed() throws Exception {
+        Command.reading("a\n").run("--report", page.toString(), "sh", "-c", "echo connected; kill -KILL $$");
+
+        assertThat(log()).contains("\"kind\":\"ended by SIGKILL\",\"text\":\"\",\"detail\":\"connected\"");
+    }
+
+    @Test
+    void a_failed_line_has_the_command_that_runs_it_again() throws Exception {
+        String lines = Command.reading("a $b\n").run("--jsonl", "--report", page.toString(), "false").out();
+        assertThat(log()).contains("\"command\":\"false 'a $b'\"");
+
+        report(store(lines, StandardCharsets.UTF_8), page);
+        assertThat(log()).as("of the JSON lines").contains("\"command\":\"false 'a $b'\"");
+
+        Command.reading("a\n").run("--wd", folder + "/{}", "--report", page.toString(), "false");
+        assertThat(log()).contains("\"command\":\"(cd -- " + folder + "/a && false a)\"");
+    }
+
+    @Test
+    void a_cancelled_line_has_what_it_had_printed() throws Exception {
+        String script = "if [ $1 = hangs ]; then echo locking; touch $2; exec sleep 1000; fi; until [ -e $2 ]; do sleep 0.01; done; exit 1";
+
+        Command.reading("hangs\nfails\n").run("-j", "2", "--report", page.toString(), "sh", "-c", script, "_", "{}", folder + "/begun");
+
+        assertThat(log()).contains(",2,\"hangs\",{\"detail\":\"locking\",\"command\":\"sh -c ");
+    }
+
+    @Test
+    void a_retried_line_has_its_attempts_with_their_cause() throws Exception {
         Command.reading("10\n").run(command(List.of("-k", "--retries", "3", "--report", page.toString()), TENTH_FAILS));
 
-        assertThat(log()).containsPattern("\"attempts\":\\[(\\[\\d+,\\d+,1,0],?){3}]");
+        assertThat(log()).containsPattern("\"attempts\":\\[(\\[\\d+,\\d+,1,0,1],?){3}]");
     }
 
     @Test
@@ -108,7 +148,7 @@ class ViewsTest {
         Command.reading("1\n").run("--report", page.toString(), "--trace", trace.toString(), "true");
 
         assertThat(Files.getPosixFilePermissions(page)).hasToString("[OWNER_READ, OWNER_WRITE]").isEqualTo(Files.getPosixFilePermissions(trace));
-        assertThat(Files.readString(trace)).startsWith("[\n{\"ph\":\"M\"").endsWith("\n]\n").contains("\"name\":\"1\",\"cat\":\"task\"");
+        assertThat(Files.readString(trace)).startsWith("[\n{\"ph\":\"M\"").endsWith("\n]\n").contains("\"name\":\"1\"", "\"cat\":\"task\"");
     }
 
     @Test
@@ -197,7 +237,7 @@ class ViewsTest {
 
         assertThat(report(store(lines, StandardCharsets.UTF_8)).out()).isEqualTo(page + "\n");
 
-        assertThat(log()).contains("\"succeeded\":54,\"failed\":6,\"cancelled\":0,\"notStarted\":0}", "\"text\":\"no {}\"");
+        assertThat(log()).contains("\"succeeded\":54,\"failed\":6,\"cancelled\":0,\"notStarted\":0}", "\"pattern\":\"no …\"");
         assertThat(List.of(tasks(0), tasks(1))).containsExactly(54L, 6L);
         assertThatThrownBy(() -> report(folder.resolve("run.jsonl"))).hasMessageContaining("run.html exists already; to replace it, say braid report");
         assertThat(report(folder.resolve("run.jsonl"), page).status()).isZero();
@@ -235,12 +275,12 @@ class ViewsTest {
     }
 
     @Test
-    void a_file_that_was_cut_off_in_its_first_line_is_an_empty_run() throws Exception {
+    void a_file_that_was_cut_off_in_its_first_line_is_a_run_without_tasks_and_without_an_end() throws Exception {
         Command.Result result = report(store(Command.reading("a\n").run("--jsonl", "echo").out().substring(0, 20), StandardCharsets.UTF_8));
 
         assertThat(result.status()).isZero();
         assertThat(result.err()).contains("run.jsonl: the last line is cut off, and is left out");
-        assertThat(log()).contains("\"succeeded\":0,\"failed\":0");
+        assertThat(log()).contains("\"began\"").doesNotContain("\"end");
     }
 
     @Test
@@ -259,6 +299,43 @@ class ViewsTest {
 
         assertThatThrownBy(() -> report(file)).hasMessage(file + ": cannot be read: its object 1 is not from braid run --jsonl");
         assertThat(page).doesNotExist();
+    }
+
+    // Two runs side by side
+
+    private static Command.Result compare(Path... files) throws UsageException {
+        return report(Stream.concat(Stream.of(Path.of("--compare")), Stream.of(files)).toArray(Path[]::new));
+    }
+
+    @Test
+    void a_comparison_has_the_data_of_both_runs_whether_they_are_JSON_lines_or_a_report() throws Exception {
+        Path old = store(Command.reading("gone\n").run("--jsonl", "true").out(), StandardCharsets.UTF_8);
+        Command.reading("comes\n").run("--report", page.toString(), "false");
+        String reported = log().replace("</script>\n", "");
+        Files.writeString(page, Files.readString(page).replace("\n", "\r\n") + "{\"run\":1,\"x\":\"</script><b>\"}\n");
+        Path compared = folder.resolve("run-compared.html");
+
+        assertThat(compare(old, page).out()).isEqualTo(compared + "\n");
+
+        assertThat(Files.readString(compared))
+                .containsSubsequence("{\"file\":\"" + old + "\"}\n{\"braid\":1", "\"gone\"", "{\"file\":\"" + page + "\"}\n" + reported)
+                .doesNotContain("</script><b>");
+        assertThat(Files.getPosixFilePermissions(compared)).hasToString("[OWNER_READ, OWNER_WRITE]");
+        assertThatThrownBy(() -> compare(old, page)).hasMessageEndingWith("to replace it, say braid report --compare " + old + " " + page + " " + compared);
+        assertThatThrownBy(() -> compare(old, compared, folder.resolve("x"))).hasMessage(compared + ": cannot be read: it is a page, but not the report of one run");
+    }
+
+    @Test
+    void a_comparison_names_a_wrong_file_before_it_replaces_its_page() throws Exception {
+        Path lines = store(Command.reading("a\n").run("--jsonl", "true").out(), StandardCharsets.UTF_8);
+        Path other = Files.writeString(folder.resolve("other.html"), "<!DOCTYPE html>\n<p>hello");
+        Files.writeString(page, "earlier");
+
+        assertThatThrownBy(() -> compare(lines)).hasMessageStartingWith("--compare: say the old run, the new one");
+        assertThatThrownBy(() -> compare(lines, folder.resolve("missing"), page)).hasMessageStartingWith(folder + "/missing: cannot be read");
+        assertThatThrownBy(() -> compare(other, lines, page)).hasMessageStartingWith(other + ": cannot be read: it is a page, but not the report");
+        assertThatThrownBy(() -> compare(lines, lines, lines)).hasMessageStartingWith(lines + " is the file to be read");
+        assertThat(page).hasContent("earlier");
     }
 
     @Test

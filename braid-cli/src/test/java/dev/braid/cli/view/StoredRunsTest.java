@@ -75,6 +75,7 @@ class StoredRunsTest {
     void a_file_that_was_cut_off_anywhere_has_all_whole_lines() throws Exception {
         byte[] whole = (String.join("\n", LINES) + "\n").getBytes(StandardCharsets.UTF_8);
         List<String> expected = List.of("", "1 0 0 0", "1 1 0 0", "1 1 1 0", "1 1 1 1");
+        List<String> tasks = List.of("[1,0,", "[2,1,", "[3,0,");
 
         for (int length = 0; length <= whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);
@@ -84,7 +85,8 @@ class StoredRunsTest {
 
             StoredRuns runs = read(cut);
 
-            assertThat(String.join("", counts())).as(text).isEqualTo(expected.get(lines));
+            assertThat(String.join("", counts())).as(text).isEqualTo(isBetweenLines ? expected.get(lines) : ""); // a run that was cut off has no end
+            assertThat(tasks.stream().filter(String.join("", log)::contains)).as(text).hasSize(Math.min(lines, tasks.size()));
             assertThat(runs.isCutOff()).as(text).isEqualTo(!isBetweenLines);
             assertThat(runs.leftOut()).as(text).isZero();
         }
@@ -129,7 +131,7 @@ class StoredRunsTest {
     void tasks_keep_their_slots_as_lanes_in_any_order() throws Exception {
         read(LINES.get(2) + "\n" + LINES.get(0) + "\n" + LINES.get(1));
 
-        assertThat(log).anyMatch(line -> line.contains("\"ended\":[[3,0,46352,0,2,\"c\"],[1,0,22558,23288,0,\"é 😀\"],[2,1,24998,20906,1,\"\\\\x1b[1m\",{\"cause\":1}]]"));
+        assertThat(log).anyMatch(line -> line.contains("\"ended\":[[3,0,46352,0,2,\"c\",{\"command\":\"sh\"}],[1,0,22558,23288,0,\"é 😀\"],[2,1,24998,20906,1,\"\\\\x1b[1m\",{\"cause\":1,\"command\":\"sh\"}]]"));
     }
 
     @Test
@@ -139,7 +141,7 @@ class StoredRunsTest {
         read(LINES.get(1).replace("not \\u0007 found €", output + "the end") + "\n" + line(3));
 
         assertThat(counts()).containsExactly("1 1 0 0");
-        assertThat(log).anyMatch(line -> line.contains("\"detail\":\"" + ("1234567890".repeat(10) + "~~é~n").replace('~', '\\').repeat(9) + "the end\""));
+        assertThat(log).anyMatch(line -> line.contains(("1234567890".repeat(10) + "~~é~n").replace('~', '\\').repeat(300) + "the end\""));
     }
 
     @Test

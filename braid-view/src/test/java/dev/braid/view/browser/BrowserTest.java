@@ -1,5 +1,8 @@
 package dev.braid.view.browser;
 
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,30 +11,47 @@ import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.Retry;
 import dev.braid.TaskRunnable;
+import dev.braid.pipeline.Pipeline;
+import dev.braid.test.VirtualTime;
 import dev.braid.view.EmbeddedPage;
 import dev.braid.view.LivePage;
 import dev.braid.view.Report;
 import dev.braid.view.Trace;
+import dev.braid.view.internal.file.PrivateFile;
+import dev.braid.view.internal.file.ReportReader;
+import dev.braid.view.internal.file.ReportWriter;
+import dev.braid.view.internal.log.RunLog;
+import dev.braid.view.internal.model.FakeProcessFailure;
+import dev.braid.view.internal.model.Recorder;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** People look at runs, in a real browser. Skipped without Node or a browser. */
-@Timeout(180)
+@Timeout(300)
 class BrowserTest {
 
     private static final FanOut CRAWL = FanOut.limit(8).withName("crawl");
@@ -47,10 +67,13 @@ class BrowserTest {
     @Test
     void a_person_watches_a_run_looks_at_a_failure_and_cancels_the_rest() {
         var more = new CountDownLatch(1);
+        var last = new CountDownLatch(1);
         try (LivePage page = LivePage.open()) {
             Consumer<String> onLine = line -> {
                 if (line.equals("more")) {
                     more.countDown();
+                } else if (line.equals("last")) {
+                    last.countDown();
                 }
             };
             cancelInBrowser("live.test.js", page.address().toString(), onLine, () ->
@@ -59,6 +82,9 @@ class BrowserTest {
                             more.await();
                         }
                         if (number >= 400) {
+                            last.await();
+                        }
+                        if (number >= 450) {
                             new CountDownLatch(1).await(); // until the run is cancelled
                         }
                         if (number % 50 == 7) {
@@ -134,9 +160,99 @@ class BrowserTest {
     }
 
     @Test
+    void the_first_screen_says_what_went_wrong() throws Exception {
+        record("hung", policy -> assertThatThrownBy(() -> policy.withTimeout(ofSeconds(3))
+                .forEach(names("customer-%d", 100), customer -> Context.sleep(customer.endsWith("57") ? ofDays(1) : ofMillis(10)))));
+        record("causes", policy -> policy.outcomes(IntStream.range(0, 100).boxed().toList(), number -> {
+            if (work(number, 10) % 5 < 2) {
+                throw new IllegalArgumentException("row " + number + " of " + new UUID(number, 7) + " has no key");
+            }
+            return number == 99 ? failDeep(200) : number;
+        }));
+        record("stage", policy -> Pipeline.from(names("photo-%d", 200))
+                .parallel(policy.withName("download"), photo -> work(photo, 5))
+                .parallel(policy.withName("resize"), photo -> work(photo, 50))
+                .parallel(policy.withName("upload"), photo -> work(photo, 10))
+                .toList());
+        Set<String> tried = ConcurrentHashMap.newKeySet();
+        List<String> pages = Stream.of("news", "shop", "wiki").flatMap(site -> names("https://" + site + ".example/%d", 10).stream()).toList();
+        record("retried", policy -> policy.withRetry(Retry.times(1)).forEach(pages, page -> {
+            if (work(page, 10).contains("shop") && tried.add(page)) {
+                throw new IOException("status 503");
+            }
+        }));
+        record("runs", policy -> {
+            for (String order : names("order-%d", 500)) {
+                policy.withName("quotes").outcomes(List.of(order), _ -> failIf(work(order, 1).matches(".*[16]7"), new IOException("no answer for " + order)));
+            }
+        });
+        record("many", policy -> policy.outcomes(
+                IntStream.range(0, 150_000).boxed().toList(), number -> work(number, 1) % 997 == 0 ? failDeep(0) : number));
+        recordComparison();
+
+        NodeTests.runInBrowser("troubles.test.js", Map.of("REPORTS", folder.toString()), line -> {});
+    }
+
+    private void recordComparison() throws Exception {
+        record("old", policy -> policy.map(List.of("breaks", "slows", "goes"), name -> work(name, 10)));
+        record("new", policy -> policy.outcomes(
+                List.of("breaks", "slows"), name -> failIf(work(name, 100).equals("breaks"), new FakeProcessFailure("no", "load 'a  b'"))));
+        ReportWriter page = reportWriter("compared");
+        for (String name : List.of("old.html", "new.html")) {
+            try (InputStream in = Files.newInputStream(folder.resolve(name))) {
+                page.beginCompared(name);
+                new ReportReader(in).writeTo(page);
+            }
+        }
+    }
+
+    private interface Program {
+
+        void run(FanOut policy) throws Exception;
+    }
+
+    /** Writes the report of a program that runs in virtual time. */
+    private void record(String name, Program program) throws Exception {
+        ReportWriter page = reportWriter(name);
+        VirtualTime.run(() -> {
+            LongSupplier clock = () -> VirtualTime.elapsed().toNanos();
+            program.run(FanOut.limit(4).withObserver(new Recorder(ofDays(1), List.of(new RunLog(page, ofSeconds(1), 0, clock)), clock)));
+        });
+    }
+
+    private ReportWriter reportWriter(String name) throws IOException {
+        return new ReportWriter(PrivateFile.replace(folder.resolve(name + ".html")), failure -> {});
+    }
+
+    private static List<String> names(String format, int count) {
+        return IntStream.range(0, count).mapToObj(format::formatted).toList();
+    }
+
+    private static <T> T work(T element, int millis) throws InterruptedException {
+        Context.sleep(ofMillis(millis));
+        return element;
+    }
+
+    private static String failIf(boolean fails, Exception failure) throws Exception {
+        if (fails) {
+            throw failure;
+        }
+        return "";
+    }
+
+    private static int failDeep(int depth) {
+        if (depth > 0) {
+            return failDeep(depth - 1);
+        }
+        throw new IllegalStateException("could not store", new TimeoutException("too many connections"));
+    }
+
+    @Test
     void a_trace_is_read_by_others() throws Exception {
         Path trace = folder.resolve("run.json");
-        CRAWL.withObserver(Trace.toFile(trace)).map(List.of("a", "b", "c"), String::length);
+        CRAWL.withRetry(Retry.times(1).backoff(Duration.ofNanos(1))).withObserver(Trace.toFile(trace)).outcomes(names("%d", 500), _ -> {
+            throw new IOException("down");
+        });
         String text = Files.readString(trace);
         assertThat(text).endsWith("}\n]\n");
         Path cutOff = Files.writeString(folder.resolve("cut.json"), text.substring(0, text.length() - 3));

@@ -7,6 +7,6 @@ public interface OutputFile {
 
     void write(byte[] bytes) throws IOException;
 
-    /** Removes the last bytes that were written. */
+    /** Gives up the last bytes that were written. The next write, which must be at least as long, replaces them. */
     void removeLast(int count) throws IOException;
 }

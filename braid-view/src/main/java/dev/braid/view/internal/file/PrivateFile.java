@@ -51,7 +51,6 @@ public final class PrivateFile implements OutputFile {
 
     @Override
     public void removeLast(int count) throws IOException {
-        file.setLength(file.length() - count);
-        file.seek(file.length());
+        file.seek(file.getFilePointer() - count); // to shorten the file would wait for the disk
     }
 }

@@ -1,5 +1,6 @@
 package dev.braid.view.internal.file;
 
+import dev.braid.view.internal.log.JsonLine;
 import dev.braid.view.internal.log.LineSink;
 import dev.braid.view.internal.page.Page;
 import java.io.IOException;
@@ -12,7 +13,7 @@ import java.util.function.Consumer;
  */
 public final class ReportWriter implements LineSink {
 
-    private static final String BEGIN = "<script type=\"application/x-ndjson\" class=\"braid-run\">\n";
+    static final String BEGIN = "<script type=\"application/x-ndjson\" class=\"braid-run\">\n";
     private static final String END = "</script>\n";
 
     private final GuardedFile file;
@@ -31,6 +32,11 @@ public final class ReportWriter implements LineSink {
     public ReportWriter(OutputFile file, Consumer<IOException> onFailure) throws IOException {
         file.write(Page.html().getBytes(StandardCharsets.UTF_8));
         this.file = new GuardedFile(file, onFailure);
+    }
+
+    /** Begins one of two logs that the page compares: first the old one, then the new one. */
+    public void beginCompared(String fileName) {
+        add(0, JsonLine.of(json -> json.writeStringField("file", fileName)));
     }
 
     @Override

@@ -1,86 +1,64 @@
 package dev.braid.view.internal.log;
 
-import dev.braid.view.internal.model.FailureDetails;
-import dev.braid.view.internal.model.ShortText;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import dev.braid.view.internal.model.FailureText;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
-/** Groups failures of one run: those of one kind whose messages differ only in numbers have the same cause. */
+/** Groups failures of one run: those of one kind whose messages have one {@linkplain MessagePattern pattern} have the same cause. */
 final class FailureCauses {
 
-    /** From the first call that Braid has made, the stacks of all tasks are the same; and the page names the tasks itself. */
-    private static final Pattern BRAID_FRAMES =
-            Pattern.compile("(?m)^\\s*(at (\\S*/)?|Suppressed: )dev\\.braid\\.internal\\..*\\R(\\s*(at|\\.\\.\\.) .*\\R)*");
-
     private static final int MAX_CAUSES = 1_000;
-    private static final int MAX_OWN_DETAILS = 1_000;
-    private static final int MAX_KEY_LENGTH = 200;
-    private static final int MAX_TEXT_LENGTH = 2_000;
-    private static final int MAX_DETAIL_LENGTH = 16_000;
 
     /** Further failures have this cause once there are many. */
     private static final String OTHERS = "other failures";
 
     /**
-     * A failure of a task.
+     * A cause, with the first failure by it as an example.
      *
-     * @param cause the number of its cause, from 1
-     * @param isFirst whether it is the first with this cause
-     * @param message empty if the first one has the same
-     * @param detail the stack, or the end of an output; empty if the first one has the same
+     * @param number from 1
      */
-    record Failure(int cause, boolean isFirst, String kind, String message, String detail) {}
+    record Cause(int number, String kind, String pattern, String message, String detail) {}
 
-    private final Map<String, Failure> firsts = new HashMap<>();
-    private int ownDetails;
+    /**
+     * A failure of a task or an attempt.
+     *
+     * @param isFirst whether it is the first with this cause
+     */
+    record Failure(Cause cause, boolean isFirst, String message) {}
 
-    Failure add(Throwable thrown) {
-        String kind = thrown instanceof FailureDetails details ? details.kind() : thrown.getClass().getName();
-        String message = ShortText.of(message(thrown), MAX_TEXT_LENGTH);
-        String key = kind + ": " + ShortText.of(message.replaceAll("[0-9]+", "0"), MAX_KEY_LENGTH);
-        if (firsts.size() >= MAX_CAUSES && !firsts.containsKey(key)) {
+    private final DetailBudget details;
+    private final Map<String, Cause> causes = new HashMap<>();
+    private final List<Cause> newCauses = new ArrayList<>();
+
+    FailureCauses(DetailBudget details) {
+        this.details = details;
+    }
+
+    /** @param task the name of the task */
+    Failure add(Throwable thrown, String task) {
+        String message = FailureText.withRootCause(thrown);
+        String kind = FailureText.kind(thrown);
+        String pattern = MessagePattern.of(message, task);
+        if (causes.size() >= MAX_CAUSES && !causes.containsKey(kind + ": " + pattern)) {
             kind = OTHERS;
-            key = OTHERS;
+            pattern = "";
         }
-        Failure first = firsts.get(key);
-        if (first == null) {
-            first = new Failure(firsts.size() + 1, true, kind, message, ShortText.of(detail(thrown), MAX_DETAIL_LENGTH));
-            firsts.put(key, first);
-            return first;
+        Cause cause = causes.get(kind + ": " + pattern);
+        if (cause != null) {
+            return new Failure(cause, false, message);
         }
-        boolean hasDetail = thrown instanceof FailureDetails && ownDetails++ < MAX_OWN_DETAILS;
-        String detail = hasDetail ? ShortText.of(detail(thrown), MAX_TEXT_LENGTH) : "";
-        return new Failure(first.cause(), false, kind, message.equals(first.message()) ? "" : message, detail.equals(first.detail()) ? "" : detail);
+        cause = new Cause(causes.size() + 1, kind, pattern, message, details.take(thrown));
+        causes.put(kind + ": " + pattern, cause);
+        newCauses.add(cause);
+        return new Failure(cause, true, message);
     }
 
-    /** Returns the exception as one line. */
-    static String describe(Throwable thrown) {
-        String message = message(thrown);
-        return ShortText.of(message.isEmpty() ? thrown.getClass().getName() : message, MAX_TEXT_LENGTH);
-    }
-
-    private static String message(Throwable thrown) {
-        try {
-            String message = thrown.getMessage();
-            return message == null ? "" : message;
-        } catch (RuntimeException | StackOverflowError | LinkageError e) {
-            return ""; // a broken exception of the user's
-        }
-    }
-
-    private static String detail(Throwable thrown) {
-        if (thrown instanceof FailureDetails details) {
-            return details.detail();
-        }
-        var stack = new StringWriter();
-        try {
-            thrown.printStackTrace(new PrintWriter(stack));
-        } catch (RuntimeException | StackOverflowError | LinkageError e) {
-            stack.append("(its stack cannot be printed: ").append(e.getClass().getName()).append(')');
-        }
-        return BRAID_FRAMES.matcher(stack.toString()).replaceAll("");
+    /** Returns the causes that have come since the last call. */
+    List<Cause> takeNew() {
+        List<Cause> taken = List.copyOf(newCauses);
+        newCauses.clear();
+        return taken;
     }
 }

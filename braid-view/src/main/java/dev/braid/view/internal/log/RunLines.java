@@ -1,31 +1,47 @@
 package dev.braid.view.internal.log;
 
+import static java.util.concurrent.TimeUnit.MICROSECONDS;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.braid.Observer.End;
 import dev.braid.Observer.Run;
+import dev.braid.Observer.StageWaits;
 import dev.braid.Observer.Summary;
+import dev.braid.view.internal.log.FailureCauses.Cause;
 import dev.braid.view.internal.log.FailureCauses.Failure;
+import dev.braid.view.internal.model.FailureText;
 import dev.braid.view.internal.model.RecordedRun;
 import dev.braid.view.internal.model.RecordedTask;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Collectors;
 
 /** Writes the lines of one run. Collects tasks, because a line for each would be long. */
 final class RunLines {
 
-    /** Tasks that wait are written early when there are so many, to keep memory small. */
-    private static final int MAX_TASKS = 10_000;
+    /** Tasks that wait are written early when there are so many, because the caller of the run waits for the last ones. */
+    private static final int MAX_TASKS = 1_000;
+
+    /** In nanoseconds. Each line lists the running tasks, and keeps them from being merged. */
+    private static final long LONG_RUN_INTERVAL = 1_000_000_000;
+
+    /** Of so many cancelled tasks, the longest first, the log says where they were. */
+    private static final int MAX_EXPLAINED = 20;
 
     private final LineSink lines;
     private final RecordedRun run;
     private final LongUnaryOperator micros;
     private final TaskEntries entries;
-    private final FailureCauses causes = new FailureCauses();
+    private final FailureCauses causes;
     private final TaskMerger merger = new TaskMerger();
     private final List<RecordedTask> begun = new ArrayList<>();
     private final List<RecordedTask> ended = new ArrayList<>();
@@ -34,6 +50,9 @@ final class RunLines {
     /** The number of tasks that the last line has told. */
     private long total;
 
+    /** Whether the last line has told how much time is left. */
+    private boolean hasTimeLeft;
+
     private long lastWritten;
 
     /** @param micros converts the recorder's time to that of the log */
@@ -41,18 +60,23 @@ final class RunLines {
         this.lines = lines;
         this.run = run;
         this.micros = micros;
-        this.entries = new TaskEntries(micros);
+        var details = new DetailBudget();
+        this.causes = new FailureCauses(details);
+        this.entries = new TaskEntries(micros, causes, details);
         this.lastWritten = run.start();
         this.total = run.run().tasks().orElse(0);
         writeBegin(run.run());
     }
 
     private void write(JsonLine.Fields fields) {
-        long id = run.run().id();
-        lines.add(id, JsonLine.of(json -> {
-            json.writeNumberField("run", id);
+        lines.add(run.run().id(), lineOf(fields));
+    }
+
+    private String lineOf(JsonLine.Fields fields) {
+        return JsonLine.of(json -> {
+            json.writeNumberField("run", run.run().id());
             fields.write(json);
-        }));
+        });
     }
 
     private void writeBegin(Run known) {
@@ -82,7 +106,7 @@ final class RunLines {
     void add(List<RecordedTask> newlyBegun, List<RecordedTask> newlyEnded, long now) {
         begun.addAll(newlyBegun);
         for (RecordedTask task : newlyEnded) {
-            Failure failure = task.failure() == null ? null : causes.add(task.failure());
+            Failure failure = task.failure() == null ? null : causes.add(task.failure(), task.name());
             if (merger.isSingle(task, failure)) {
                 ended.add(task);
                 if (failure != null) {
@@ -90,7 +114,7 @@ final class RunLines {
                 }
             }
         }
-        if (begun.size() + ended.size() > MAX_TASKS) {
+        if (ended.size() > MAX_TASKS) {
             writeTasks(now);
         }
     }
@@ -103,54 +127,95 @@ final class RunLines {
      */
     void writeIfDue(long now, long interval, long silence) {
         long since = now - lastWritten;
-        boolean hasNews = !begun.isEmpty() || !ended.isEmpty() || merger.hasBlocks();
-        if (hasNews ? since >= interval : since >= silence) {
+        boolean hasNews = hasTasks() || (hasTimeLeft && run.timeLeft(now).isEmpty());
+        if (since >= (hasNews ? Math.max(interval, merger.isMerging() ? LONG_RUN_INTERVAL : 0) : silence)) {
             writeTasks(now);
         }
+    }
+
+    private boolean hasTasks() {
+        return !begun.isEmpty() || !ended.isEmpty() || merger.hasBlocks();
     }
 
     private void writeTasks(long now) {
         lastWritten = now;
         begun.removeIf(RecordedTask::hasEnded);
-        failures.values().stream().filter(Failure::isFirst).forEach(this::writeCause);
-        write(json -> {
+        merger.addListed(begun);
+        String news = lineOf(json -> {
             json.writeNumberField("now", micros.applyAsLong(now));
             if (run.total().count() > total) {
                 total = run.total().count();
                 json.writeNumberField("total", total);
             }
+            writeTimeLeft(json, now);
+            writeStage(json);
             entries.writeRunning(json, begun);
-            entries.writeEnded(json, ended, failures);
+            entries.writeEnded(json, ended, failures, explained());
             entries.writeBlocks(json, merger.takeBlocks(), merger.takeLatencies());
             TaskEntries.writeCounts(json, "failures", merger.takeFailures());
         });
+        causes.takeNew().forEach(this::writeCause); // those of attempts are known only now
+        lines.add(run.run().id(), news);
         begun.clear();
         ended.clear();
         failures.clear();
     }
 
-    private void writeCause(Failure failure) {
+    private void writeTimeLeft(JsonGenerator json, long now) throws IOException {
+        Optional<Duration> left = run.summary().isPresent() ? Optional.empty() : run.timeLeft(now);
+        hasTimeLeft = left.isPresent();
+        if (left.isPresent()) {
+            json.writeNumberField("left", MICROSECONDS.convert(left.get()));
+        }
+    }
+
+    private void writeStage(JsonGenerator json) throws IOException {
+        Optional<StageWaits> waits = run.stageWaits();
+        if (waits.isPresent()) {
+            long[] numbers = {waits.get().pipeline(), MICROSECONDS.convert(waits.get().forInput()), MICROSECONDS.convert(waits.get().forOutput())};
+            json.writeFieldName("stage");
+            json.writeArray(numbers, 0, numbers.length);
+        }
+    }
+
+    /** Returns the cancelled tasks whose stacks are wanted: none in a run that only had enough results. */
+    private Set<RecordedTask> explained() {
+        boolean isSatisfied = run.summary().filter(summary -> summary.end() == End.SATISFIED).isPresent();
+        return ended.stream()
+                .filter(task -> task.cancellation() != null && !isSatisfied)
+                .sorted(Comparator.comparingLong(RecordedTask::nanos).reversed())
+                .limit(MAX_EXPLAINED)
+                .collect(Collectors.toSet());
+    }
+
+    private void writeCause(Cause cause) {
         write(json -> {
-            json.writeNumberField("cause", failure.cause());
-            json.writeStringField("kind", failure.kind());
-            json.writeStringField("text", failure.message());
-            json.writeStringField("detail", failure.detail());
+            json.writeNumberField("cause", cause.number());
+            json.writeStringField("kind", cause.kind());
+            json.writeStringField("text", cause.message());
+            json.writeStringField("detail", cause.detail());
+            if (!cause.pattern().equals(cause.message())) {
+                json.writeStringField("pattern", cause.pattern());
+            }
         });
     }
 
-    /** Writes the rest, and how the run ended. */
+    /** Writes the rest, and how the run ended, if it has. */
     void end(long now) {
         merger.finish();
-        writeIfDue(now, 0, Long.MAX_VALUE);
+        if (hasTasks()) {
+            writeTasks(now);
+        }
         run.summary().ifPresent(summary -> write(json -> writeSummary(json, summary)));
         lines.end(run.run().id());
     }
 
     private void writeSummary(JsonGenerator json, Summary summary) throws IOException {
         json.writeNumberField("end", micros.applyAsLong(run.start() + summary.elapsed().toNanos()));
+        writeStage(json);
         json.writeStringField("outcome", outcome(summary.end()));
         if (summary.cause().isPresent()) {
-            json.writeStringField("cause", FailureCauses.describe(summary.cause().get()));
+            json.writeStringField("cause", FailureText.describe(summary.cause().get()));
         }
         json.writeNumberField("succeeded", summary.succeeded());
         json.writeNumberField("failed", summary.failed());

@@ -73,6 +73,11 @@ public final class RunLog implements RunView {
     }
 
     @Override
+    public void breakOff(RecordedRun run) {
+        end(run);
+    }
+
+    @Override
     public void end(RecordedRun run) {
         Objects.requireNonNull(runs.remove(run.run().id())).end(clock.getAsLong());
     }

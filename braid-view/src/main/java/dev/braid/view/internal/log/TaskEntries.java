@@ -1,13 +1,17 @@
 package dev.braid.view.internal.log;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.braid.view.internal.log.FailureCauses.Cause;
 import dev.braid.view.internal.log.FailureCauses.Failure;
+import dev.braid.view.internal.model.FailureDetails;
 import dev.braid.view.internal.model.RecordedAttempt;
 import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.TaskEnd;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +29,15 @@ final class TaskEntries {
     private static final long MIN_WAIT_NANOS = 1_000_000;
 
     private final LongUnaryOperator micros;
+    private final FailureCauses causes;
+    private final DetailBudget details;
     private String lastName = "";
 
     /** @param micros converts the recorder's time to that of the log */
-    TaskEntries(LongUnaryOperator micros) {
+    TaskEntries(LongUnaryOperator micros, FailureCauses causes, DetailBudget details) {
         this.micros = micros;
+        this.causes = causes;
+        this.details = details;
     }
 
     void writeRunning(JsonGenerator json, List<RecordedTask> tasks) throws IOException {
@@ -40,7 +48,12 @@ final class TaskEntries {
         json.writeArrayFieldStart("running");
         for (RecordedTask task : tasks) {
             writeStart(json, task);
-            writeName(json, task.name(), false);
+            writeName(json, task.name(), !task.key().isEmpty());
+            if (!task.key().isEmpty()) {
+                json.writeStartObject();
+                json.writeStringField("key", task.key());
+                json.writeEndObject();
+            }
             json.writeEndArray();
         }
         json.writeEndArray();
@@ -76,7 +89,9 @@ final class TaskEntries {
         json.writeNumber(micros.applyAsLong(task.start()));
     }
 
-    void writeEnded(JsonGenerator json, List<RecordedTask> tasks, Map<RecordedTask, Failure> failures) throws IOException {
+    /** @param explained the cancelled tasks whose stacks are wanted */
+    void writeEnded(JsonGenerator json, List<RecordedTask> tasks, Map<RecordedTask, Failure> failures, Set<RecordedTask> explained)
+            throws IOException {
         if (tasks.isEmpty()) {
             return;
         }
@@ -86,7 +101,7 @@ final class TaskEntries {
             writeStart(json, task);
             json.writeNumber(task.nanos() / NANOS_PER_MICRO);
             writeEnd(json, task.end());
-            writeRest(json, task, failures.get(task));
+            writeRest(json, task, failures.get(task), explained.contains(task) ? task.cancellation() : null);
             json.writeEndArray();
         }
         json.writeEndArray();
@@ -102,45 +117,61 @@ final class TaskEntries {
     }
 
     /** Writes the name and what only some tasks have. */
-    private void writeRest(JsonGenerator json, RecordedTask task, @Nullable Failure failure) throws IOException {
+    private void writeRest(JsonGenerator json, RecordedTask task, @Nullable Failure failure, @Nullable Throwable cancellation)
+            throws IOException {
         List<RecordedAttempt> attempts = task.attempts();
         long waited = task.waitedNanos() < MIN_WAIT_NANOS ? 0 : task.waitedNanos() / NANOS_PER_MICRO;
-        boolean hasMore = failure != null || waited > 0 || attempts.size() > 1 || !task.member().isEmpty();
+        boolean hasMore = failure != null || cancellation != null || waited > 0 || attempts.size() > 1
+                || !task.member().isEmpty() || !task.key().isEmpty();
         writeName(json, task.name(), hasMore);
         if (!hasMore) {
             return;
         }
         json.writeStartObject();
         if (failure != null) {
-            writeFailure(json, failure);
+            writeFailure(json, failure, Objects.requireNonNull(task.failure()));
+        }
+        if (cancellation != null) {
+            writeIfAny(json, "detail", details.take(cancellation));
+            writeCommand(json, cancellation);
         }
         if (waited > 0) {
             json.writeNumberField("waited", waited);
         }
         if (attempts.size() > 1) {
-            writeAttempts(json, attempts);
+            writeAttempts(json, task, attempts);
         }
-        if (!task.member().isEmpty()) {
-            json.writeStringField("member", task.member());
-        }
+        writeIfAny(json, "member", task.member());
+        writeIfAny(json, "key", task.key());
         json.writeEndObject();
     }
 
-    /** Writes what differs from the first failure with this cause, which the cause's own line describes. */
-    private static void writeFailure(JsonGenerator json, Failure failure) throws IOException {
-        json.writeNumberField("cause", failure.cause());
-        if (failure.isFirst()) {
-            return;
-        }
-        if (!failure.message().isEmpty()) {
-            json.writeStringField("text", failure.message());
-        }
-        if (!failure.detail().isEmpty()) {
-            json.writeStringField("detail", failure.detail());
+    private static void writeIfAny(JsonGenerator json, String field, String text) throws IOException {
+        if (!text.isEmpty()) {
+            json.writeStringField(field, text);
         }
     }
 
-    private void writeAttempts(JsonGenerator json, List<RecordedAttempt> attempts) throws IOException {
+    /** Writes what differs from the first failure with this cause, which the cause's own line describes. Stacks count as equal. */
+    private void writeFailure(JsonGenerator json, Failure failure, Throwable thrown) throws IOException {
+        Cause cause = failure.cause();
+        json.writeNumberField("cause", cause.number());
+        if (!failure.message().equals(cause.message())) {
+            json.writeStringField("text", failure.message());
+        }
+        if (!failure.isFirst() && thrown instanceof FailureDetails own && !own.detail().equals(cause.detail())) {
+            json.writeStringField("detail", details.take(thrown));
+        }
+        writeCommand(json, thrown);
+    }
+
+    private static void writeCommand(JsonGenerator json, Throwable thrown) throws IOException {
+        if (thrown instanceof FailureDetails own) {
+            writeIfAny(json, "command", own.command());
+        }
+    }
+
+    private void writeAttempts(JsonGenerator json, RecordedTask task, List<RecordedAttempt> attempts) throws IOException {
         json.writeArrayFieldStart("attempts");
         for (RecordedAttempt attempt : attempts) {
             json.writeStartArray();
@@ -148,6 +179,14 @@ final class TaskEntries {
             json.writeNumber(attempt.nanos() / NANOS_PER_MICRO);
             writeEnd(json, attempt.end());
             json.writeNumber(attempt.isHedge() ? 1 : 0);
+            Throwable thrown = attempt.failure();
+            if (thrown != null) {
+                Failure failure = causes.add(thrown, task.name());
+                json.writeNumber(failure.cause().number());
+                if (!failure.message().equals(failure.cause().message())) {
+                    json.writeString(failure.message());
+                }
+            }
             json.writeEndArray();
         }
         json.writeEndArray();

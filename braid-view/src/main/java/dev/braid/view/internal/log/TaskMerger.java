@@ -4,21 +4,24 @@ import dev.braid.view.internal.log.FailureCauses.Failure;
 import dev.braid.view.internal.model.RecordedTask;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the log of a long run small. The first tasks, the slowest and the first failures have entries of their own; of the others, those of a
- * lane are merged into blocks, which get larger with the run.
+ * Keeps the log of a long run small. The first tasks, the slowest, the first failures and the first retried tasks have entries of their
+ * own; of the others, those of a lane are merged into blocks, which get larger with the run.
  */
 final class TaskMerger {
 
     static final int SINGLE_TASKS = 100_000;
     private static final int SINGLE_FAILURES = 10_000;
+    private static final int SINGLE_RETRIED = 10_000;
     private static final int SLOWEST = 1_000;
 
     /** A block holds this part of the tasks so far, so that their number grows with the logarithm of the tasks. */
@@ -36,6 +39,14 @@ final class TaskMerger {
 
     private long tasks;
     private long failures;
+    private long retried;
+
+    /** Tasks that the log has as running. Their ends must be there too. */
+    private final Set<RecordedTask> listed = new HashSet<>();
+
+    void addListed(List<RecordedTask> running) {
+        listed.addAll(running);
+    }
 
     /**
      * Returns whether the task gets an entry of its own; otherwise it is now part of a block.
@@ -47,11 +58,13 @@ final class TaskMerger {
         boolean isSlow = isAmongSlowest(task.nanos());
         boolean isEarlyFailure = failure != null && ++failures <= SINGLE_FAILURES;
         boolean isFirstOfCause = failure != null && failure.isFirst();
-        if (tasks <= SINGLE_TASKS || isSlow || isEarlyFailure || isFirstOfCause) {
+        boolean isEarlyRetry = task.attempts().size() > 1 && ++retried <= SINGLE_RETRIED;
+        boolean isListed = !listed.isEmpty() && listed.remove(task);
+        if (isListed || !isMerging() || isSlow || isEarlyFailure || isFirstOfCause || isEarlyRetry) {
             return true;
         }
         if (failure != null) {
-            mergedFailures.merge(failure.cause(), 1L, Long::sum);
+            mergedFailures.merge(failure.cause().number(), 1L, Long::sum);
         }
         TaskBlock block = open.computeIfAbsent(task.lane(), lane -> new TaskBlock(lane, task.start()));
         block.add(task);
@@ -76,6 +89,10 @@ final class TaskMerger {
     private void close(TaskBlock block) {
         open.remove(block.lane());
         closed.add(block);
+    }
+
+    boolean isMerging() {
+        return tasks > SINGLE_TASKS;
     }
 
     /** Returns whether blocks are complete that were not taken. */

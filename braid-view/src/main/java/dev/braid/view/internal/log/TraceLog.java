@@ -1,19 +1,19 @@
 package dev.braid.view.internal.log;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import dev.braid.view.internal.model.FailureText;
 import dev.braid.view.internal.model.RecordedAttempt;
 import dev.braid.view.internal.model.RecordedRun;
 import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.RunView;
 import dev.braid.view.internal.model.TaskEnd;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes runs as trace events, the format that Perfetto, Chrome and speedscope read. A run is a process there, and a lane one of its threads.
@@ -23,12 +23,15 @@ public final class TraceLog implements RunView {
     /** Hedges overlap with the first attempt, so they have threads of their own, whose numbers begin here. */
     private static final int FIRST_HEDGE_THREAD = 1_000_000;
 
-    private static final double NANOS_PER_MICRO = 1_000;
+    private static final long NANOS_PER_MICRO = 1_000;
 
     private final LineSink events;
 
     /** The recorder's time at time 0 of the trace. */
     private final long epoch;
+
+    /** The event that is being written. There is one for each task, and a JSON generator would make it cost several times as much. */
+    private final StringBuilder event = new StringBuilder();
 
     /** The threads that have a name, by run. */
     private final Map<Long, Set<Integer>> namedThreads = new HashMap<>();
@@ -50,31 +53,34 @@ public final class TraceLog implements RunView {
     }
 
     private void writeName(String kind, RecordedRun run, int thread, String name) {
-        events.add(run.run().id(), JsonLine.of(json -> {
-            json.writeStringField("ph", "M");
-            json.writeStringField("name", kind);
-            json.writeNumberField("pid", run.run().id());
-            json.writeNumberField("tid", thread);
-            json.writeObjectFieldStart("args");
-            json.writeStringField("name", name);
-            json.writeEndObject();
-        }));
+        beginEvent("M", kind, run, thread);
+        event.append(",\"args\":{");
+        appendField("name", name);
+        endEvent(run);
     }
 
     @Override
     public void update(RecordedRun run, List<RecordedTask> begun, List<RecordedTask> ended) {
         for (RecordedTask task : ended) {
             int thread = task.lane() + 1;
-            writeThread(run, thread, "lane " + thread);
             String name = task.label();
-            writeSpan(run, thread, name, "task", task.start(), task.nanos(), json -> writeDetails(json, task));
+            nameThread(run, thread);
+            beginEvent("X", name, run, thread);
+            appendSpan("task", task.start(), task.nanos());
+            event.append("\"index\":").append(task.index()).append(',');
+            appendEnd(task.end(), task.failure());
+            if (!task.member().isEmpty()) {
+                event.append(',');
+                appendField("member", task.member());
+            }
+            endEvent(run);
             writeAttempts(task, thread, name);
         }
     }
 
-    private void writeThread(RecordedRun run, int thread, String name) {
+    private void nameThread(RecordedRun run, int thread) {
         if (Objects.requireNonNull(namedThreads.get(run.run().id())).add(thread)) {
-            writeName("thread_name", run, thread, name);
+            writeName("thread_name", run, thread, thread > FIRST_HEDGE_THREAD ? "lane " + (thread - FIRST_HEDGE_THREAD) + ", hedges" : "lane " + thread);
         }
     }
 
@@ -83,42 +89,52 @@ public final class TraceLog implements RunView {
         for (int i = 0; i < attempts.size() && attempts.size() > 1; i++) {
             RecordedAttempt attempt = attempts.get(i);
             int own = attempt.isHedge() ? FIRST_HEDGE_THREAD + thread : thread;
-            if (attempt.isHedge()) {
-                writeThread(task.run(), own, "lane " + thread + ", hedges");
-            }
-            writeSpan(task.run(), own, name + ", attempt " + (i + 1), "attempt", attempt.start(), attempt.nanos(),
-                    json -> json.writeStringField("outcome", outcome(attempt.end())));
+            nameThread(task.run(), own);
+            beginEvent("X", name + ", attempt " + (i + 1), task.run(), own);
+            appendSpan("attempt", attempt.start(), attempt.nanos());
+            appendEnd(attempt.end(), attempt.failure());
+            endEvent(task.run());
         }
     }
 
-    private void writeSpan(RecordedRun run, int thread, String name, String category, long start, long nanos, JsonLine.Fields details) {
-        events.add(run.run().id(), JsonLine.of(json -> {
-            json.writeStringField("ph", "X");
-            json.writeStringField("name", name);
-            json.writeStringField("cat", category);
-            json.writeNumberField("pid", run.run().id());
-            json.writeNumberField("tid", thread);
-            json.writeNumberField("ts", (start - epoch) / NANOS_PER_MICRO);
-            json.writeNumberField("dur", nanos / NANOS_PER_MICRO);
-            json.writeObjectFieldStart("args");
-            details.write(json);
-            json.writeEndObject();
-        }));
+    private void beginEvent(String phase, String name, RecordedRun run, int thread) {
+        event.setLength(0);
+        event.append("{\"ph\":\"").append(phase).append("\",");
+        appendField("name", name);
+        event.append(",\"pid\":").append(run.run().id()).append(",\"tid\":").append(thread);
     }
 
-    private static void writeDetails(JsonGenerator json, RecordedTask task) throws IOException {
-        json.writeNumberField("index", task.index());
-        json.writeStringField("outcome", outcome(task.end()));
-        if (task.failure() != null) {
-            json.writeStringField("failure", FailureCauses.describe(task.failure()));
-        }
-        if (!task.member().isEmpty()) {
-            json.writeStringField("member", task.member());
+    /** Appends the fields of a span, up to the beginning of its arguments. */
+    private void appendSpan(String category, long start, long nanos) {
+        event.append(",\"cat\":\"").append(category).append("\",\"ts\":").append(micros(start));
+        event.append(",\"dur\":").append(micros(start + nanos) - micros(start)).append(",\"args\":{");
+    }
+
+    /** Returns whole microseconds: with fractions, an importer's sum of start and duration may reach into the next event. */
+    private long micros(long time) {
+        return (time - epoch) / NANOS_PER_MICRO;
+    }
+
+    private void appendEnd(TaskEnd end, @Nullable Throwable failure) {
+        event.append(switch (end) {
+            case SUCCEEDED -> "\"outcome\":\"succeeded\"";
+            case FAILED -> "\"outcome\":\"failed\"";
+            case CANCELLED -> "\"outcome\":\"cancelled\"";
+        });
+        if (failure != null) {
+            event.append(',');
+            appendField("failure", FailureText.describe(failure));
         }
     }
 
-    private static String outcome(TaskEnd end) {
-        return end.name().toLowerCase(Locale.ROOT);
+    private void appendField(String name, String text) {
+        event.append('"').append(name).append("\":\"");
+        JsonStringEncoder.getInstance().quoteAsString(text, event);
+        event.append('"');
+    }
+
+    private void endEvent(RecordedRun run) {
+        events.add(run.run().id(), event.append("}}").toString());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.braid.view.internal.model;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -8,18 +9,26 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Gives each running task a lane, the lowest free one. Not safe for use by many threads. */
+/** Gives each running task the lowest lane that was free at its start, so that tasks of a lane never overlap. Not safe for use by many threads. */
 final class Lanes {
 
     private final List<@Nullable RecordedTask> tasks = new ArrayList<>();
     private final BitSet used = new BitSet();
+
+    /** By lane: when its last task ended. */
+    private long[] freeSince = new long[1];
+
     private int count;
 
     void add(RecordedTask task) {
         int lane = used.nextClearBit(0);
+        while (lane < tasks.size() && freeSince[lane] > task.start()) { // the task was reported late
+            lane = used.nextClearBit(lane + 1);
+        }
         used.set(lane);
         if (lane == tasks.size()) {
             tasks.add(task);
+            freeSince = lane < freeSince.length ? freeSince : Arrays.copyOf(freeSince, 2 * lane);
         } else {
             tasks.set(lane, task);
         }
@@ -30,6 +39,7 @@ final class Lanes {
     void remove(RecordedTask task) {
         used.clear(task.lane);
         tasks.set(task.lane, null);
+        freeSince[task.lane] = task.endTime();
         count--;
     }
 

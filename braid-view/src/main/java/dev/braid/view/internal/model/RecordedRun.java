@@ -2,8 +2,10 @@ package dev.braid.view.internal.model;
 
 import dev.braid.Observer.OfRun;
 import dev.braid.Observer.Run;
+import dev.braid.Observer.StageWaits;
 import dev.braid.Observer.Summary;
 import dev.braid.Observer.Task;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +33,16 @@ public final class RecordedRun implements OfRun {
     /** Null if the run itself knows it; set before the first task begins. */
     private volatile @Nullable Supplier<TaskTotal> total;
 
+    /** Null unless this is a stage of a pipeline; written by the threads that begin and end the run. */
+    private volatile @Nullable StageWaits stageWaits;
+
     private final TaskEvents events = new TaskEvents();
 
     // Used by the recorder alone, one thread at a time.
     private long begun;
     private final Lanes lanes = new Lanes();
     private final EndCounts ended = new EndCounts();
+    private final TimeLeft timeLeft;
 
     /** Written by the thread that ends the run, which then calls the recorder. */
     private volatile @Nullable Summary summary;
@@ -47,9 +53,15 @@ public final class RecordedRun implements OfRun {
         this.around = around;
         this.called = called;
         this.start = start;
+        this.timeLeft = new TimeLeft(start);
     }
 
     // Events
+
+    @Override
+    public void stageStarted(StageWaits waits) {
+        stageWaits = waits;
+    }
 
     @Override
     public void taskForked() {
@@ -84,6 +96,7 @@ public final class RecordedRun implements OfRun {
 
     @Override
     public void ended(Summary numbers) {
+        stageWaits = stageWaits().map(StageTimes::of).orElse(null);
         summary = numbers;
         recorder.end(this);
     }
@@ -97,10 +110,12 @@ public final class RecordedRun implements OfRun {
         events.take(until, this::isFull, task -> {
             lanes.add(task);
             begun++;
+            timeLeft.addBegun(task);
             newlyBegun.add(task);
         }, task -> {
             lanes.remove(task);
             ended.add(task.end());
+            timeLeft.addEnded(task);
             newlyEnded.add(task);
         });
         newlyBegun.removeIf(task -> !lanes.contains(task));
@@ -170,6 +185,16 @@ public final class RecordedRun implements OfRun {
     /** Returns the running tasks, oldest first. */
     public Stream<RecordedTask> running() {
         return lanes.running();
+    }
+
+    /** Returns how long the run will probably last from {@code now} on; empty if that is unknown. */
+    public Optional<Duration> timeLeft(long now) {
+        return timeLeft.estimate(total(), now);
+    }
+
+    /** Returns how long it has waited for the stages around it, if it is a stage of a pipeline. */
+    public Optional<StageWaits> stageWaits() {
+        return Optional.ofNullable(stageWaits);
     }
 
     /** Returns the numbers of the whole run, if it has ended. */

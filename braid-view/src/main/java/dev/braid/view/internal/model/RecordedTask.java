@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A task that has begun. Its threads write what they observe; the recorder reads it after the task has ended, except for what is known from
  * the start.
+ *
+ * <p>Its time is that of its function, from the first call to the last return, by the recorder's clock alone. The duration that observers
+ * receive is of no use here: it begins earlier, by as much as the loading of classes takes.
  */
 public final class RecordedTask implements OfTask {
 
@@ -30,14 +33,18 @@ public final class RecordedTask implements OfTask {
     /** Used by the recorder or the replay alone; negative until it has seen the start. */
     int lane = -1;
 
-    // Written by the task's thread when its function is called for the first time, before the recorder gets the task.
+    // Written under the lock when its function is called for the first time, before the recorder gets the task.
     private boolean hasBegun;
     private long start;
 
-    // Written by the task's thread when it ends, before the recorder gets the task for the second time.
-    private long nanos;
+    // Written under the lock until it has ended, before the recorder gets the task for the second time.
+    private boolean hasReturned;
+    private long endTime;
     private TaskEnd end = TaskEnd.CANCELLED;
-    private @Nullable Throwable failure;
+    private @Nullable Throwable thrown;
+
+    /** Written by the task's thread before it begins. */
+    private String key = "";
 
     /** Written last when the task ends. Until then it runs. */
     private volatile boolean hasEnded;
@@ -62,40 +69,71 @@ public final class RecordedTask implements OfTask {
         this(run, task, name, start);
         this.lane = lane;
         this.hasBegun = true;
-        setEnd(outcome, elapsed);
+        this.endTime = start + Math.max(0, elapsed.toNanos());
+        setEnd(outcome);
     }
 
-    /** The function is about to be called, for one attempt. */
+    /** The function is about to be called. */
     @Override
     public Propagator.Restore enter() {
+        if (hasReturned()) { // for the report of the end, where there are several observers
+            return run.recorder().enter(this);
+        }
         begin();
-        return run.recorder().enter(this);
+        Propagator.Restore outer = run.recorder().enter(this);
+        return () -> {
+            finish();
+            outer.restore();
+        };
     }
 
-    /** Begins the task, unless it has begun. */
-    public synchronized void begin() {
+    private synchronized boolean hasReturned() {
+        return hasReturned;
+    }
+
+    /** Begins the task, unless it has begun. Returns the time, now: a first attempt begins with its task. */
+    public synchronized long begin() {
+        long now = run.recorder().nanoTime();
         if (!hasBegun) {
             hasBegun = true;
-            start = run.recorder().nanoTime();
+            start = now;
             run.addBegun(this);
         }
+        return now;
+    }
+
+    /** Ends the task's time, unless another attempt follows. Returns the time, now. */
+    public synchronized long finish() {
+        long now = begin(); // if the function was never called
+        if (!hasEnded) {
+            hasReturned = true;
+            endTime = now;
+        }
+        return now;
     }
 
     @Override
-    public RecordedAttempt attemptStarted(Attempt attempt) {
-        var recorded = new RecordedAttempt(this, attempt.hedge(), run.recorder().nanoTime());
-        synchronized (this) {
-            if (attempts == null) {
-                attempts = new ArrayList<>(2);
-            }
-            attempts.add(recorded);
+    public synchronized RecordedAttempt attemptStarted(Attempt attempt) {
+        if (attempts == null) {
+            attempts = new ArrayList<>(2);
         }
+        var recorded = new RecordedAttempt(this, attempt, attempts.size());
+        attempts.add(recorded);
         return recorded;
     }
 
     @Override
-    public void retried(Outcome<?> attempt, Duration backOff) {
+    public synchronized void retried(Outcome<?> attempt, Duration backOff) {
+        hasReturned = false; // it may be cancelled while it waits
         run.countRetry();
+        if (attempt instanceof Outcome.Success<?> success && attempts != null) {
+            attempts.subList(Math.max(0, attempts.size() - 2), attempts.size()).forEach(last -> last.reject(success.value())); // or its hedge
+        }
+    }
+
+    @Override
+    public void keyed(String text) {
+        key = ShortText.of(text, MAX_NAME);
     }
 
     @Override
@@ -105,14 +143,17 @@ public final class RecordedTask implements OfTask {
 
     @Override
     public void ended(Outcome<?> outcome, Duration elapsed) {
-        begin(); // if the function was never called
-        setEnd(outcome, elapsed);
+        synchronized (this) {
+            if (!hasReturned) {
+                finish();
+            }
+            setEnd(outcome);
+        }
         run.addEnded(this);
     }
 
-    private void setEnd(Outcome<?> outcome, Duration elapsed) {
-        nanos = Math.max(0, elapsed.toNanos() - (start - observed));
-        failure = outcome instanceof Outcome.Failure<?>(Throwable thrown, _) ? thrown : null;
+    private void setEnd(Outcome<?> outcome) {
+        thrown = TaskEnd.thrown(outcome);
         end = TaskEnd.of(outcome);
         hasEnded = true;
     }
@@ -152,11 +193,11 @@ public final class RecordedTask implements OfTask {
 
     /** Returns how long it took, if it has ended. */
     public long nanos() {
-        return nanos;
+        return endTime - start;
     }
 
     long endTime() {
-        return start + nanos;
+        return endTime;
     }
 
     /** Returns whether it has ended. Only then its end is known. */
@@ -170,7 +211,17 @@ public final class RecordedTask implements OfTask {
 
     /** Returns the exception that failed it; null if it has not failed. */
     public @Nullable Throwable failure() {
-        return failure;
+        return end == TaskEnd.FAILED ? thrown : null;
+    }
+
+    /** Returns the exception with which it ended when it was cancelled, whose stack says where it was; null if there is none. */
+    public @Nullable Throwable cancellation() {
+        return end == TaskEnd.CANCELLED ? thrown : null;
+    }
+
+    /** Returns the key by which its run limits tasks; empty if it has none. */
+    public String key() {
+        return key;
     }
 
     /** Returns the member of a cluster that ran it last; empty if it ran here. */

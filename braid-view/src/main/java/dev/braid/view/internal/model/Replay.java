@@ -46,6 +46,11 @@ public final class Replay {
         }
     }
 
+    /** Shows the last tasks of a run whose end is unknown. */
+    public void breakOff() {
+        view.breakOff(run);
+    }
+
     /** Shows the end of the run. */
     public void end(Summary summary) {
         run.ended(summary);

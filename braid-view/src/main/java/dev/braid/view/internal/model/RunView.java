@@ -22,6 +22,9 @@ public interface RunView {
     /** A run has ended: {@link RecordedRun#summary} is known, and all its tasks were passed to {@link #update}. */
     void end(RecordedRun run);
 
+    /** No more will be known of a run, though it has not ended. */
+    default void breakOff(RecordedRun run) {}
+
     /** All that happened so far was passed on; there may be nothing new. */
     default void flush() {}
 }

@@ -10,7 +10,20 @@ public final class ShortText {
         if (text.length() <= maxLength) {
             return text;
         }
-        int end = maxLength - 1;
-        return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + "…";
+        return beginning(text, maxLength - 1) + "…";
+    }
+
+    /** Returns the text, or its beginning and its end with {@code gap} between them. */
+    public static String withoutMiddle(String text, int maxLength, String gap) {
+        if (text.length() <= maxLength) {
+            return text;
+        }
+        int kept = maxLength - gap.length();
+        int end = text.length() - (kept - kept / 2);
+        return beginning(text, kept / 2) + gap + text.substring(Character.isLowSurrogate(text.charAt(end)) ? end + 1 : end);
+    }
+
+    private static String beginning(String text, int length) {
+        return text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length);
     }
 }

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskEvents {
 
+    /** How long a beginning waits for the report of the end before it, in a run whose lanes are all taken. Then it gets another lane. */
+    private static final long PATIENCE_NANOS = 1_000_000_000;
+
     private final Queue<RecordedTask> newlyBegun = new ConcurrentLinkedQueue<>();
     private final Queue<RecordedTask> newlyEnded = new ConcurrentLinkedQueue<>();
     private final AtomicInteger size = new AtomicInteger();
@@ -40,7 +43,7 @@ final class TaskEvents {
      * Takes the events up to a time. At the same time, tasks end before others begin.
      *
      * @param until {@link Long#MAX_VALUE} if no more events come
-     * @param isFull returns whether no task can begin before another one ends. The times are not exact enough to tell
+     * @param isFull returns whether no task can begin before another one ends
      */
     void take(long until, BooleanSupplier isFull, Consumer<RecordedTask> onBegun, Consumer<RecordedTask> onEnded) {
         move(newlyEnded, ended, RecordedTask::endTime); // first, so that the beginning of each of these is there too
@@ -50,15 +53,14 @@ final class TaskEvents {
         while (begins < begun.size() || ends < ended.size()) {
             RecordedTask beginning = begins < begun.size() ? begun.get(begins) : null;
             RecordedTask ending = ends < ended.size() ? ended.get(ends) : null;
-            if (ending != null && endsFirst(ending, beginning, isFull)) {
-                if (Math.min(ending.endTime(), beginning == null ? Long.MAX_VALUE : beginning.start()) > until) {
+            if (ending != null && endsFirst(ending, beginning)) {
+                if (ending.endTime() > until) {
                     break;
                 }
                 onEnded.accept(ending);
                 ends++;
             } else {
-                boolean mustWait = ending == null && isFull.getAsBoolean() && until != Long.MAX_VALUE; // an end will be reported soon
-                if (beginning == null || mustWait || beginning.start() > until) {
+                if (beginning == null || beginning.start() > until - (isFull.getAsBoolean() ? PATIENCE_NANOS : 0)) {
                     break;
                 }
                 onBegun.accept(beginning);
@@ -70,9 +72,9 @@ final class TaskEvents {
         size.addAndGet(-begins - ends);
     }
 
-    private static boolean endsFirst(RecordedTask ending, @Nullable RecordedTask beginning, BooleanSupplier isFull) {
+    private static boolean endsFirst(RecordedTask ending, @Nullable RecordedTask beginning) {
         boolean hasBegun = ending.lane >= 0;
-        return hasBegun && (beginning == null || ending.endTime() <= beginning.start() || isFull.getAsBoolean());
+        return hasBegun && (beginning == null || ending.endTime() <= beginning.start());
     }
 
     private static void move(Queue<RecordedTask> added, List<RecordedTask> ordered, ToLongFunction<RecordedTask> time) {

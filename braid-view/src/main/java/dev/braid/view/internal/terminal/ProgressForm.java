@@ -22,7 +22,8 @@ public enum ProgressForm {
         return first.toNanos();
     }
 
-    long intervalNanos() {
-        return interval.toNanos();
+    /** Returns the time until the next line. Printed ones get rarer in a long run, down to one a minute. */
+    long intervalNanos(long elapsedNanos) {
+        return this == REDRAWN ? interval.toNanos() : Math.clamp(elapsedNanos / 10, interval.toNanos(), Duration.ofMinutes(1).toNanos());
     }
 }

@@ -1,11 +1,17 @@
 package dev.braid.view.internal.terminal;
 
 import dev.braid.Observer.Summary;
+import dev.braid.view.internal.model.FailureText;
+import dev.braid.view.internal.model.RecordedTask;
+import dev.braid.view.internal.model.ShortText;
+import dev.braid.view.internal.terminal.ProgressNumbers.HeldCount;
 import dev.braid.view.internal.terminal.ProgressNumbers.LongTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 
 /** Formats the progress of a run as one line, with what matters most first. */
 public final class ProgressLine {
@@ -13,10 +19,14 @@ public final class ProgressLine {
     private static final int BAR_WIDTH = 20;
     private static final int MIN_COLUMNS_FOR_BAR = 70;
     private static final int MAX_NAME_LENGTH = 40;
+    private static final int MAX_MESSAGE_LENGTH = 200;
     private static final long SECOND = 1_000_000_000;
 
     /** Younger tasks are not named. */
     private static final Duration LONG = Duration.ofSeconds(5);
+
+    /** Where the time left is unknown, the oldest task is named from this age on. */
+    private static final Duration BLOCKING = Duration.ofSeconds(1);
 
     private final Style style;
     private final Glyphs glyphs;
@@ -26,14 +36,18 @@ public final class ProgressLine {
         this.glyphs = glyphs;
     }
 
-    /** Returns the progress with a bar if there is room, and not wider than the terminal. */
+    /** Returns the progress, not wider than the terminal. It has a bar if that leaves room for the task that the run waits for. */
     String forTerminal(ProgressNumbers numbers, int columns) {
-        boolean hasBar = columns >= MIN_COLUMNS_FOR_BAR && numbers.total().isFinal() && numbers.total().count() > 0;
+        int needed = blocker(numbers).isEmpty() ? 0 : String.join(", ", mainParts(numbers)).length() + BAR_WIDTH + 2;
+        boolean hasBar = columns >= Math.max(MIN_COLUMNS_FOR_BAR, needed) && numbers.total().isFinal() && numbers.total().count() > 0;
         int room = columns - 1 - (hasBar ? BAR_WIDTH + 1 : 0);
         var text = new StringBuilder();
         for (String part : parts(numbers)) {
             String next = text.isEmpty() ? part : ", " + part;
-            if (text.length() + next.length() > room) {
+            int rest = room - text.length();
+            if (next.length() > rest) {
+                boolean isWorthCutting = rest > MAX_NAME_LENGTH / 2 && blocker(numbers).filter(task -> part.endsWith(describe(task))).isPresent();
+                text.append(isWorthCutting ? ShortText.of(next, rest) : "");
                 break;
             }
             text.append(next);
@@ -61,28 +75,58 @@ public final class ProgressLine {
         return String.join(", ", parts) + " in " + DurationFormat.format(summary.elapsed());
     }
 
-    private static List<String> parts(ProgressNumbers numbers) {
+    /** Returns the announcement of a failure whose output waits for an earlier task. */
+    String heldFailure(RecordedTask task) {
+        Throwable failure = Objects.requireNonNull(task.failure());
+        String message = withoutControls(ShortText.of(FailureText.message(failure).replace('\n', ' '), MAX_MESSAGE_LENGTH));
+        return style.failure(printable(task.label()) + " has failed, " + FailureText.kind(failure)) + (message.isEmpty() ? "" : ": " + message)
+                + style.faint(" (its output follows in order)");
+    }
+
+    /** Returns the counts, and the task that the run waits for. */
+    private static List<String> mainParts(ProgressNumbers numbers) {
         long total = numbers.total().count();
         boolean isFinal = numbers.total().isFinal();
         List<String> parts = new ArrayList<>();
         parts.add(numbers.ended() + (total == 0 && !isFinal ? "" : "/" + total + (isFinal ? "" : "+")) + " done");
         parts.add(numbers.running() + " running");
         addIfAny(parts, numbers.failed(), "failed");
-        if (numbers.ended() > 0) {
-            double perSecond = (double) numbers.ended() * SECOND / Math.max(1, numbers.elapsed().toNanos());
-            parts.add(formatRate(perSecond));
-            if (isFinal) {
-                parts.add(DurationFormat.format(Duration.ofSeconds((long) Math.ceil((total - numbers.ended()) / perSecond))) + " left");
-            }
+        String waiting = numbers.held().map(held -> held.outputs() == 1 ? "1 output waits" : held.outputs() + " outputs wait").orElse("waiting");
+        blocker(numbers).ifPresent(task -> parts.add(waiting + " for " + describe(task)));
+        return parts;
+    }
+
+    /** Returns the task that holds back outputs, or that makes the time left unknown. */
+    private static Optional<LongTask> blocker(ProgressNumbers numbers) {
+        boolean isOverdue = numbers.left().isEmpty() && numbers.total().isFinal() && numbers.ended() > 0;
+        return numbers.held()
+                .map(HeldCount::by)
+                .or(() -> numbers.longest().stream().findFirst().filter(task -> isOverdue && task.age().compareTo(BLOCKING) >= 0));
+    }
+
+    private static List<String> parts(ProgressNumbers numbers) {
+        List<String> parts = mainParts(numbers);
+        Optional<LongTask> blocker = blocker(numbers);
+        if (numbers.ended() > 0 && blocker.isEmpty()) {
+            parts.add(formatRate((double) numbers.ended() * SECOND / Math.max(1, numbers.elapsed().toNanos())));
         }
+        parts.add(numbers.left().map(left -> DurationFormat.format(wholeSecondsAbove(left)) + " left").orElse("time left unknown"));
         addIfAny(parts, numbers.retries(), numbers.retries() == 1 ? "retry" : "retries");
-        addIfAny(parts, total - numbers.ended() - numbers.running(), "waiting");
+        addIfAny(parts, numbers.total().count() - numbers.ended() - numbers.running(), "waiting");
         for (LongTask task : numbers.longest()) {
-            if (task.age().compareTo(LONG) >= 0) {
-                parts.add(printable(task.name()) + " (" + DurationFormat.format(Duration.ofSeconds(task.age().toSeconds())) + ")");
+            if (task.age().compareTo(LONG) >= 0 && blocker.filter(task::equals).isEmpty()) {
+                parts.add(describe(task));
             }
         }
         return parts;
+    }
+
+    private static Duration wholeSecondsAbove(Duration time) {
+        return Duration.ofSeconds(Math.max(1, Math.ceilDiv(time.toMillis(), 1_000)));
+    }
+
+    private static String describe(LongTask task) {
+        return printable(task.name()) + " (" + DurationFormat.format(Duration.ofSeconds(task.age().toSeconds())) + ")";
     }
 
     private static void addIfAny(List<String> parts, long count, String what) {
@@ -100,9 +144,12 @@ public final class ProgressLine {
                 : String.format(Locale.ROOT, "%.1f/min", perSecond * 60);
     }
 
-    /** Returns the end of a long name, which says more than its beginning, without characters that would act on the terminal. */
+    /** Returns a name, without the middle of a long one, and without characters that would act on the terminal. */
     public static String printable(String name) {
-        String end = name.length() <= MAX_NAME_LENGTH ? name : "…" + name.substring(name.length() - MAX_NAME_LENGTH + 1);
-        return end.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
+        return withoutControls(ShortText.withoutMiddle(name, MAX_NAME_LENGTH, "…"));
+    }
+
+    private static String withoutControls(String text) {
+        return text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
     }
 }

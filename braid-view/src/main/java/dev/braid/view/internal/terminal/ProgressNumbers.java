@@ -6,6 +6,7 @@ import dev.braid.view.internal.model.TaskEnd;
 import dev.braid.view.internal.model.TaskTotal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The numbers of a run in progress.
@@ -13,23 +14,39 @@ import java.util.List;
  * @param ended how many tasks have ended, those that failed included
  * @param retries how many attempts followed a failed one
  * @param elapsed the time since the start of the run
+ * @param left empty if it is unknown
  * @param longest the tasks that have been running longest, the oldest first
+ * @param held the outputs that wait for an earlier task, if there are any
  */
-record ProgressNumbers(long ended, long running, long failed, long retries, TaskTotal total, Duration elapsed, List<LongTask> longest) {
+record ProgressNumbers(
+        long ended,
+        long running,
+        long failed,
+        long retries,
+        TaskTotal total,
+        Duration elapsed,
+        Optional<Duration> left,
+        List<LongTask> longest,
+        Optional<HeldCount> held) {
 
     private static final int MAX_LONGEST = 3;
 
     /** A running task. */
-    record LongTask(String name, Duration age) {}
+    record LongTask(String name, Duration age) {
 
-    static ProgressNumbers of(RecordedRun run, long now) {
-        long ended = run.ended().total();
-        List<LongTask> longest = run.running().limit(MAX_LONGEST).map(task -> longTask(task, now)).toList();
-        return new ProgressNumbers(
-                ended, run.begun() - ended, run.ended().of(TaskEnd.FAILED), run.retries(), run.total(), Duration.ofNanos(now - run.start()), longest);
+        static LongTask of(RecordedTask task, long now) {
+            return new LongTask(task.label(), Duration.ofNanos(now - task.start()));
+        }
     }
 
-    private static LongTask longTask(RecordedTask task, long now) {
-        return new LongTask(task.label(), Duration.ofNanos(now - task.start()));
+    /** How many outputs wait for a task. */
+    record HeldCount(long outputs, LongTask by) {}
+
+    static ProgressNumbers of(RecordedRun run, Optional<HeldCount> held, long now) {
+        long ended = run.ended().total();
+        List<LongTask> longest = run.running().limit(MAX_LONGEST).map(task -> LongTask.of(task, now)).toList();
+        return new ProgressNumbers(
+                ended, run.begun() - ended, run.ended().of(TaskEnd.FAILED), run.retries(), run.total(), Duration.ofNanos(now - run.start()),
+                run.timeLeft(now), longest, held);
     }
 }

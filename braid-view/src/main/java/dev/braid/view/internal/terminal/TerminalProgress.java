@@ -5,6 +5,7 @@ import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.RunView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -26,6 +27,7 @@ public final class TerminalProgress implements RunView, AutoCloseable {
     private final List<RecordedRun> runs = new ArrayList<>();
     private long lastShown; // 0 if the progress of the first run was not shown
     private boolean isClosed;
+    private Optional<HeldOutputs> held = Optional.empty();
 
     /**
      * Creates a view.
@@ -41,6 +43,11 @@ public final class TerminalProgress implements RunView, AutoCloseable {
         this.clock = clock;
     }
 
+    /** For a single run that prints the outputs of its tasks in order: shows which task holds back others, and announces their failures. */
+    public synchronized void watchOrder() {
+        held = Optional.of(new HeldOutputs());
+    }
+
     @Override
     public synchronized void begin(RecordedRun run) {
         if (run.around().isEmpty()) {
@@ -49,7 +56,9 @@ public final class TerminalProgress implements RunView, AutoCloseable {
     }
 
     @Override
-    public void update(RecordedRun run, List<RecordedTask> begun, List<RecordedTask> ended) {}
+    public synchronized void update(RecordedRun run, List<RecordedTask> begun, List<RecordedTask> ended) {
+        held.ifPresent(outputs -> outputs.update(run, ended));
+    }
 
     @Override
     public synchronized void flush() {
@@ -58,12 +67,14 @@ public final class TerminalProgress implements RunView, AutoCloseable {
         }
         RecordedRun run = runs.getFirst();
         long now = clock.getAsLong();
-        boolean isDue = lastShown == 0 ? now - run.start() >= form.firstNanos() : now - lastShown >= form.intervalNanos();
+        held.ifPresent(outputs -> outputs.takeFailed(now).forEach(task -> target.print(prefix.apply(run) + format.heldFailure(task))));
+        long elapsed = now - run.start();
+        boolean isDue = lastShown == 0 ? elapsed >= form.firstNanos() : now - lastShown >= form.intervalNanos(elapsed);
         if (!isDue) {
             return;
         }
         lastShown = now;
-        ProgressNumbers numbers = ProgressNumbers.of(run, now);
+        ProgressNumbers numbers = ProgressNumbers.of(run, held.flatMap(outputs -> outputs.count(now)), now);
         if (form == ProgressForm.PRINTED) {
             target.print(prefix.apply(run) + ProgressLine.plain(numbers));
             return;

@@ -1,12 +1,13 @@
 // Charts of the whole run, drawn by uPlot.
 
-import { duration, instant, plural, rate, ticks } from './text.js';
+import { compact, duration, instant, number, plural, rate, ticks } from './text.js';
+import { sum } from './statistics.js';
 import { byId, facts } from './dom.js';
 import { colours } from './canvas.js';
 
 const { bars, stepped } = uPlot.paths;
 
-/** A chart. Its horizontal axis is { range, splits(from, to, count), label(place), explain(place, value) }. */
+/** A chart. Its horizontal axis is { range, splits(from, to, count), label(place), explain(place, ...values) }. */
 class Chart {
   #root;
   #output;  // what the point under the pointer means
@@ -31,7 +32,7 @@ class Chart {
 
   /** Draws the chart anew, as wide and in the colours that the page has now. */
   draw() {
-    if (!this.#data) return;
+    if (!this.#data || !this.#root.clientWidth) return;
     this.#plot?.destroy();
     this.#plot = new uPlot(this.#options(), this.#data, this.#root);
   }
@@ -66,27 +67,29 @@ class Chart {
         size: 44,
         gap: 6,
         space: 36,
-        values: (_, values) => values.map(rate),
+        values: (_, values) => values.map(compact),
       }],
-      series: [{}, { stroke: colour.succeeded, fill: colour.area, paths: this.#paths, points: { show: false } }],
+      series: [{}, { stroke: colour.succeeded, fill: colour.area }, { stroke: colour.ink, dash: [4, 3] }]
+        .slice(0, this.#data.length).map(line => ({ ...line, paths: this.#paths, points: { show: false } })),
       hooks: { setCursor: [plot => this.#showPoint(plot.cursor.idx)] },
     };
   }
 
   #showPoint(index) {
-    const [places, values] = this.#data;
-    this.#output.textContent = index == null ? '' : this.#axis.explain(places[index] ?? 0, values[index] ?? 0);
+    this.#output.textContent = index == null ? '' : this.#axis.explain(...this.#data.map(values => values[index] ?? 0));
   }
 }
 
 const timesChart = new Chart('histogram', bars({ size: [0.92, 200], align: 1 }));
 const runningChart = new Chart('concurrency', stepped({ align: 1 }));
 const endedChart = new Chart('throughput', stepped({ align: 1 }));
+const alikeChart = new Chart('histograms', stepped({ align: 1 }));
 
 export function drawCharts() {
-  for (const chart of [timesChart, runningChart, endedChart]) chart.draw();
+  for (const chart of [timesChart, runningChart, endedChart, alikeChart]) chart.draw();
 }
-new ResizeObserver(drawCharts).observe(byId('charts'));
+const chartSizes = new ResizeObserver(drawCharts);
+for (const id of ['charts', 'histograms']) chartSizes.observe(byId(id));
 
 export function showSeries(run, { width, running, ended }) {
   const axis = timeAxis(run.length, width);
@@ -99,6 +102,15 @@ export function showTimes(histogram, { count, ...times }) {
   facts(byId('percentiles'), words);
   const data = [histogram.bars.map((_, bar) => histogram.first + bar), histogram.bars];
   timesChart.show(data, durationAxis(histogram), `Times of tasks: ${words.map(pair => pair.join(' ')).join(', ')}`);
+}
+
+/** Shows two histograms in one chart, in per cent of their tasks. */
+export function showTimesAlike([before, after]) {
+  const shares = ({ bars: counts }) => [...counts.map(count => 100 * count / (sum(counts) || 1)), 0];
+  const axis = durationAxis(after);
+  const explain = (place, now, then) => `${axis.label(place)} to ${axis.label(place + 1)}: ${number(then)} % before, ${number(now)} % after`;
+  const places = shares(after).map((_, bar) => after.first + bar);
+  alikeChart.show([places, shares(after), shares(before)], { ...axis, explain }, 'Times of tasks before and after; the table has the numbers');
 }
 
 /** The last value stands twice, because a step needs an end. */

@@ -1,6 +1,7 @@
 // Builds elements. All text goes through visible() here, so that no caller can forget it.
 
-import { visible, visibleLines } from './text.js';
+import { middle, visible, visibleLines } from './text.js';
+import { formatAddress } from './address.js';
 
 export const byId = id => document.getElementById(id);
 export const withKey = key => document.querySelector(`[data-key="${CSS.escape(key)}"]`);
@@ -16,20 +17,36 @@ export function element(tag, attributes, ...children) {
 }
 
 function append(parent, children) {
-  for (const child of children.flat()) {
+  for (const child of children.flat(Infinity)) {
     if (child !== undefined) parent.append(child instanceof Node ? child : visible(child));
   }
 }
 
+let keptRange;  // what the user has selected, while the page changes by itself
+
+/** Calls `change`, in which no element is filled that holds selected text: the user may be about to copy it. */
+export function keepingSelection(change) {
+  const selection = getSelection();
+  keptRange = selection.isCollapsed ? undefined : selection.getRangeAt(0);
+  try {
+    change();
+  } finally {
+    keptRange = undefined;
+  }
+}
+
 /**
- * Replaces those children of an element that differ: a live page changes ten times a second, and people select and scroll in it.
- * The focus stays on the element with the same data-key.
+ * Replaces those descendants of an element that differ: a live page changes ten times a second, and people scroll in it. The focus stays on
+ * the element with the same data-key, and details with one stay open or closed.
  */
 export function fill(parent, ...children) {
+  if (keptRange?.intersectsNode(parent)) return parent;
   const { activeElement } = document;
   const focused = parent.contains(activeElement) ? activeElement.dataset.key : undefined;
   const next = parent.cloneNode();
   append(next, children);
+  const wasOpen = new Map([...parent.querySelectorAll('details')].map(details => [details.dataset.key, details.open]));
+  for (const details of next.querySelectorAll('details')) details.open = wasOpen.get(details.dataset.key) ?? details.open;
   replaceDifferent(parent, [...next.childNodes]);
   if (focused) withKey(focused)?.focus({ preventScroll: true });
   return parent;
@@ -39,26 +56,48 @@ function replaceDifferent(parent, nodes) {
   const old = [...parent.childNodes];
   nodes.forEach((node, place) => {
     if (place >= old.length) parent.append(node);
-    else if (!old[place].isEqualNode(node)) old[place].replaceWith(node);
+    else if (old[place].isEqualNode(node)) return;
+    else if (node instanceof Element && old[place].cloneNode().isEqualNode(node.cloneNode())) replaceDifferent(old[place], [...node.childNodes]);
+    else old[place].replaceWith(node);
   });
   for (const node of old.slice(nodes.length)) node.remove();
 }
 
-/** Text of several lines, such as a stack trace. */
-export function lines(text) {
+/** Text of several lines, such as a stack trace. What `pattern` finds in it is marked. */
+export function lines(text, pattern) {
   const result = element('pre', { tabindex: 0 });
-  result.textContent = visibleLines(text);
+  const parts = pattern ? visibleLines(text).split(new RegExp(`(${pattern.source})`, 'i')) : [visibleLines(text)];
+  parts.forEach((part, place) => result.append(place % 2 ? Object.assign(element('mark', {}), { textContent: part }) : part));
   return result;
 }
 
-/** A link that selects a task; main.js listens. */
-export function taskLink(task, place, text = task.name) {
-  return element('a', { href: '#task', 'data-task': task.row, 'data-key': place + task.row }, text);
+/** A link to what an address shows; main.js listens. `key` tells it from others to the same address. */
+export function link(address, key, text, attributes = {}) {
+  const href = formatAddress(address);
+  return element('a', { href, 'data-key': key + href, ...attributes }, text);
 }
 
-export function runLink(run, place, current) {
-  const key = `${place}run${run.id}`;
-  return element('a', { href: '#title', 'data-run': run.id, 'data-key': key, 'aria-current': current }, run.name);
+/** A link that selects a task, with at most `most` letters of its name. */
+export function taskLink({ run, row }, key, most = 42) {
+  const name = run.nameOf(row), shown = middle(name, most);
+  return link({ run: run.id, task: run.tasks.index[row] }, key, shown, { title: shown === name ? undefined : name });
+}
+
+export function runLink(run, key, current) {
+  return link({ run: run.id }, key, middle(run.label, 60), { 'aria-current': current });
+}
+
+/** A link to the tasks of a run in one group; only the name if no run is given. */
+export function groupLink(run, { kind, name }, key) {
+  return run ? link({ run: run.id, [kind]: name }, key, middle(name, 60)) : middle(name, 60);
+}
+
+/** A bar that fills a share of its place. */
+export function bar(kind, share, offset = 0) {
+  const result = element('span', { class: `bar ${kind}` });
+  result.style.width = `${100 * share}%`;
+  result.style.marginLeft = `${100 * offset}%`;
+  return result;
 }
 
 /** An outcome: a shape and a word, so that colour is never alone. */

@@ -1,108 +1,94 @@
-// What failed, what was slow, and the other runs: lists that lead to tasks.
+// What failed, what was tried again, what was slow, and where: lists that lead to tasks.
 
-import { duration, number, plural, visible } from './text.js';
-import { failureGroups, slowest, attemptCounts, memberCounts } from './statistics.js';
-import { byId, element, fill, lines, taskLink, runLink, table, mark } from './dom.js';
-import { stateOf } from './summary.js';
+import { duration, middle, number, percent, plural } from './text.js';
+import { attemptCounts } from './statistics.js';
+import { titleOf } from './causes.js';
+import { bar, byId, element, fill, groupLink, link, taskLink, runLink, table, mark } from './dom.js';
+import { commandOf, detailOf } from './detail.js';
 
 const MOST_CAUSES = 50;
 const MOST_TASKS = 8;  // of one cause
-const MOST_SLOW = 10;
+const MOST_GROUPS = 12;
+const MOST_PIPELINES = 5;
 
-export function showFailures(run) {
-  const root = byId('failures');
-  const groups = failureGroups(run);
+export function showFindings(analysis) {
+  const { failures, retries, longest, scope, groups, pipelines, run } = analysis;
+  fill(byId('failures'), failures.length ? causeList(failures, 'failed') : 'None.');
+  showAttempts(scope, retries);
+  showSlowest(longest, run);
+  showGroups(groups, run);
+  showStages(pipelines);
+}
+
+/** `only` is the filter that shows the tasks: failed or retried. The first cause of failures is open, until people open and close some. */
+function causeList(groups, only) {
   const hidden = groups.length - MOST_CAUSES;
-  // The first cause is open, until people open and close some.
-  const wasOpen = new Map([...root.querySelectorAll('details')].map(details => [details.dataset.group, details.open]));
-  const isOpen = ({ key }, place) => wasOpen.get(visible(key)) ?? place === 0;
-  fill(root,
-    groups.slice(0, MOST_CAUSES).map((group, place) => failureDetails(run, group, isOpen(group, place))),
-    groups.length ? undefined : 'None.',
-    hidden > 0 ? `and ${plural(hidden, 'other cause')}` : undefined);
+  return [
+    groups.slice(0, MOST_CAUSES).map((group, place) => causeDetails(group, only, place === 0 && only === 'failed')),
+    hidden > 0 ? `and ${plural(hidden, 'other cause')}` : undefined,
+  ];
 }
 
-function failureDetails(run, { key, kind, text, detail, rows, count }, isOpen) {
-  const hidden = count - Math.min(rows.length, MOST_TASKS);
-  return element('details', { 'data-group': key, open: isOpen ? '' : undefined },
-    element('summary', { 'data-key': key },
+function causeDetails({ key, kind, text, detail, tasks, count }, only, isOpen) {
+  const { title, context } = titleOf(kind, text);
+  const [first] = tasks, example = first && only === 'failed' ? first.run.task(first.row) : undefined;
+  return element('details', { 'data-key': only + key, open: isOpen ? '' : undefined },
+    element('summary', { 'data-key': `summary${only}${key}` },
       element('strong', {}, number(count)),
-      element('span', {}, text || kind || 'unknown cause', element('small', {}, text && kind))),
-    detail ? lines(detail) : undefined,
-    element('p', { class: 'list' },
-      rows.slice(0, MOST_TASKS).map(row => taskLink(run.task(row), 'failure')),
-      hidden > 0 ? element('a', { href: '#tasks', 'data-search': text || kind }, `and ${number(hidden)} more`) : undefined));
+      element('span', {}, middle(title, 300), element('small', {}, middle(context, 300)))),
+    element('p', { class: 'list' }, tasks.slice(0, MOST_TASKS).map(task => taskLink(task, only + key)), linkToRest(tasks, count, only)),
+    commandOf(example?.command, key),
+    detailOf(example?.detail ?? detail, only + key));
 }
 
-export function showSlowest(run) {
-  const tasks = slowest(run, MOST_SLOW).map(row => run.task(row));
-  fill(byId('slowest'), tasks.map(task => {
-    const took = duration(task.duration);
-    const bar = element('span', { class: `length ${task.outcome}` });
-    bar.style.width = `${100 * task.duration / tasks[0].duration}%`;
-    return element('li', {},
-      taskLink(task, 'slow'),
-      task.outcome === 'succeeded' ? element('span', {}, took) : mark(task.outcome, took),
-      bar);
-  }));
+function linkToRest(tasks, count, only) {
+  const hidden = count - Math.min(tasks.length, MOST_TASKS), runs = new Set(tasks.map(({ run }) => run));
+  if (hidden <= 0) return undefined;
+  if (runs.size !== 1) return `and ${number(hidden)} more; ${plural(runs.size, 'run has', 'runs have')} them`;
+  const [{ run, cause }] = tasks;
+  return link({ run: run.id, only, cause: cause?.cause }, 'rest', `and ${number(hidden)} more`);
 }
 
-export function showAttempts(run) {
-  const { retried, retriedWell, hedged, hedgeWon } = attemptCounts(run);
+function showAttempts(runs, retries) {
+  const { retried, retriedWell, hedged, hedgeWon } = attemptCounts(runs);
   const tasksWere = count => plural(count, 'task was', 'tasks were');
   const sentences = [];
-  if (retried) sentences.push(`${tasksWere(retried)} retried; ${number(retriedWell)} of them succeeded in the end.`);
+  if (retried) sentences.push(`${tasksWere(retried)} tried again; ${number(retriedWell)} of them succeeded in the end.`);
   if (hedged) sentences.push(`${tasksWere(hedged)} hedged; the hedge was first for ${number(hedgeWon)} of them.`);
   byId('attempts').hidden = !sentences.length;
-  byId('attempts-text').textContent = sentences.join(' ');
+  fill(byId('retries'), element('p', {}, sentences.join(' ')), causeList(retries, 'retried'));
 }
 
-export function showMembers(run) {
-  const members = memberCounts(run);
-  byId('members').hidden = !members.length;
-  table(byId('members-table'), ['Member', 'Tasks', 'Failed', 'Median time'],
-    members.map(({ member, tasks, failed, median }) => [member, number(tasks), number(failed), duration(median)]));
-}
-
-/** The runs, each with its place in time, so that stages of a pipeline can be compared. `all`: also if they are many. */
-export function showRuns(log, shown, live, all) {
-  const runs = log.inOrder;
-  const listed = all ? runs : importantRuns(runs, shown, live);
-  byId('runs').hidden = runs.length < 2;
-  byId('all-runs').hidden = listed.length === runs.length;
-  const begin = Math.min(...runs.map(run => run.began));
-  const end = runs.reduce((latest, run) => Math.max(latest, run.now), begin + 1);
-  table(byId('runs-table'), ['Run', 'Outcome', 'Tasks', 'Failed', 'Took', 'When', 'Within'], listed.map(run => {
-    const { tone, word } = stateOf(run, live);
-    const { all: tasks, failed } = run.counts;
-    return [
-      runLink(run, 'runs', run === shown ? 'true' : undefined),
-      mark(tone, word),
-      number(tasks),
-      number(failed),
-      duration(run.length),
-      periodBar(run, tone, begin, end),
-      placeOf(run, log),
-    ];
+function showSlowest(tasks, shown) {
+  fill(byId('slowest'), tasks.map(task => {
+    const took = duration(task.duration);
+    return element('li', {},
+      element('span', {}, taskLink(task, 'slow', 38), task.run === shown ? undefined : element('small', {}, middle(task.run.label, 38))),
+      task.outcome === 'succeeded' ? element('span', {}, took) : mark(task.outcome, took),
+      bar(task.outcome, task.duration / (tasks[0].duration || 1)));
   }));
 }
 
-function importantRuns(runs, shown, live) {
-  const bad = runs.filter(run => stateOf(run, live).tone === 'bad');
-  const important = new Set([shown, ...bad.slice(0, 6), ...(live ? runs.slice(-12) : runs.slice(0, 12))]);
-  return runs.filter(run => important.has(run));
+function showGroups(groups, run) {
+  const kinds = [...new Set(groups.map(({ kind }) => kind))], hidden = groups.length - MOST_GROUPS;
+  byId('groups').hidden = !groups.length;
+  fill(byId('groups-title'), `By ${kinds.join(' and ')}`);
+  fill(byId('groups-rest'), hidden > 0 ? `and ${number(hidden)} with fewer failures and retries` : '');
+  table(byId('groups-table'), ['Name', 'Tasks', 'Failed', 'Tried again', 'Median time'], groups.slice(0, MOST_GROUPS).map(group => [
+    [kinds.length > 1 ? `${group.kind} ` : '', groupLink(run, group, 'groups')],
+    ...[group.tasks, group.failed, group.retried].map(number),
+    duration(group.median),
+  ]));
 }
 
-function periodBar(run, tone, begin, end) {
-  const scale = 180 / (end - begin);  // pixels for a microsecond
-  const bar = element('span', { class: `when ${tone}` });
-  bar.style.marginLeft = `${scale * (run.began - begin)}px`;
-  bar.style.width = `${scale * run.length}px`;
-  return bar;
-}
-
-function placeOf({ outerRun, outerTask }, log) {
-  const outer = log.runs.get(outerRun);
-  if (!outer) return '';
-  return outerTask === undefined ? outer.name : `${outer.name}/${outerTask}`;
+function showStages(pipelines) {
+  const shares = ['working', 'input', 'output'];
+  byId('stages').hidden = !pipelines.length;
+  const headings = ['Working', 'Waiting for input', 'Waiting for output']
+    .map((text, place) => element('th', { scope: 'col', class: `swatch ${shares[place]}` }, text));
+  table(byId('stages-table'), ['Stage', ...headings, 'Its time'], pipelines.slice(0, MOST_PIPELINES).flat().map(stage => [
+    runLink({ id: stage.run.id, label: stage.name }, 'stages'),
+    ...shares.map(share => percent(stage[share])),
+    element('span', { class: 'track' }, shares.map(share => bar(share, stage[share]))),
+  ]));
 }

@@ -1,45 +1,59 @@
-// The head of the page: which run, how it ended, and what it did in one sentence.
+// The head of the page: which run, how it ended, what went wrong and why, and its numbers.
 
-import { plural, visible } from './text.js';
-import { byId, element, fill, runLink, taskLink } from './dom.js';
-import { otherFailures, stateOf, summaryOf } from './summary.js';
+import { clock, duration, plural, visible } from './text.js';
+import { ALL_RUNS } from './address.js';
+import { byId, element, fill, groupLink, link, taskLink } from './dom.js';
+import { hasFailed, stateOf, stateOfAll, summaryOf, totalsOf } from './summary.js';
+import { diagnose } from './diagnosis.js';
 
-export function showHeader(log, run, live, sorted) {
-  const title = visible(log.title || run.name);
-  const isOther = log.title && log.runs.size > 1 && run.name !== log.title;
-  byId('title').textContent = isOther ? `${title} › ${visible(run.name)}` : title;
-  const began = new Date(log.at + run.began / 1000);
-  byId('time').textContent = began.toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
-  document.title = `${visible(showState(log, run, live))} – ${title}`;
-  showSummary(run, live, sorted);
-  showProgress(run, live);
+const unbroken = text => text.replace(/(\d) (?=(µs|ms|s|min|h)\b|%)/g, '$1\u00a0');  // numbers stay with their units
+
+/** Shows an analysis. `changes` are sentences that stand before its own. */
+export function showHeader(analysis, changes) {
+  const { log, run, counted, scope } = analysis;
+  const state = run ? stateOf(run, log.isAlive) : stateOfAll(log);
+  const title = titleOfPage(log, run);
+  const began = log.clockAt(totalsOf(scope).began);
+  const isBrief = state.reason.length <= 70;  // a long reason would push the headline aside
+  document.title = visible(`${state.word} – ${title}`);
+  fill(byId('title'), run && log.runs.size > 1 ? [linkToAll(log), ' › '] : [], title);
+  fill(byId('time'), clock(began));
+  fill(byId('state'), element('strong', { class: `mark ${state.tone}`, id: 'outcome' }, state.word), state.reason && isBrief ? `: ${state.reason}` : '');
+  byId('stop').hidden = isBrief;
+  fill(byId('stop').lastChild, state.reason);
+  const [first, ...others] = [...changes, ...diagnose(analysis)].map((sentence, place) => sentence.map(part => partOf(part, run, place)));
+  fill(byId('headline'), first);
+  fill(byId('reasons'), others.map(sentence => element('li', {}, sentence)));
+  fill(byId('summary'), unbroken(summaryOf(counted, log.isAlive, analysis.usual)), describeLongest(analysis));
+  showProgress(log, run);
 }
 
-/** Shows how the run ended, and beside it which others failed; returns it without the details. */
-function showState(log, run, live) {
-  const { tone, word, reason } = stateOf(run, live);
-  const outcome = element('strong', { class: `mark ${tone}`, id: 'outcome' }, word);
-  const others = otherFailures(log, run, live);
-  const failed = others.length ? `${plural(others.length, 'other run')} failed` : '';
-  const links = others.slice(0, 3).flatMap((other, place) => [place ? ', ' : ': ', runLink(other, 'state')]);
-  const warning = failed && ['\u2003', element('strong', { class: 'mark bad' }, failed)];
-  fill(byId('state'), outcome, reason && `: ${reason}`, warning, links);
-  return failed ? `${word}; ${failed}` : word;
+function titleOfPage(log, run) {
+  const names = [...new Set(run ? [run.label] : log.outermost.map(each => each.name))];
+  const own = names.slice(0, 5).join(', ') + (names.length > 5 ? ', …' : '');
+  return log.file ? `${log.file}: ${own}` : log.title || own;
 }
 
-function showSummary(run, live, sorted) {
-  const { text, row = -1 } = summaryOf(run, live, sorted);
-  const unbroken = text.replace(/(\d) (?=[µmsh])/g, '$1\u00a0');  // numbers stay with their units
-  const link = row < 0 ? [] : [' (', taskLink(run.task(row), 'summary', run.nameOf(row).slice(0, 99)), ')'];
-  fill(byId('summary'), unbroken, link);
+function linkToAll(log) {
+  const failed = log.inOrder.filter(hasFailed).length;
+  return link({ run: ALL_RUNS }, 'title', `All ${plural(log.runs.size, 'run')}${failed ? ` (${plural(failed, 'has', 'have')} failed)` : ''}`);
 }
 
-function showProgress(run, live) {
-  const isInProgress = live && !run.ended;
-  byId('progress').hidden = !isInProgress;
-  byId('follow').hidden = !isInProgress;
+function partOf(part, run, place) {
+  if (part.task) return [/^\d+$/.test(part.task.name) ? 'Task ' : '', taskLink(part.task, `reason${place}`, 60)];  // or it reads as a count
+  return part.group ? groupLink(run, part.group, `reason${place}`) : unbroken(part);
+}
+
+function describeLongest({ longest: [task, second] }) {
+  if (!second) return [];
+  const outcome = task.outcome === 'succeeded' ? '' : `, ${task.outcome}`;
+  return [unbroken(`; the longest ${duration(task.duration)} (`), taskLink(task, 'summary', 60), `${outcome})`];
+}
+
+function showProgress(log, run) {
+  byId('progress').hidden = !log.isAlive || !run || Boolean(run.ended);
+  if (byId('progress').hidden) return;
   const { all, running, notStarted } = run.counts;
-  const bar = byId('bar');
-  bar.max = all;
-  bar.value = all - running - notStarted;
+  byId('bar').max = all;
+  byId('bar').value = all - running - notStarted;
 }

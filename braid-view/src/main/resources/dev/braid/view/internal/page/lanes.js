@@ -94,9 +94,10 @@ export class Lanes {
 
   /**
    * Writes what each pixel of a lane shows. Where spans share a pixel, the highest rank wins, so that no failure disappears
-   * between successes. The gap between spans is `gap` pixels wide. Spans at least `longFrom` pixels long are added to `long`.
+   * between successes. The gap between spans is `gap` pixels wide. Spans at least `longFrom` pixels long are added to `long`. A span for
+   * which `isShared(span, left, length)` is true is left to the caller.
    */
-  paint(row, view, pixels, rankOf, { gap = 1, longFrom = Infinity, long = [] } = {}) {
+  paint(row, view, pixels, rankOf, { gap = 1, longFrom = Infinity, long = [], isShared = () => false } = {}) {
     const { start, duration, outcome } = this.spans;
     const scale = pixels.length / (view.to - view.from);
     const lane = this.byRow[row];
@@ -104,6 +105,7 @@ export class Lanes {
       const span = lane[place];
       const left = (start[span] - view.from) * scale, length = duration[span] * scale;
       if (left >= pixels.length) break;
+      if (isShared(span, left, length)) continue;
       const first = Math.floor(left);
       const least = outcome[span] === FAILED ? 2 * gap : 1;
       const last = length > 4 * gap ? Math.floor(left + length) - gap : Math.ceil(left + length);

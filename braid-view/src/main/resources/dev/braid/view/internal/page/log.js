@@ -3,13 +3,35 @@
 import { Run } from './run.js';
 
 const VERSION = 1;
-const MAX_RUNS = 10_000;
+const MAX_RUNS = 10_000;  // of a live page
+const SILENCE = 12_000;  // milliseconds; a run writes a line at least every five seconds
+const COMPARED = /^\{"file":.*$/gm;  // stands before each of two logs
+
+/** The logs in the data of a report: one, or the old and the new one of a comparison. */
+export function readLogs(text) {
+  const files = text.match(COMPARED) ?? [];
+  const parts = files.length ? text.split(COMPARED).slice(1) : [text];
+  return parts.map((part, place) => {
+    const log = new Log();
+    log.readAll(`${files[place] ?? ''}\n${part}`);
+    return log;
+  });
+}
 
 export class Log {
   runs = new Map();  // by id
   at = 0;  // when the log began, in milliseconds of the clock
   title = '';
+  file = '';  // its name, if it is compared with another
   version;
+  isAlive = false;  // whether runs without an end are in progress, rather than cut off
+  #maxRuns;
+  #namesakes = new Map();  // by name: how many runs have had it
+
+  constructor({ isLive = false } = {}) {
+    this.isAlive = isLive;
+    this.#maxRuns = isLive ? MAX_RUNS : Infinity;
+  }
 
   readAll(text) {
     for (const line of text.split('\n')) this.read(line);
@@ -19,13 +41,15 @@ export class Log {
   read(text) {
     try {
       const line = JSON.parse(text);
-      if ('braid' in line) {
+      if ('file' in line) {
+        this.file = line.file;
+      } else if ('braid' in line) {
         this.version ??= line.braid;
         this.at ||= line.at;
         this.title ||= line.title;
       } else if (this.isReadable) {
         if ('began' in line) this.#begin(line);
-        else this.runs.get(line.run)?.read(line);
+        else if (this.runs.has(line.run)) this.#update(this.runs.get(line.run), line);
       }
     } catch { }
   }
@@ -34,12 +58,50 @@ export class Log {
     return this.version === VERSION;
   }
 
+  #update(run, line) {
+    const wasStage = run.stage;
+    run.read(line);
+    if (run.stage && !wasStage) this.#joinPipeline(run);
+  }
+
+  /**
+   * Puts a stage into the run of its pipeline, if the log has that. It has one task, and begins between the call of the stage and the
+   * stage's beginning; pipelines and runs get their numbers from one counter.
+   */
+  #joinPipeline(stage) {
+    for (let id = stage.stage.pipeline + 1; id < Math.min(stage.id, stage.stage.pipeline + 100); id++) {
+      const run = this.runs.get(id), outer = this.runs.get(stage.outerRun);
+      if (run?.total !== 1 || run.began < stage.called || run.outerRun !== stage.outerRun) continue;
+      if (outer) outer.inner = outer.inner.filter(inner => inner !== stage);
+      Object.assign(stage, { outerRun: id, outerTask: 0 });
+      run.inner.push(stage);
+      return;
+    }
+  }
+
   /** Adds a run. A live page may see very many of them, and forgets the oldest that have ended. */
   #begin(line) {
-    this.runs.set(line.run, new Run(line.run, line));
-    if (this.runs.size <= MAX_RUNS) return;
-    const ended = [...this.runs.values()].filter(run => run.ended);
-    for (const run of ended.slice(0, MAX_RUNS / 2)) this.runs.delete(run.id);
+    const run = new Run(line.run, line);
+    if (!this.#namesakes.has(run.name)) this.#namesakes.set(run.name, { count: 0 });
+    run.namesakes = this.#namesakes.get(run.name);
+    run.ordinal = ++run.namesakes.count;
+    this.runs.set(run.id, run);
+    this.runs.get(run.outerRun)?.inner.push(run);
+    if (this.runs.size <= this.#maxRuns) return;
+    const ended = [...this.runs.values()].filter(other => other.ended);
+    for (const old of ended.slice(0, MAX_RUNS / 2)) this.runs.delete(old.id);
+    this.#namesakes = new Map([...this.runs.values()].map(kept => [kept.name, kept.namesakes]));
+    for (const kept of this.runs.values()) kept.inner = kept.inner.filter(inner => this.runs.has(inner.id));
+  }
+
+  /** Whether a run was in progress a moment before `now`, in milliseconds of the clock. */
+  isGrowing(now) {
+    return [...this.runs.values()].some(run => !run.ended && Math.abs(now - this.clockAt(run.now)) < SILENCE);
+  }
+
+  /** A time of the log in milliseconds of the clock. */
+  clockAt(micros) {
+    return this.at + micros / 1000;
   }
 
   /** The runs as they were called, so that the stages of a pipeline stand in their order. */
@@ -48,30 +110,20 @@ export class Log {
   }
 
   /** The runs that are in no other of this log. */
-  get #outermost() {
+  get outermost() {
     return this.inOrder.filter(run => !this.runs.has(run.outerRun));
   }
 
   get first() {
-    return this.#outermost[0];
+    return this.outermost[0];
   }
 
   get newest() {
-    return this.#outermost.at(-1);
+    return this.outermost.at(-1);
   }
 
-  /** The runs within another, at any depth. A run stands after the one that it is in. */
-  allWithin(outer) {
-    const ids = new Set([outer.id]);
-    for (const run of this.runs.values()) {
-      if (ids.has(run.outerRun)) ids.add(run.id);
-    }
-    ids.delete(outer.id);
-    return [...ids].map(id => this.runs.get(id));
-  }
-
-  /** The runs that a task has started. */
-  within(run, index) {
-    return [...this.runs.values()].filter(inner => inner.outerRun === run.id && inner.outerTask === index);
+  /** The runs that a page speaks of: a run and those within it, or all if none is given. */
+  scopeOf(run) {
+    return run ? [run, ...run.allWithin] : this.inOrder;
   }
 }

@@ -59,14 +59,15 @@ export class Overview {
     if (!view.whole) this.#drawWindow(pen, colour);
   }
 
-  #drawSeries(pen, { running, ended, failed }, colour) {
+  #drawSeries(pen, { running, ended, failedShare }, colour) {
     const step = this.#canvas.clientWidth / running.length;
     const mostRunning = Math.max(...running), mostEnded = Math.max(...ended);
+    const isEverywhere = failedShare.filter(Boolean).length > running.length / 4;  // then marks of full height would make a band
     running.forEach((value, part) => {
       const left = Math.floor(part * step);
       const width = Math.max(2, Math.ceil((part + 1) * step) - left);
       box(pen, colour.area, left, GROUND, width, -36 * value / mostRunning);
-      if (failed[part]) box(pen, colour.failed, left, GROUND + 2, width, 6);
+      if (failedShare[part]) box(pen, colour.failed, left, GROUND + 2, width, isEverywhere ? 1 + Math.round(5 * failedShare[part]) : 6);
     });
     pen.strokeStyle = colour.link;
     pen.beginPath();

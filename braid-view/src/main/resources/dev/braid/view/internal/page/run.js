@@ -21,9 +21,7 @@ function addCounts(counts, pairs) {
   }
 }
 
-function attemptOf([start, duration, outcome, hedge]) {
-  return { start, duration, outcome: OUTCOMES[outcome], isHedge: Boolean(hedge) };
-}
+const HOST = /\w:\/\/(?:[^/@\s]*@)?([^/?#\s'"]+)/;
 
 /** Spans of time on lanes: tasks, or blocks of tasks. The columns are longer than `count`. */
 export class Spans {
@@ -59,10 +57,16 @@ export class Spans {
 export class Run {
   id;
   name;
+  namesakes;  // { count } of the runs with this name
+  ordinal;  // its place among them, from 1
   began;
   called;  // before it began, if it is a stage of a pipeline
   now;  // the latest time that the data speak of
   total;  // how many tasks there will be, if known
+  limit;  // how many tasks may run at once, if they are limited
+  left;  // how long it will probably last from `now` on, if known
+  stage;  // of a stage of a pipeline: { pipeline, input, output }, the time it has waited for each
+  inner = [];  // the runs that its tasks have started
   outerRun;  // id of the run that this one is in
   outerTask;  // index of the task there
   tasks = new Spans();
@@ -75,6 +79,8 @@ export class Run {
   mergedFailures = new Map();  // failures in blocks: number of the cause to count
   ended = null;  // the line that ended the run
   #running = new Map();  // index to row
+  #hosts = [];  // by row, as far as they were asked for
+  #counts;  // until the next line
 
   /** `line` is the one that began the run. */
   constructor(id, line) {
@@ -84,13 +90,18 @@ export class Run {
     this.called = line.called ?? line.began;
     this.now = line.began;
     this.total = line.tasks;
+    this.limit = line.limit;
     [this.outerRun, this.outerTask] = listOf(line.in);
   }
 
   read(line) {
     if ('end' in line) this.ended = line;
     else if ('cause' in line) this.causes.set(line.cause, line);
+    this.#counts = undefined;
     this.total = line.total ?? this.total;
+    if ('now' in line) this.left = line.left;
+    const [pipeline, input, output] = listOf(line.stage);
+    if (pipeline !== undefined) this.stage = { pipeline, input, output };
     this.#readEnded(listOf(line.ended));
     this.#readRunning(listOf(line.running));  // after those that ended before them on their lanes
     this.#readBlocks(listOf(line.blocks));
@@ -116,16 +127,16 @@ export class Run {
 
   #readRunning(entries) {
     let name = '';
-    for (const [index, lane, start, shortened] of entries) {
+    for (const [index, lane, start, shortened, more] of entries) {
       name = fullName(shortened, name);
-      this.#begin(index, lane, start, name);
+      const row = this.#begin(index, lane, start, name);
+      if (more) this.more.set(row, more);
     }
   }
 
   #readBlocks(blocks) {
     for (const [lane, start, duration, ...counts] of blocks) {
-      const failed = counts[1];
-      this.blocks.add(-1, lane, start, duration, failed ? FAILED : SUCCEEDED);
+      this.blocks.add(-1, lane, start, duration, SUCCEEDED);
       this.blockCounts.push(counts);
     }
   }
@@ -139,6 +150,10 @@ export class Run {
 
   /** How many tasks there are of each outcome. The last line's word counts more than the sum of what was listed. */
   get counts() {
+    return this.#counts ??= this.#count();
+  }
+
+  #count() {
     const sums = [0, 0, 0, 0];
     for (let row = 0; row < this.tasks.count; row++) sums[this.tasks.outcome[row]]++;
     for (const counts of this.blockCounts) {
@@ -155,8 +170,51 @@ export class Run {
     return { ...counts, all };
   }
 
+  /** The name, with a number if other runs have it too. */
+  get label() {
+    return this.namesakes.count > 1 ? `${this.name} #${this.ordinal}` : this.name;
+  }
+
   get length() {
     return this.now - this.began;
+  }
+
+  /** The runs within this one, at any depth. */
+  get allWithin() {
+    return this.inner.flatMap(run => [run, ...run.allWithin]);
+  }
+
+  /** Whether its only task is there to hold other runs, like that of a pipeline. */
+  get isWrapper() {
+    return this.inner.length > 0 && this.counts.all === 1;
+  }
+
+  /** The runs that a task has started. */
+  runsWithin(row) {
+    return this.inner.filter(run => run.outerTask === this.tasks.index[row]);
+  }
+
+  /** The row of the task with an index; -1 if it is not listed. */
+  rowOf(index) {
+    return this.tasks.index.subarray(0, this.tasks.count).indexOf(index);
+  }
+
+  /** A task's `key`, `member`, or the `host` of the address in its name; undefined if it has none. */
+  groupOf(row, kind) {
+    if (kind !== 'host') return this.more.get(row)?.[kind];
+    return (this.#hosts[row] ??= HOST.exec(this.names[row] ?? '')?.[1] ?? '') || undefined;
+  }
+
+  /** The attempts of a task, if it had several. */
+  attemptsOf(row) {
+    return listOf(this.more.get(row)?.attempts).map(([start, duration, outcome, hedge, number, text]) => {
+      const cause = this.causes.get(number);
+      return { start, duration, outcome: OUTCOMES[outcome], isHedge: Boolean(hedge), cause, message: text ?? cause?.text ?? '' };
+    });
+  }
+
+  isRetried(row) {
+    return listOf(this.more.get(row)?.attempts).filter(([, , , hedge]) => !hedge).length > 1;
   }
 
   nameOf(row) {
@@ -167,8 +225,9 @@ export class Run {
     const { index, lane, start, duration, outcome } = this.tasks;
     const more = this.more.get(row) ?? {};
     const cause = this.causes.get(more.cause);
-    const attempts = listOf(more.attempts);
+    const attempts = this.attemptsOf(row);
     return {
+      run: this,
       row,
       index: index[row],
       lane: lane[row],
@@ -176,12 +235,16 @@ export class Run {
       duration: duration[row],
       outcome: OUTCOMES[outcome[row]],
       name: this.nameOf(row),
+      cause,
       kind: cause?.kind,
       message: more.text ?? cause?.text ?? '',
       detail: more.detail ?? cause?.detail,
+      isDetailOfOther: more.detail === undefined && more.text !== undefined,
+      command: more.command,
       waited: more.waited,
+      key: more.key,
       member: more.member,
-      attempts: attempts.map(attemptOf),
+      attempts,
       tries: attempts.length || 1,
     };
   }

@@ -1,24 +1,59 @@
-// Finds tasks by text in their names and messages.
+// Finds tasks: by text in all that the page shows of them, and by filters.
 
-/** Returns null for no text, else which rows match, and these rows in the order of their start. */
-export function search(run, text) {
-  const wanted = text.trim().toLowerCase();
-  if (!wanted) return null;
-  const isWanted = value => value?.toLowerCase().includes(wanted);
-  const causes = new Set();
-  for (const [id, cause] of run.causes) {
-    if (isWanted(cause.text) || isWanted(cause.kind)) causes.add(id);
-  }
+import { CANCELLED, FAILED, RUNNING } from './run.js';
+import { GROUP_KINDS } from './groups.js';
+
+const STATE_TESTS = {
+  failed: (run, row) => run.tasks.outcome[row] === FAILED,
+  retried: (run, row) => run.isRetried(row),
+  cancelled: (run, row) => run.tasks.outcome[row] === CANCELLED,
+  running: (run, row) => run.tasks.outcome[row] === RUNNING,
+};
+
+/** The patterns that a text stands for. An ellipsis, as in a name or a message that the page has shortened, stands for anything. */
+export function patternsOf(text = '') {
+  const parts = text.split('…').map(part => part.trim()).filter(Boolean);
+  return parts.map(part => new RegExp(part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, '\\s+'), 'i'));
+}
+
+/**
+ * Returns which rows match, and these rows in the order of their start; null if nothing is wanted. `wanted` may have a `search` text, a state
+ * that is wanted `only`, the number of a `cause`, and a `key`, `host` or `member`.
+ */
+export function search(run, wanted) {
+  const tests = GROUP_KINDS.filter(kind => wanted[kind]).map(kind => row => run.groupOf(row, kind) === wanted[kind]);
+  if (Object.hasOwn(STATE_TESTS, wanted.only)) tests.push(row => STATE_TESTS[wanted.only](run, row));
+  if (wanted.cause) tests.push(row => hasCause(run, row, Number(wanted.cause), wanted.only === 'retried'));
+  tests.push(...patternsOf(wanted.search).map(pattern => textTest(run, pattern)));
+  if (!tests.length) return null;
   const matches = new Uint8Array(run.tasks.count);
   const rows = [];
   for (let row = 0; row < matches.length; row++) {
-    const more = run.more.get(row);
-    if (isWanted(run.nameOf(row)) || causes.has(more?.cause) || isWanted(more?.text)) {
-      matches[row] = 1;
-      rows.push(row);
-    }
+    if (!tests.every(test => test(row))) continue;
+    matches[row] = 1;
+    rows.push(row);
   }
   const { start } = run.tasks;
   rows.sort((a, b) => start[a] - start[b]);
   return { matches, rows };
+}
+
+function hasCause(run, row, number, ofAttempt) {
+  return ofAttempt ? run.attemptsOf(row).some(({ cause }) => cause?.cause === number) : run.more.get(row)?.cause === number;
+}
+
+function textTest(run, pattern) {
+  const has = text => text !== undefined && pattern.test(text);
+  const causes = [...run.causes.values()];
+  const [byKind, byDetail] = ['kind', 'detail'].map(field => new Set(causes.filter(cause => has(cause[field]))));
+  return row => {
+    if (has(run.nameOf(row))) return true;
+    const more = run.more.get(row);
+    if (!more) return false;
+    const cause = run.causes.get(more.cause);
+    // A stack begins with the message of the first task with its cause, which is not that of the others.
+    const isInDetail = more.detail === undefined ? byDetail.has(cause) && (more.text === undefined || !has(cause.text)) : has(more.detail);
+    return isInDetail || byKind.has(cause) || [more.text ?? cause?.text, more.command, more.key, more.member].some(has)
+      || run.attemptsOf(row).some(attempt => has(attempt.message) || byKind.has(attempt.cause));
+  };
 }

@@ -1,6 +1,6 @@
 // What the numbers of a run say together.
 
-import { FAILED, RUNNING } from './run.js';
+import { FAILED, RUNNING, SUCCEEDED } from './run.js';
 
 // Bucket b of a histogram holds durations from 2^(b/8) to 2^((b+1)/8) µs. Braid writes the times of blocks in the same buckets.
 const bucketOf = micros => Math.floor(8 * Math.log2(Math.max(1, micros)) + 1e-9);
@@ -8,29 +8,32 @@ const bucketStart = bucket => 2 ** (bucket / 8);
 
 const increase = (counts, key, by = 1) => counts.set(key, (counts.get(key) ?? 0) + by);
 
-/** Durations of the listed tasks that ended by themselves, ascending. */
-export function durations(run) {
-  const { count, outcome, duration } = run.tasks;
-  const result = new Float64Array(count);
+export const sum = values => values.reduce((total, value) => total + value, 0);
+export const median = sorted => sorted[Math.ceil(sorted.length / 2) - 1];
+
+/** The times of the tasks of runs that ended by themselves: `sorted` has the listed ones, `merged` counts those in blocks by bucket. */
+export function timesOf(runs) {
+  const listed = new Float64Array(sum(runs.map(run => run.tasks.count))), merged = new Map();
   let length = 0;
-  for (let row = 0; row < count; row++) {
-    if (outcome[row] > FAILED) continue;
-    result[length] = duration[row];
-    length++;
+  for (const { tasks: { count, outcome, duration }, times } of runs) {
+    for (let row = 0; row < count; row++) {
+      if (outcome[row] <= FAILED) listed[length++] = duration[row];
+    }
+    for (const [bucket, tasks] of times) increase(merged, bucket, tasks);
   }
-  return result.subarray(0, length).sort();
+  return { sorted: listed.subarray(0, length).sort(), merged };
 }
 
-/** All durations, those of tasks in blocks too, as pairs of a bucket and its count, ascending. */
-function bucketsOf(run, sorted) {
-  const counts = new Map(run.times);
+/** All durations as pairs of a bucket and its count, ascending. */
+function bucketsOf({ sorted, merged }) {
+  const counts = new Map(merged);
   for (const micros of sorted) increase(counts, bucketOf(micros));
   return [...counts].sort(([a], [b]) => a - b);
 }
 
 /** Percentiles and the maximum: exact if every task is listed, else within the 9 % that a bucket spans. */
-export function percentiles(run, sorted = durations(run)) {
-  const { count, max, at } = run.times.size ? estimated(bucketsOf(run, sorted), sorted.at(-1)) : exact(sorted);
+export function percentiles(times) {
+  const { count, max, at } = times.merged.size ? estimated(bucketsOf(times), times.sorted.at(-1)) : exact(times.sorted);
   return { count, p50: at(0.5), p90: at(0.9), p95: at(0.95), p99: at(0.99), max };
 }
 
@@ -43,7 +46,7 @@ function exact(sorted) {
 }
 
 function estimated(buckets, longest) {
-  const count = buckets.reduce((sum, [, tasks]) => sum + tasks, 0);
+  const count = sum(buckets.map(([, tasks]) => tasks));
   const max = longest ?? bucketStart(buckets.at(-1)[0] + 1);
   const at = part => {
     let left = part * count;
@@ -57,13 +60,20 @@ function estimated(buckets, longest) {
 }
 
 /** Bars on an axis, logarithmic if the durations differ much. `position` and `at` turn a duration into a place on it and back. */
-export function histogram(run, sorted = durations(run)) {
+export function histogram(times) {
+  const { sorted, merged } = times;
   const differMuch = sorted.at(-1) > 20 * Math.max(1, sorted[0]);
-  return run.times.size || differMuch ? logarithmicHistogram(bucketsOf(run, sorted)) : linearHistogram(sorted);
+  return merged.size || differMuch ? logarithmicHistogram(bucketsOf(times)) : linearHistogram(sorted);
 }
 
-function logarithmicHistogram(buckets) {
-  const least = buckets[0][0], most = buckets.at(-1)[0];
+/** A histogram for each of several sets of times, all on one axis. */
+export function histogramsAlike(sets) {
+  const buckets = sets.map(bucketsOf);
+  const used = buckets.flat().map(([bucket]) => bucket);
+  return buckets.map(own => logarithmicHistogram(own, Math.min(...used, Math.max(0, ...used)), Math.max(0, ...used)));
+}
+
+function logarithmicHistogram(buckets, least = buckets[0][0], most = buckets.at(-1)[0]) {
   const width = Math.ceil((most - least + 1) / 48);  // buckets in a bar
   const first = Math.floor(least / width);
   const bars = Array(Math.floor(most / width) - first + 1).fill(0);
@@ -139,76 +149,103 @@ export function series(run, parts) {
     if (tasks.outcome[row] === FAILED) failed[last]++;
   }
   // The tasks of a block are spread evenly over its time.
-  run.blockCounts.forEach(([succeeded, failures, cancelled, sum], block) => {
+  run.blockCounts.forEach(([succeeded, failures, cancelled, busy], block) => {
     const start = blocks.start[block], length = Math.max(1, blocks.duration[block]);
     const from = placeOf(start), to = placeOf(start + length);
-    running.add(from, to, sum / length);
+    running.add(from, to, busy / length);
     endedInBlocks.add(from, to, (succeeded + failures + cancelled) / (to - from));
     failed[running.partAt(to)] += failures;
   });
-  const perSecond = endedInBlocks.values.map((value, part) => (value + ended[part]) * 1e6 / width);
-  return { width, running: running.values, ended: perSecond, failed };
+  const counts = endedInBlocks.values.map((value, part) => value + ended[part]);
+  const failedShare = failed.map((failures, part) => failures && Math.min(1, failures / counts[part]));
+  return { width, running: running.values, ended: evenedOut(counts).map(count => count * 1e6 / width), failed, failedShare };
 }
 
-export function slowest(run, most) {
-  const { count, duration } = run.tasks;
-  const result = [];
-  for (let row = 0; row < count; row++) {
-    if (result.length === most && duration[row] <= duration[result.at(-1)]) continue;
-    const place = result.findIndex(other => duration[other] < duration[row]);
-    result.splice(place < 0 ? result.length : place, 0, row);
-    if (result.length > most) result.pop();
+/** Gives neighbouring parts their average, so that each value rests on several tasks: one end in 16 ms is not "60 per second". */
+function evenedOut(counts) {
+  const steps = Math.max(1, Math.min(counts.length, Math.floor(sum(counts) / 8)));
+  const result = new Float64Array(counts.length);
+  for (let step = 0; step < steps; step++) {
+    const from = Math.floor(step * counts.length / steps), to = Math.floor((step + 1) * counts.length / steps);
+    result.fill(sum(counts.subarray(from, to)) / (to - from), from, to);
   }
   return result;
 }
 
-/** Failures by their cause, the most frequent first. */
-/** Failures by their cause, the most frequent first. `count` has also those that are not listed as tasks. */
-export function failureGroups(run) {
-  const groups = new Map();
-  for (let row = 0; row < run.tasks.count; row++) {
-    if (run.tasks.outcome[row] !== FAILED) continue;
-    const { kind = '', message, detail } = run.task(row);
-    const cause = run.more.get(row)?.cause;
-    // The text of the cause, as messages of the same cause may differ, by an address for example.
-    const text = run.causes.get(cause)?.text ?? message;
-    const key = `${kind}: ${text}`;
-    if (!groups.has(key)) groups.set(key, { key, kind, text, detail, rows: [], count: run.mergedFailures.get(cause) ?? 0 });
-    const group = groups.get(key);
-    group.rows.push(row);
-    group.count++;
+/** The tasks of runs that took longest, cancelled and running ones too; only those with one outcome if that is given. */
+export function slowest(runs, most, wanted) {
+  const result = [];
+  for (const run of runs) {
+    const { count, duration, outcome } = run.tasks;
+    for (let row = 0; row < count; row++) {
+      if (wanted !== undefined && outcome[row] !== wanted) continue;
+      if (result.length === most && duration[row] <= result.at(-1).took) continue;
+      const place = result.findIndex(other => other.took < duration[row]);
+      result.splice(place < 0 ? result.length : place, 0, { run, row, took: duration[row] });
+      if (result.length > most) result.pop();
+    }
   }
-  return [...groups.values()].sort((a, b) => b.count - a.count);
+  return result.map(({ run, row }) => run.task(row));
 }
 
-export function attemptCounts(run) {
+/**
+ * The tasks that ended between two times: { count, failed, perSecond, median, longest, isExact }. Tasks in blocks are spread evenly over
+ * the time of their block, and count with its average.
+ */
+export function rangeOf(run, from, to) {
+  const { tasks, blocks } = run;
+  const times = new Float64Array(tasks.count), averages = [];  // of blocks: a duration, and how many tasks count with it
+  let listed = 0, failed = 0, longest = -1;
+  for (let row = 0; row < tasks.count; row++) {
+    const end = tasks.start[row] + tasks.duration[row];
+    if (end < from || end > to || tasks.outcome[row] === RUNNING) continue;
+    times[listed++] = tasks.duration[row];
+    if (tasks.outcome[row] === FAILED) failed++;
+    if (longest < 0 || tasks.duration[row] > tasks.duration[longest]) longest = row;
+  }
+  run.blockCounts.forEach(([succeeded, failures, cancelled, busy], block) => {
+    const start = blocks.start[block], length = Math.max(1, blocks.duration[block]), all = succeeded + failures + cancelled;
+    const part = (Math.min(to, start + length) - Math.max(from, start)) / length;
+    if (part <= 0) return;
+    averages.push([busy / all, part * all]);
+    failed += part * failures;
+  });
+  const count = listed + sum(averages.map(([, weight]) => weight));
+  return {
+    count,
+    failed,
+    perSecond: count * 1e6 / (to - from),
+    median: weightedMedian(times.subarray(0, listed).sort(), averages.sort(([a], [b]) => a - b), count),
+    longest: longest < 0 ? undefined : run.task(longest),
+    isExact: !averages.length,
+  };
+}
+
+/** The median of `count` tasks: single durations, and pairs of a duration and its weight, both ascending. */
+function weightedMedian(singles, pairs, count) {
+  let single = 0, pair = 0, below = 0, last;
+  while (below < count / 2) {
+    const isPair = pair < pairs.length && !(singles[single] <= pairs[pair][0]);
+    below += isPair ? pairs[pair][1] : 1;
+    last = isPair ? pairs[pair++][0] : singles[single++];
+  }
+  return last;
+}
+
+export function attemptCounts(runs) {
   const counts = { retried: 0, retriedWell: 0, hedged: 0, hedgeWon: 0 };
-  for (const row of run.more.keys()) {
-    const { attempts, outcome } = run.task(row);
-    const hedges = attempts.filter(attempt => attempt.isHedge);
-    if (attempts.length - hedges.length > 1) {
-      counts.retried++;
-      if (outcome === 'succeeded') counts.retriedWell++;
-    }
-    if (hedges.length) {
-      counts.hedged++;
-      if (hedges.some(hedge => hedge.outcome === 'succeeded')) counts.hedgeWon++;
+  for (const run of runs) {
+    for (const row of run.more.keys()) {
+      const hedges = run.attemptsOf(row).filter(attempt => attempt.isHedge);
+      if (run.isRetried(row)) {
+        counts.retried++;
+        if (run.tasks.outcome[row] === SUCCEEDED) counts.retriedWell++;
+      }
+      if (hedges.length) {
+        counts.hedged++;
+        if (hedges.some(hedge => hedge.outcome === 'succeeded')) counts.hedgeWon++;
+      }
     }
   }
   return counts;
-}
-
-export function memberCounts(run) {
-  const all = [...run.more].filter(([, more]) => more.member).map(([row]) => run.task(row));
-  const members = new Set(all.map(task => task.member));
-  return [...members].sort().map(member => {
-    const tasks = all.filter(task => task.member === member);
-    const times = tasks.filter(task => task.outcome !== 'cancelled').map(task => task.duration).sort((a, b) => a - b);
-    return {
-      member,
-      tasks: tasks.length,
-      failed: tasks.filter(task => task.outcome === 'failed').length,
-      median: times[Math.ceil(times.length / 2) - 1],
-    };
-  });
 }

@@ -1,8 +1,7 @@
-// The run in one sentence, and how it ended.
+// How runs ended, and their numbers in one sentence.
 
 import { duration, number, plural } from './text.js';
-import { FAILED } from './run.js';
-import { percentiles } from './statistics.js';
+import { sum } from './statistics.js';
 
 // By outcome: good, bad or running; a word; a reason if the run gives none.
 const STATES = {
@@ -16,54 +15,62 @@ const STATES = {
   cancelled: { tone: 'bad', word: 'Cancelled' },
 };
 
-/** How a run stands: { tone, word, reason }. One without an end is in progress on a live page, and cut off in a file. */
-export function stateOf(run, live) {
-  const outcome = run.ended?.outcome ?? (live ? 'running' : 'cutOff');
+/** How a run stands: { tone, word, reason }. One without an end is in progress if its log is alive, and otherwise cut off. */
+export function stateOf(run, isAlive) {
+  const outcome = run.ended?.outcome ?? (isAlive ? 'running' : 'cutOff');
   const { tone, word, reason = '' } = STATES[outcome] ?? { tone: 'bad', word: outcome };
   const { failed } = run.counts;
   if (outcome === 'completed' && failed) return { tone: 'bad', word: `${word}, ${number(failed)} failed`, reason };
   return { tone, word, reason: run.ended?.cause ?? reason };
 }
 
-/**
- * The failed runs within the one that is shown. A file opens at its first run, which speaks for all others. Cancelled runs are
- * left out: often only their result was no longer needed.
- */
-export function otherFailures(log, shown, live) {
-  const speaksForAll = !live && shown === log.first;
-  const runs = speaksForAll ? [...log.runs.values()] : log.allWithin(shown);
-  return runs.filter(run => run !== shown && hasFailed(run));
+/** How all runs of a log stand together. */
+export function stateOfAll(log) {
+  if (log.outermost.length === 1) return stateOf(log.first, log.isAlive);
+  const runs = log.inOrder, count = test => runs.filter(test).length;
+  const failed = count(hasFailed), open = count(run => !run.ended), stopped = count(isStopped);
+  const counts = listCounts({ failed, [log.isAlive ? 'running' : 'cut off']: open, stopped }, 'none failed');
+  const isBad = failed || stopped || (open && !log.isAlive);
+  return { tone: isBad ? 'bad' : open ? 'running' : 'good', word: `${plural(runs.length, runs.every(run => run.stage) ? 'stage' : 'run')}: ${counts}`, reason: '' };
 }
 
-function hasFailed(run) {
+/** A cancelled run has not failed: often only its result was no longer needed. */
+export function hasFailed(run) {
   const outcome = run.ended?.outcome;
   return outcome === 'failed' || outcome === 'deadline' || (outcome === 'completed' && run.counts.failed > 0);
 }
 
-/** The summary as text, and the row of the slowest task, whose name belongs at its end. */
-export function summaryOf(run, live, sorted) {
-  if (!run.ended && !live) return { text: describeCutOff(run) };
-  const { all, notStarted, ...begun } = run.counts;
-  const took = duration(run.length);
-  if (!run.ended) return { text: `${plural(all, 'task')}, ${took} so far: ${listCounts({ ...begun, waiting: notStarted })}` };
-  const text = `${plural(all, 'task')} in ${took}: ${listCounts({ ...begun, 'not started': notStarted })}`;
-  const { count, p50, max } = percentiles(run, sorted);
-  if (count < 2) return { text };
-  const { duration: times, outcome } = run.tasks;
-  return {
-    text: `${text}; half took less than ${duration(p50)}, the slowest ${duration(max)}`,
-    row: times.findIndex((time, row) => time === max && outcome[row] <= FAILED),
-  };
+const isStopped = run => run.outerRun === undefined && ['cancelled', 'interrupted'].includes(run.ended?.outcome);
+
+/** The counts of runs together, and the time from the first beginning to the last news. */
+export function totalsOf(runs) {
+  const began = runs.reduce((first, run) => Math.min(first, run.began), Infinity);
+  const now = runs.reduce((last, run) => Math.max(last, run.now), began);
+  const counts = Object.keys(runs[0].counts).map(name => [name, sum(runs.map(run => run.counts[name]))]);
+  return { ...Object.fromEntries(counts), began, length: now - began };
 }
 
-function describeCutOff(run) {
-  const { succeeded, failed, cancelled, running } = run.counts;
-  return `The file ends while ${plural(running, 'task was', 'tasks were')} running, ${duration(run.length)} after the start; `
-    + `what is missing is unknown. Until then: ${listCounts({ succeeded, failed, cancelled })}`;
+/** The numbers of runs as a sentence. `usual` are the percentiles of their tasks. */
+export function summaryOf(runs, isAlive, usual) {
+  const { all, notStarted, began, length, ...begun } = totalsOf(runs);
+  const tasks = plural(all, 'task'), took = duration(length);
+  const half = usual.count < 2 ? '' : `; ${describeHalf(usual)}`;
+  if (runs.every(run => run.ended)) return `${tasks} in ${took}: ${listCounts({ ...begun, 'not started': notStarted })}${half}`;
+  if (isAlive) return `${tasks}, ${took} so far: ${listCounts({ ...begun, waiting: notStarted })}${half}`;
+  return `${tasks}, after ${took}: ${listCounts({ ...begun, 'not started': notStarted })}${half}`;
+}
+
+/** Durations are rounded down to microseconds. */
+export const describeHalf = ({ p50 }) => `half took less than ${duration(Math.max(1, p50))}`;
+
+/** How long a run in progress will last, `since` microseconds after its last news. */
+export function describeTimeLeft({ left }, since) {
+  const rest = left - since;
+  return rest > -1e6 ? `about ${duration(Math.max(1, Math.ceil(rest / 1e6)) * 1e6)} left` : 'time left unknown';
 }
 
 /** Those counts that are not 0, each with its word. */
-function listCounts(counts) {
+function listCounts(counts, none = 'none ended') {
   const listed = Object.entries(counts).filter(([, count]) => count);
-  return listed.map(([word, count]) => `${number(count)} ${word}`).join(', ') || 'none ended';
+  return listed.map(([word, count]) => `${number(count)} ${word}`).join(', ') || none;
 }

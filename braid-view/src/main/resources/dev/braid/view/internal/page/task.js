@@ -1,45 +1,61 @@
 // Everything about the selected task.
 
-import { duration } from './text.js';
-import { byId, element, fill, facts, lines, table, runLink, mark } from './dom.js';
+import { clock, duration, middle } from './text.js';
+import { titleOf } from './causes.js';
+import { byId, element, fill, facts, table, runLink, mark } from './dom.js';
+import { commandOf, detailOf } from './detail.js';
 
-/** Shows a task; none if `row` is -1. */
-export function showTask(log, run, row) {
+const MOST_RUNS = 50;  // within the task
+
+/** Shows a task; none if it is undefined. What `pattern` finds in its stack or output is marked. */
+export function showTask(log, task, pattern) {
   const root = byId('task');
-  root.hidden = row < 0;
-  if (row < 0) return;
-  const task = run.task(row);
-  const inner = log.within(run, task.index);
+  root.hidden = !task;
+  if (!task) return;
+  const { title, context } = task.cause ? titleOf(task.kind, task.message) : {};
+  const inner = task.run.runsWithin(task.row).slice(0, MOST_RUNS);
   fill(root,
     element('div', { class: 'line' },
       element('h3', { id: 'task-name' }, task.name),
       element('button', { id: 'zoom-task', 'data-key': 'zoom' }, 'Zoom to it'),
       element('button', { id: 'close', 'aria-label': 'Close', 'data-key': 'close' }, '×')),
-    element('p', {}, mark(task.outcome), ' ', task.message),
-    facts(element('dl', {}), factsOf(task, run)),
-    task.attempts.length ? attemptsTable(task) : undefined,
+    element('p', {}, mark(task.outcome), ' ', title, context ? element('small', {}, context) : undefined),
+    facts(element('dl', {}), factsOf(task, log)),
+    commandOf(task.command, 'task'),
+    task.attempts.length ? element('div', { class: 'scroll' }, attemptsTable(task)) : undefined,
     inner.length ? element('p', { class: 'list' }, 'Runs within:', inner.map(other => runLink(other, 'inner'))) : undefined,
-    task.detail ? lines(task.detail) : undefined);
+    task.detail && task.isDetailOfOther ? element('small', {}, 'Of the first task that failed in this way:') : undefined,
+    detailOf(task.detail, 'task', pattern));
 }
 
-function factsOf(task, run) {
+/** Scrolls the stack or output of the task to the first mark. */
+export function revealMark() {
+  for (const text of byId('task').querySelectorAll('pre')) {
+    const found = text.querySelector('mark');
+    if (found) text.scrollTop += found.getBoundingClientRect().top - text.getBoundingClientRect().top - 40;
+  }
+}
+
+function factsOf(task, log) {
   const values = {
     'Took': duration(task.duration),
-    'Began after': duration(task.start - run.began),
+    'Began': clock(log.clockAt(task.start), { fractionalSecondDigits: 3 }),
+    'After': duration(task.start - task.run.began),
     'Waited': task.waited === undefined ? undefined : duration(task.waited),
     'Index': task.index,
     'Lane': task.lane,
+    'Key': task.key,
     'Member': task.member,
-    'Cause': task.kind,
   };
   return Object.entries(values).filter(([, value]) => value !== undefined);
 }
 
 function attemptsTable({ attempts, start }) {
-  return table(element('table', {}), ['Attempt', 'Began after', 'Took', 'Outcome'], attempts.map((attempt, place) => [
+  return table(element('table', {}), ['Attempt', 'Began after', 'Took', 'Outcome', 'Why'], attempts.map((attempt, place) => [
     attempt.isHedge ? `${place + 1} (hedge)` : place + 1,
     duration(attempt.start - start),
     duration(attempt.duration),
     mark(attempt.outcome),
+    attempt.cause ? middle(titleOf(attempt.cause.kind, attempt.message).title, 200) : '',
   ]));
 }

@@ -7,10 +7,27 @@ const HOUR = 3600e6;
 
 const withoutDecimals = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
 const withOneDecimal = new Intl.NumberFormat('en', { maximumFractionDigits: 1 });
+const withUnit = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 });
 
+export const compact = value => withUnit.format(value);
 export const number = value => withoutDecimals.format(value);
 export const rate = value => (value < 10 ? withOneDecimal : withoutDecimals).format(value);
 export const plural = (count, one, many = `${one}s`) => `${number(count)} ${count === 1 ? one : many}`;
+
+export const percent = share => `${number(100 * share)} %`;
+
+/** A name of at most `most` characters. The middle of a long one is left out: names differ at their beginning or their end. */
+export function middle(name, most) {
+  if (name.length <= most) return name;
+  const letters = [...name], first = Math.floor((most - 1) / 2);
+  return letters.length <= most ? name : `${letters.slice(0, first).join('')}…${letters.slice(first + 1 - most).join('')}`;
+}
+
+/** A time of day, in milliseconds since 1970, with its date and the reader's zone. */
+export function clock(millis, options = {}) {
+  const parts = { year: 'numeric', month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit', second: '2-digit' };
+  return new Date(millis).toLocaleString(undefined, { ...parts, timeZoneName: 'short', ...options });
+}
 
 /** Microseconds for people: 850 µs, 1.2 ms, 38 ms, 4.1 s, 2 min 5 s, 3 h 20 min, and – if unknown. */
 export function duration(micros) {

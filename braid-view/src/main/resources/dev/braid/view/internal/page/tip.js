@@ -1,6 +1,7 @@
 // The words beside the pointer on the timeline.
 
 import { duration, plural } from './text.js';
+import { titleOf } from './causes.js';
 import { byId, element, fill, mark } from './dom.js';
 
 export function hideTip() {
@@ -21,13 +22,14 @@ export function showTip(timeline, x, y) {
 
 function describeBlock(run, block) {
   const [succeeded, failed, cancelled] = run.blockCounts[block];
-  return `${plural(succeeded + failed + cancelled, 'task')} in ${duration(run.blocks.duration[block])}, not listed one by one`;
+  const failures = failed ? `; ${failed} failed` : '';
+  return `${plural(succeeded + failed + cancelled, 'task')} in ${duration(run.blocks.duration[block])}, not listed one by one${failures}`;
 }
 
-function describeTask({ name, outcome, duration: took, message }) {
+function describeTask({ name, outcome, duration: took, cause, message }) {
   return [
     element('strong', {}, name),
     element('p', {}, mark(outcome), ` ${duration(took)}`),
-    message.slice(0, 300),
+    cause && titleOf(cause.kind, message).title.slice(0, 300),
   ];
 }

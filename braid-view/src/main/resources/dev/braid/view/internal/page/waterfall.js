@@ -1,6 +1,6 @@
 // The timeline: a row for each lane, a bar for each task.
 
-import { duration, instant, ticks, visible } from './text.js';
+import { duration, instant, middle, ticks, visible } from './text.js';
 import { View, Lanes, laneNumbers } from './lanes.js';
 import { series } from './statistics.js';
 import { byId } from './dom.js';
@@ -34,8 +34,11 @@ export class Waterfall {
   #image = new LaneImage();
   #overview = new Overview(() => this.redraw());
   #frame = 0;
+  #onDrawn;
 
-  constructor(select) {
+  /** `select` is called with the row of a task that the user has chosen, or -1. */
+  constructor(select, onDrawn) {
+    this.#onDrawn = onDrawn;
     listen(this.#canvas, this, select);
     new ResizeObserver(() => this.redraw()).observe(this.#canvas.parentElement);
   }
@@ -63,7 +66,7 @@ export class Waterfall {
 
   draw() {
     this.#frame = 0;
-    if (!this.run) return;
+    if (!this.run || !this.#canvas.clientWidth) return;
     this.#layOut();
     const pen = prepare(this.#canvas, this.top + this.height);
     const colour = colours();
@@ -79,10 +82,11 @@ export class Waterfall {
     if (this.range) box(pen, colour.shade, this.range[0], 0, this.range[1] - this.range[0], this.top + this.height);
     this.#overview.draw(view, this.series, colour);
     byId('follow').setAttribute('aria-pressed', view.follows);
+    this.#onDrawn();
   }
 
   #layOut() {
-    const most = Math.floor(Math.max(200, Math.min(440, innerHeight / 2)));
+    const most = Math.floor(Math.max(200, Math.min(900, innerHeight * 0.45)));
     const lanes = Math.max(1, this.numbers.length);
     this.rowHeight = Math.min(24, Math.max(3, Math.floor(most / lanes)));
     this.height = Math.min(lanes * this.rowHeight, most);
@@ -107,9 +111,9 @@ export class Waterfall {
     const { x, y, width } = this.boxOf(row);
     const left = Math.max(0, x), right = Math.min(this.width, x + width);
     const room = Math.floor((right - left - 8) / letter);
-    if (room < 4) return;
-    const text = visible(name);
-    const shown = text.length <= room ? text : `…${text.slice(1 - room)}`;
+    const text = visible(name).replace(/^https?:\/\//, '');
+    if (room < Math.min(9, text.length)) return;
+    const shown = middle(text, room);
     if (outcome === 'cancelled') box(pen, colour.ground, left + 2, y, shown.length * letter + 4, this.rowHeight - 1);
     pen.fillStyle = colour[`${outcome}-ink`] || colour.ink;
     pen.fillText(shown, left + 4, y + this.rowHeight / 2);
@@ -187,6 +191,7 @@ export class Waterfall {
 
   /** Moves the view, if it must, so that a task is seen. */
   reveal(row) {
+    this.#layOut();
     const { x, y, width } = this.boxOf(row);
     if (width > this.width) this.zoomTo(row);
     else if (x + width < 0 || x > this.width) this.view.pan((x + width / 2) / this.width - 0.5);

@@ -7,17 +7,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
+import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
+import dev.braid.Observer.End;
+import dev.braid.Observer.Run;
+import dev.braid.Observer.Summary;
+import dev.braid.Observer.Task;
+import dev.braid.Outcome;
 import dev.braid.Retry;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;
-import dev.braid.view.internal.model.FailureDetails;
+import dev.braid.view.internal.model.FakeProcessFailure;
+import dev.braid.view.internal.model.RecordedRun;
+import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.Recorder;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -91,44 +107,122 @@ class RunLogTest {
                 .contains("[0,0,0,0,1,\"1\",{\"cause\":1}]", "[1,0,0,0,1,\"2\",{\"cause\":1,\"text\":\"port 2 is closed\"}]", "[2,0,0,0,1,\"3\",{\"cause\":2}]");
     }
 
-    private static final class ProcessFailure extends Exception implements FailureDetails {
+    @VirtualTimeTest
+    void failures_with_different_root_causes_are_different_though_their_messages_are_alike() throws Exception {
+        crawl.withLimit(1).withObserver(recorder(VIRTUAL)).outcomes(List.of(1, 2, 3), number -> {
+            throw new IllegalStateException("could not load " + number, new IOException(number == 3 ? "disk full" : "refused"));
+        });
 
-        private static final long serialVersionUID = 1;
-
-        ProcessFailure(Object line) {
-            super("line " + line);
-        }
-
-        @Override
-        public String kind() {
-            return "exit status 3";
-        }
-
-        @Override
-        public String detail() {
-            return "last output of " + getMessage();
-        }
+        assertThat(linesOf("kind")).extracting(line -> JsonValues.object(line).get("pattern")).containsExactly(
+                "could not load …\nCaused by: java.io.IOException: refused", "could not load …\nCaused by: java.io.IOException: disk full");
     }
 
     @VirtualTimeTest
-    void each_failure_of_a_process_has_its_own_output() throws Exception {
+    void each_failure_of_a_process_has_its_own_output_and_command() throws Exception {
         crawl.withLimit(1).withObserver(recorder(VIRTUAL)).outcomes(List.of(1, 2), number -> {
-            throw new ProcessFailure(number);
+            throw new FakeProcessFailure("line " + number + "\nmore", "load " + number);
         });
 
         assertThat(linesOf("kind")).containsExactly(
-                "{\"cause\":1,\"kind\":\"exit status 3\",\"text\":\"line 1\",\"detail\":\"last output of line 1\"}");
-        assertThat(linesOf("ended").getFirst()).contains("{\"cause\":1,\"text\":\"line 2\",\"detail\":\"last output of line 2\"}");
+                "{\"cause\":1,\"kind\":\"exit status 3\",\"text\":\"line 1\",\"detail\":\"line 1\\nmore\",\"pattern\":\"line …\"}");
+        assertThat(linesOf("ended").getFirst()).contains(
+                "{\"cause\":1,\"command\":\"load 1\"}", "{\"cause\":1,\"text\":\"line 2\",\"detail\":\"line 2\\nmore\",\"command\":\"load 2\"}");
     }
 
     @VirtualTimeTest
-    void a_retried_task_has_all_its_attempts() throws Exception {
-        crawl.withRetry(Retry.times(1).backoff(ofSeconds(1)).jitter(0)).withObserver(recorder(VIRTUAL)).outcomes(List.of("a"), _ -> {
-            sleep(10);
-            throw new IOException("down");
+    void outputs_are_whole_up_to_16_million_characters_in_a_run_and_then_lose_their_middle() throws Exception {
+        crawl.withLimit(1).withObserver(recorder(VIRTUAL)).outcomes(IntStream.range(0, 300).boxed().toList(), number -> {
+            throw new FakeProcessFailure("no\n" + "x".repeat(63_000) + "\nend " + number, "");
         });
 
-        assertThat(linesOf("ended").getFirst()).contains("[0,0,0,1020000,1,\"a\",{\"cause\":1,\"attempts\":[[0,10000,1,0],[1010000,10000,1,0]]}]");
+        String log = String.join("\n", lines);
+        assertThat(log.length()).isBetween(15_900_000, 16_200_000);
+        assertThat(log.startsWith("x".repeat(63_000), log.indexOf("\\nend 250\"") - 63_000)).isTrue();
+        assertThat(log.substring(log.length() - 1_500)).contains("\"no\\nxxx", "left out", "xxx\\nend 299\"");
+    }
+
+    @VirtualTimeTest
+    void a_retried_task_has_all_its_attempts_and_why_each_failed() throws Exception {
+        crawl.withRetry(Retry.times(2).backoff(ofSeconds(1)).jitter(0)).withObserver(recorder(VIRTUAL)).outcomes(List.of("a"), _ -> {
+            sleep(10);
+            if (VirtualTime.elapsed().toSeconds() < 2) {
+                throw new IOException("down at " + VirtualTime.elapsed().toMillis());
+            }
+            return "";
+        });
+
+        assertThat(lines.get(2)).as("before the task").contains("\"cause\":1,\"kind\":\"java.io.IOException\",\"text\":\"down at 10\"");
+        assertThat(linesOf("ended").getFirst())
+                .contains("[0,0,0,2030000,0,\"a\",{\"attempts\":[[0,10000,1,0,1],[1010000,10000,1,0,1,\"down at 1020\"],[2020000,10000,0,0]]}]");
+    }
+
+    @Test
+    void a_response_that_was_not_wanted_is_named_by_its_status_and_another_result_by_its_class() throws Exception {
+        Object response = Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {HttpResponse.class}, (_, _, _) -> 503);
+        Iterator<Object> results = List.of(response, "secret", 7, true).iterator();
+
+        crawl.withRetry(Retry.times(3).backoff(Duration.ofNanos(1)).onResult(result -> !(result instanceof Boolean)))
+                .withObserver(recorder(System::nanoTime))
+                .map(List.of("task"), _ -> results.next());
+
+        assertThat(linesOf("kind")).extracting(line -> JsonValues.object(line).get("text"))
+                .containsExactly("status 503", "returned a java.lang.String", "returned 7");
+    }
+
+    @VirtualTimeTest
+    void a_cancelled_task_says_where_it_was() {
+        assertThatThrownBy(() -> crawl.withTimeout(ofSeconds(1)).withObserver(recorder(VIRTUAL)).map(List.of(5_000), RunLogTest::sleep))
+                .isInstanceOf(DeadlineExceededException.class);
+
+        assertThat(linesOf("ended").getFirst())
+                .contains("[0,0,0,1000000,2,\"5000\",{\"detail\":\"java.lang.InterruptedException", "dev.braid.Context.sleep(", "RunLogTest.sleep(")
+                .doesNotContain("dev.braid.internal");
+    }
+
+    @VirtualTimeTest
+    void a_task_has_the_key_by_which_it_is_limited() throws Exception {
+        crawl.withLimitPer((String name) -> name.charAt(0), 1).withObserver(recorder(VIRTUAL)).map(List.of("ab"), String::length);
+
+        assertThat(linesOf("ended").getFirst()).contains("\"ab\",{\"key\":\"a\"}");
+    }
+
+    @Test
+    void a_task_that_the_log_has_as_running_gets_its_end_also_in_a_long_run() {
+        var now = new AtomicLong();
+        Recorder recorder = recorder(now::get);
+        RecordedRun run = recorder.observe(new Run(1, "crawl", OptionalInt.of(1), OptionalLong.empty()));
+        for (int index = 0; index <= TaskMerger.SINGLE_TASKS; index++) {
+            RecordedTask task = run.taskStarted(new Task(run.run(), index), 0, () -> "");
+            task.begin();
+            now.addAndGet(ofSeconds(2).toNanos());
+            if (index == TaskMerger.SINGLE_TASKS) {
+                recorder.update();
+            }
+            task.ended(new Outcome.Success<>("", 1), Duration.ZERO);
+        }
+        run.ended(new Summary(0, 0, 0, OptionalLong.empty(), Duration.ZERO, End.COMPLETED, Optional.empty()));
+
+        assertThat(linesOf("running").getLast()).contains("\"running\":[[100000,0,");
+        assertThat(linesOf("ended").getLast()).contains("\"ended\":[[100000,0,");
+    }
+
+    @Test
+    void a_log_says_how_much_time_is_left_and_when_that_becomes_unknown() {
+        var now = new AtomicLong();
+        Recorder recorder = recorder(now::get);
+        RecordedRun run = recorder.observe(new Run(1, "crawl", OptionalInt.of(1), OptionalLong.of(2)));
+        RecordedTask first = run.taskStarted(new Task(run.run(), 0), 0, () -> "");
+        first.begin();
+        now.set(ofSeconds(1).toNanos());
+        first.ended(new Outcome.Success<>("", 1), Duration.ZERO);
+        run.taskStarted(new Task(run.run(), 1), 0, () -> "").begin();
+
+        for (int millis : List.of(1_100, 2_500, 3_100)) {
+            now.set(ofMillis(millis).toNanos());
+            recorder.update();
+        }
+
+        assertThat(linesOf("now")).hasSize(2).endsWith("{\"now\":3100000}").first().asString().startsWith("{\"now\":1100000,\"left\":900000,");
     }
 
     @VirtualTimeTest

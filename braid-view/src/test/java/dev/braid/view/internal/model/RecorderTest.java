@@ -6,11 +6,13 @@ import static java.time.Duration.ofNanos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
+import dev.braid.Observer.Attempt;
 import dev.braid.Observer.End;
 import dev.braid.Observer.Run;
 import dev.braid.Observer.Summary;
 import dev.braid.Observer.Task;
 import dev.braid.Outcome;
+import dev.braid.Propagator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,45 +66,59 @@ class RecorderTest {
         run.ended(new Summary(0, 0, 0, OptionalLong.empty(), ofNanos(0), End.COMPLETED, Optional.empty()));
     }
 
+    private void finish(RecordedTask task, long time) {
+        now.set(time);
+        task.finish();
+    }
+
+    private static void report(RecordedTask... tasks) {
+        for (RecordedTask task : tasks) {
+            task.ended(DONE, ofDays(1));
+        }
+    }
+
     @Test
     void a_task_takes_the_lane_of_one_that_ended_before_it_though_that_is_reported_later() {
+        RecordedRun run = run(1);
+        RecordedTask first = begin(run, 0, 0);
+        finish(first, 90);
+        RecordedTask second = begin(run, 1, 100);
+        finish(second, 110);
+        report(second);
+        now.set(ofMillis(100).toNanos());
+        recorder.update();
+        report(first);
+
+        end(run);
+
+        assertThat(events).containsExactly("run", "0 runs on lane 0", "0 ended on lane 0", "1 ended on lane 0", "end: 2 of 2");
+    }
+
+    @Test
+    void a_task_gets_another_lane_if_the_end_before_it_is_not_reported_for_long() {
+        RecordedRun run = run(1);
+        begin(run, 0, 0);
+        begin(run, 1, 100);
+        now.set(ofMillis(1_100).toNanos());
+
+        recorder.update();
+
+        assertThat(events).containsExactly("run", "0 runs on lane 0", "1 runs on lane 1");
+    }
+
+    @Test
+    void a_task_that_is_reported_late_gets_no_lane_that_was_taken_at_its_start() {
         RecordedRun run = run(4);
         RecordedTask first = begin(run, 0, 0);
-        RecordedTask second = begin(run, 1, 100);
-        first.ended(DONE, ofNanos(90));
-        second.ended(DONE, ofNanos(10));
-
-        end(run);
-
-        assertThat(events).containsExactly("run", "0 ended on lane 0", "1 ended on lane 0", "end: 2 of 2");
-    }
-
-    @Test
-    void a_run_has_no_more_lanes_than_its_limit_though_times_are_inexact() {
-        RecordedRun run = run(1);
-        RecordedTask first = begin(run, 0, 10); // has begun a little earlier
-        RecordedTask second = begin(run, 1, 100);
-        first.ended(DONE, ofNanos(95));
-        second.ended(DONE, ofNanos(10));
-
-        end(run);
-
-        assertThat(events).contains("0 ended on lane 0", "1 ended on lane 0");
-    }
-
-    @Test
-    void a_short_task_whose_place_is_still_taken_by_inexact_times_holds_up_nothing() {
-        RecordedRun run = run(1);
-        RecordedTask first = begin(run, 0, 0);
-        RecordedTask second = begin(run, 1, 95);
-        second.ended(DONE, ofNanos(1));
+        finish(first, 200);
+        report(first);
         now.set(ofMillis(100).toNanos());
-        recorder.tryUpdate();
+        recorder.update();
 
-        first.ended(DONE, ofNanos(100)); // it had ended at 94
-        recorder.tryUpdate();
+        report(begin(run, 1, 150));
+        end(run);
 
-        assertThat(run.ended().total()).isEqualTo(2);
+        assertThat(events).contains("0 ended on lane 0", "1 ended on lane 1");
     }
 
     @Test
@@ -123,17 +139,38 @@ class RecorderTest {
     }
 
     @Test
-    void a_task_begins_when_its_function_is_called() throws Exception {
+    void a_task_lasts_as_long_as_its_function_whatever_duration_is_reported() throws Exception {
         RecordedRun run = run(4);
         now.set(100);
         RecordedTask task = run.taskStarted(new Task(run.run(), 0), 0, () -> "");
         now.set(250); // it has waited for a permit
-        task.enter().restore();
-        now.set(300);
-        task.enter().restore(); // for the next attempt
-        task.ended(DONE, ofNanos(220));
+        Propagator.Restore function = task.enter();
+        now.set(320);
+        function.restore();
+        now.set(900); // a collector has taken its result
+        Propagator.Restore besideOtherObservers = task.enter();
+        report(task);
+        besideOtherObservers.restore();
 
         assertThat(List.of(task.start(), task.waitedNanos(), task.nanos())).containsExactly(250L, 150L, 70L);
+    }
+
+    @Test
+    void a_first_attempt_begins_with_its_task_and_a_task_that_waits_for_the_next_one_lasts_until_it_is_cancelled() throws Exception {
+        var ticking = new Recorder(ofDays(1), List.of(), now::incrementAndGet);
+        RecordedRun run = ticking.observe(new Run(1, "crawl", OptionalInt.empty(), OptionalLong.empty()));
+        RecordedTask task = run.taskStarted(new Task(run.run(), 0), 0, () -> "");
+        var failure = new Outcome.Failure<>(new IllegalStateException(), 1);
+
+        RecordedAttempt attempt = task.attemptStarted(new Attempt(1, false));
+        attempt.enter().restore();
+        attempt.ended(failure);
+        task.retried(failure, ofDays(1));
+        now.set(999);
+        report(task);
+
+        assertThat(attempt.start()).isEqualTo(task.start());
+        assertThat(task.start() + task.nanos()).isEqualTo(1_000);
     }
 
     @Test

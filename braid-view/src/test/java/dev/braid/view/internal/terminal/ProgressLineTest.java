@@ -7,6 +7,7 @@ import dev.braid.view.internal.model.TaskTotal;
 import dev.braid.view.internal.terminal.ProgressNumbers.LongTask;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ProgressLineTest {
@@ -16,20 +17,21 @@ class ProgressLineTest {
     private final ProgressLine ascii = new ProgressLine(Style.PLAIN, Glyphs.ASCII);
 
     private static ProgressNumbers numbers(long ended, long running, long failed, TaskTotal total, Duration elapsed, LongTask... longest) {
-        return new ProgressNumbers(ended, running, failed, 0, total, elapsed, List.of(longest));
+        Optional<Duration> left = total.isFinal() && ended > 0 ? Optional.of(ofSeconds(3)) : Optional.empty();
+        return new ProgressNumbers(ended, running, failed, 0, total, elapsed, left, List.of(longest), Optional.empty());
     }
 
     @Test
     void a_line_shows_progress_rate_and_remaining_time() {
-        assertThat(ProgressLine.plain(new ProgressNumbers(412, 8, 3, 2, THOUSAND, ofSeconds(10), List.of())))
+        assertThat(ProgressLine.plain(new ProgressNumbers(412, 8, 3, 2, THOUSAND, ofSeconds(10), Optional.of(ofSeconds(15)), List.of(), Optional.empty())))
                 .isEqualTo("412/1000 done, 8 running, 3 failed, 41/s, 15 s left, 2 retries, 580 waiting");
     }
 
     @Test
     void there_is_no_forecast_before_a_task_has_ended_and_all_are_known() {
-        assertThat(ProgressLine.plain(numbers(0, 8, 0, new TaskTotal(8, true), ofSeconds(1)))).isEqualTo("0/8 done, 8 running");
-        assertThat(ProgressLine.plain(numbers(1, 2, 0, new TaskTotal(3, false), ofSeconds(2)))).isEqualTo("1/3+ done, 2 running, 30.0/min");
-        assertThat(ProgressLine.plain(numbers(1, 2, 0, new TaskTotal(0, false), ofSeconds(2)))).isEqualTo("1 done, 2 running, 30.0/min");
+        assertThat(ProgressLine.plain(numbers(0, 8, 0, new TaskTotal(8, true), ofSeconds(1)))).isEqualTo("0/8 done, 8 running, time left unknown");
+        assertThat(ProgressLine.plain(numbers(1, 2, 0, new TaskTotal(3, false), ofSeconds(2)))).isEqualTo("1/3+ done, 2 running, 30.0/min, time left unknown");
+        assertThat(ProgressLine.plain(numbers(1, 2, 0, new TaskTotal(0, false), ofSeconds(2)))).isEqualTo("1 done, 2 running, 30.0/min, time left unknown");
     }
 
     @Test
@@ -61,10 +63,23 @@ class ProgressLineTest {
     }
 
     @Test
+    void the_bar_gives_way_to_the_task_that_the_run_waits_for() {
+        var stuck = new ProgressNumbers(
+                999, 1, 0, 0, THOUSAND, ofSeconds(60), Optional.empty(), List.of(new LongTask("https://example.org/a", ofSeconds(12))), Optional.empty());
+        String text = "999/1000 done, 1 running, waiting for https://example.org/a (12 s)";
+
+        assertThat(ascii.forTerminal(stuck, 120)).isEqualTo("###################. " + text + ", time left unknown");
+        assertThat(ascii.forTerminal(stuck, 80)).isEqualTo(text);
+        for (int columns = 1; columns < 120; columns++) {
+            assertThat(ascii.forTerminal(stuck, columns).length()).isLessThan(columns);
+        }
+    }
+
+    @Test
     void a_name_does_nothing_to_the_terminal() {
         assertThat(ProgressLine.printable("a\033[2J\n\u0007\u009b\u202eb")).isEqualTo("a?[2J????b");
         assertThat(ProgressLine.printable("https://example.org/a/very/long/path/to/a/file.html"))
                 .hasSize(40)
-                .isEqualTo("…ple.org/a/very/long/path/to/a/file.html");
+                .isEqualTo("https://example.org…/path/to/a/file.html");
     }
 }

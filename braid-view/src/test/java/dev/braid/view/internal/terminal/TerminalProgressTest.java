@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.Observer.End;
 import dev.braid.Observer.Run;
 import dev.braid.Observer.Summary;
+import dev.braid.Observer.Task;
+import dev.braid.Outcome;
+import dev.braid.view.internal.model.FakeProcessFailure;
 import dev.braid.view.internal.model.RecordedRun;
+import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.Recorder;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,15 +19,35 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TerminalProgressTest {
 
+    private static final Outcome<?> DONE = new Outcome.Success<>("", 1);
+
     private final AtomicLong now = new AtomicLong(1);
     private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
 
+    private final StatusLine terminal = new StatusLine() {
+        @Override
+        public int columns() {
+            return 200;
+        }
+
+        @Override
+        public void show(String text) {
+            screen.writeBytes(("\r" + text).getBytes(StandardCharsets.UTF_8));
+        }
+
+        @Override
+        public void print(String text) {
+            screen.writeBytes((text + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+    };
+
     private TerminalProgress progress(ProgressForm form) {
-        return new TerminalProgress(new ErrorTerminal(screen), form, new ProgressLine(Style.PLAIN, Glyphs.ASCII), run -> run.run().name() + ": ", now::get);
+        return new TerminalProgress(terminal, form, new ProgressLine(Style.PLAIN, Glyphs.ASCII), run -> run.run().name() + ": ", now::get);
     }
 
     private RecordedRun run(TerminalProgress view, String name) {
@@ -59,14 +83,14 @@ class TerminalProgressTest {
 
         advance(300);
         view.flush();
-        assertThat(printed()).contains("crawl: .................... 0/4 done, 0 running, 4 waiting").doesNotContain("\n");
+        assertThat(printed()).contains("crawl: .................... 0/4 done, 0 running, time left unknown, 4 waiting").doesNotContain("\n");
 
         advance(1_000);
         view.flush();
-        assertThat(printed()).startsWith("\r\033[K").contains("0/4 done");
+        assertThat(printed()).startsWith("\r").contains("0/4 done");
 
         end(view, run);
-        assertThat(printed()).isEqualTo("\r\033[Kcrawl: 3 done, 1 failed in 0.7 s\n");
+        assertThat(printed()).isEqualTo("crawl: 3 done, 1 failed in 0.7 s\n");
     }
 
     @Test
@@ -80,7 +104,101 @@ class TerminalProgressTest {
         }
         end(view, run);
 
-        assertThat(printed()).isEqualTo("crawl: 0/4 done, 0 running, 4 waiting\n".repeat(3) + "crawl: 3 done, 1 failed in 0.7 s\n");
+        assertThat(printed()).isEqualTo("crawl: 0/4 done, 0 running, time left unknown, 4 waiting\n".repeat(3) + "crawl: 3 done, 1 failed in 0.7 s\n");
+    }
+
+    @Test
+    void printed_lines_get_rarer_in_a_long_run() {
+        TerminalProgress view = progress(ProgressForm.PRINTED);
+        run(view, "crawl");
+
+        for (int second = 0; second < 3_600; second++) {
+            advance(1_000);
+            view.flush();
+        }
+
+        assertThat(printed().lines().count()).isBetween(60L, 100L);
+    }
+
+    /** A run whose events reach the view. */
+    private final class Watched {
+
+        private final Recorder recorder;
+        private final RecordedRun run;
+
+        Watched(TerminalProgress view, int tasks) {
+            recorder = new Recorder(Duration.ofDays(1), List.of(view), now::get);
+            run = recorder.observe(new Run(1, "crawl", OptionalInt.empty(), OptionalLong.of(tasks)));
+        }
+
+        RecordedTask begin(int index, String name) {
+            RecordedTask task = run.taskStarted(new Task(run.run(), index), name, () -> name);
+            task.begin();
+            return task;
+        }
+
+        void run(int index, long millis, Outcome<?> outcome) {
+            RecordedTask task = begin(index, "t" + index);
+            advance(millis);
+            task.ended(outcome, Duration.ZERO);
+        }
+
+        String after(long millis) {
+            advance(millis);
+            recorder.update();
+            return printed();
+        }
+    }
+
+    @Test
+    void the_time_left_is_unknown_once_a_task_outlasts_it_and_that_task_is_named() {
+        var watched = new Watched(progress(ProgressForm.REDRAWN), 11);
+        watched.begin(0, "stuck");
+        IntStream.rangeClosed(1, 10).forEach(index -> watched.run(index, 100, DONE));
+
+        assertThat(watched.after(100)).contains("10/11 done, 1 running, 9.1/s, 1 s left");
+        assertThat(watched.after(1_100)).contains("10/11 done, 1 running, waiting for stuck (2 s), time left unknown");
+    }
+
+    @Test
+    void the_time_left_counts_down_while_long_tasks_run_and_covers_the_last_of_them() {
+        var watched = new Watched(progress(ProgressForm.REDRAWN), 5);
+        List<RecordedTask> first = IntStream.range(0, 4).mapToObj(index -> watched.begin(index, "")).toList();
+        advance(40_000);
+        first.forEach(task -> task.ended(DONE, Duration.ZERO));
+        watched.begin(4, "last");
+
+        assertThat(watched.after(10_000)).contains("30 s left");
+        assertThat(watched.after(20_000)).contains("10 s left");
+    }
+
+    @Test
+    void the_time_left_is_unknown_while_no_task_ends_though_many_wait() {
+        var watched = new Watched(progress(ProgressForm.REDRAWN), 1_000);
+        watched.run(0, 100, DONE);
+        watched.begin(1, "stuck");
+
+        assertThat(watched.after(3_000)).contains("waiting for stuck (3 s), time left unknown");
+    }
+
+    @Test
+    void with_ordered_output_the_task_that_holds_back_others_is_named_and_their_failures_are_announced_once() {
+        TerminalProgress view = progress(ProgressForm.REDRAWN);
+        view.watchOrder();
+        var watched = new Watched(view, 100);
+        var failure = new Outcome.Failure<>(new FakeProcessFailure("disk \033[2Jfull", ""), 1);
+        watched.run(0, 10, failure);
+        RecordedTask slow = watched.begin(1, "slow");
+        watched.run(2, 10, DONE);
+        watched.run(3, 10, failure);
+
+        assertThat(watched.after(500)).as("a short wait").doesNotContain("wait for", "has failed");
+        assertThat(watched.after(600))
+                .startsWith("crawl: t3 has failed, exit status 3: disk ?[2Jfull (its output follows in order)\n\r")
+                .contains("2 failed, 2 outputs wait for slow (1 s)");
+        assertThat(watched.after(100)).doesNotContain("has failed");
+        slow.ended(DONE, Duration.ZERO);
+        assertThat(watched.after(100)).doesNotContain("wait for");
     }
 
     @Test

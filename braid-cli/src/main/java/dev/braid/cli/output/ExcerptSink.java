@@ -1,0 +1,98 @@
+package dev.braid.cli.output;
+
+import dev.braid.cli.process.Sink;
+import dev.braid.cli.text.Bytes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Passes output on and keeps it for people to read: a short one whole, of a long one the beginning and the end. */
+public final class ExcerptSink implements Sink {
+
+    /** An output up to twice this size is kept whole. */
+    private static final int PART_BYTES = 32 * 1024;
+
+    private static final int LAST_BYTES = 4096;
+    private static final int LAST_LINES = 10;
+
+    /** Colours, what compilers print with them, and links. */
+    private static final Pattern COLOURS = Pattern.compile("\033(\\[[0-9;:]{0,60}[mK]|\\(B|]8;[^\007\033\n]{0,2000}(\007|\033\\\\))");
+
+    private final Sink target;
+
+    /** The beginning, then the end: when this is full, the bytes between them are dropped. */
+    private byte[] kept = {};
+
+    private int keptLength;
+    private long total;
+
+    public ExcerptSink(Sink target) {
+        this.target = target;
+    }
+
+    /** Returns the last lines of a stored output. */
+    public static List<String> lastLines(Spool spool) throws IOException {
+        ExcerptSink excerpt = new ExcerptSink((bytes, length) -> {});
+        byte[] buffer = new byte[8192];
+        try (InputStream in = spool.open()) {
+            for (int count; (count = in.read(buffer)) >= 0; ) {
+                excerpt.accept(buffer, count);
+            }
+        }
+        return excerpt.lastLines();
+    }
+
+    @Override
+    public void accept(byte[] bytes, int length) throws IOException {
+        target.accept(bytes, length);
+        total += length;
+        for (int from = 0; from < length; ) {
+            if (keptLength == 3 * PART_BYTES) {
+                System.arraycopy(kept, 2 * PART_BYTES, kept, PART_BYTES, PART_BYTES);
+                keptLength = 2 * PART_BYTES;
+            }
+            int count = Math.min(length - from, 3 * PART_BYTES - keptLength);
+            if (keptLength + count > kept.length) {
+                kept = Arrays.copyOf(kept, Math.min(3 * PART_BYTES, Math.max(2 * kept.length, keptLength + count)));
+            }
+            System.arraycopy(bytes, from, kept, keptLength, count);
+            keptLength += count;
+            from += count;
+        }
+    }
+
+    /** Returns at most ten lines, without colours and with control characters escaped. */
+    public List<String> lastLines() {
+        List<String> lines = lines(Math.max(0, keptLength - LAST_BYTES), keptLength);
+        return lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).stream().map(line -> new Bytes(line).toString()).toList();
+    }
+
+    /** Returns all that is kept, without colours and with control characters escaped, except for tabs and the ends of lines. */
+    public String text() {
+        Bytes beginning = Bytes.of(kept, 0, Math.min(keptLength, LAST_BYTES));
+        if (beginning.latin1().indexOf(0) >= 0 && !beginning.isText()) { // a picture or an archive
+            return String.format(Locale.ROOT, "[%,d bytes that are no text]", total);
+        }
+        if (total <= 2 * PART_BYTES) {
+            return text(0, keptLength);
+        }
+        String gap = String.format(Locale.ROOT, "\n[… %,d bytes are left out …]\n", total - 2 * PART_BYTES);
+        return text(0, PART_BYTES) + gap + text(keptLength - PART_BYTES, keptLength);
+    }
+
+    private String text(int from, int to) {
+        return lines(from, to).stream().map(ExcerptSink::escape).collect(Collectors.joining("\n"));
+    }
+
+    private static String escape(String line) {
+        return Arrays.stream(line.split("\t", -1)).map(part -> new Bytes(part).toString()).collect(Collectors.joining("\t"));
+    }
+
+    private List<String> lines(int from, int to) {
+        return COLOURS.matcher(Bytes.of(kept, from, to).latin1()).replaceAll("").lines().toList();
+    }
+}

@@ -1,0 +1,31 @@
+package dev.braid.view.internal.terminal;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The size of a terminal, in characters. */
+record TerminalSize(int rows, int columns) {
+
+    private static final Pattern ANSWER = Pattern.compile("(\\d{1,5}) (\\d{1,5})\\s*");
+
+    /** A smaller one has no row to spare. */
+    private static final int MIN_ROWS = 3;
+
+    /** Asks {@code stty} for that of this process; a call into C would need a permission of the application's. Empty if it is unknown. */
+    static Optional<TerminalSize> measure() {
+        var stty = new ProcessBuilder("stty", "size").redirectInput(new File("/dev/tty")).redirectError(ProcessBuilder.Redirect.DISCARD);
+        try (InputStream out = stty.start().getInputStream()) {
+            return Optional.of(ANSWER.matcher(new String(out.readAllBytes(), StandardCharsets.US_ASCII)))
+                    .filter(Matcher::matches)
+                    .map(answer -> new TerminalSize(Integer.parseInt(answer.group(1)), Integer.parseInt(answer.group(2))))
+                    .filter(size -> size.rows() >= MIN_ROWS && size.columns() > 0);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,110 @@
+// Failures and retries by their causes, over any number of runs.
+
+import { FAILED } from './run.js';
+
+const VARIABLE = '…';  // in the pattern of a cause
+const CAUSED_BY = '\nCaused by: ';  // between a message and that of its root cause
+
+const patternOf = cause => cause?.pattern ?? cause?.text ?? '';
+const keyOf = cause => `${cause?.kind}: ${patternOf(cause)}`;
+
+/** Collects tasks by cause. */
+class CauseGroups {
+  #groups = new Map();
+
+  of(cause) {
+    const key = keyOf(cause);
+    if (!this.#groups.has(key)) this.#groups.set(key, { key, cause, tasks: [], messages: new Set(), count: 0 });
+    return this.#groups.get(key);
+  }
+
+  add(cause, message, run, row) {
+    const group = this.of(cause), last = group.tasks.at(-1);
+    group.messages.add(message);
+    if (last?.run === run && last.row === row) return;  // another attempt
+    group.tasks.push({ run, row, cause });
+    group.count++;
+  }
+
+  /** The groups, the most frequent first: { key, kind, text, detail, tasks, count }. */
+  get sorted() {
+    return [...this.#groups.values()].sort((a, b) => b.count - a.count).map(({ key, cause, tasks, messages, count }) => (
+      { key, kind: cause?.kind ?? '', text: commonText(patternOf(cause), [...messages]), detail: cause?.detail, tasks, count }));
+  }
+}
+
+/** The failed tasks by cause. `count` has also those that are not listed as tasks. */
+export function failureGroups(runs) {
+  const groups = new CauseGroups();
+  for (const run of runs) {
+    const passedOn = failuresWithin(run);
+    for (let row = 0; row < run.tasks.count; row++) {
+      if (run.tasks.outcome[row] !== FAILED) continue;
+      const more = run.more.get(row), cause = run.causes.get(more?.cause), message = more?.text ?? cause?.text ?? '';
+      if (!passedOn.has(`${run.tasks.index[row]} ${message}`)) groups.add(cause, message, run, row);
+    }
+    for (const [number, count] of run.mergedFailures) groups.of(run.causes.get(number)).count += count;
+  }
+  return groups.sorted;
+}
+
+/** The index of a task, and the message of a failure in a run within it. A task that only passes that on is no second failure. */
+function failuresWithin(outer) {
+  const found = new Set();
+  for (const run of outer.inner) {
+    for (const more of run.more.values()) {
+      if (more.cause) found.add(`${run.outerTask} ${more.text ?? run.causes.get(more.cause)?.text}`);
+    }
+  }
+  return found;
+}
+
+/** The tasks that were tried again, by why an attempt before their last one failed. */
+export function retryGroups(runs) {
+  const groups = new CauseGroups();
+  for (const run of runs) {
+    for (const row of run.more.keys()) {
+      if (!run.isRetried(row)) continue;
+      for (const { cause, message } of run.attemptsOf(row).slice(0, -1)) {
+        if (cause) groups.add(cause, message, run, row);
+      }
+    }
+  }
+  return groups.sorted;
+}
+
+/** A pattern, with those of its variable parts put back in which the messages do not differ. */
+export function commonText(pattern, messages) {
+  if (messages.length === 1) return messages[0];
+  const fixed = pattern.split(VARIABLE);
+  const parts = messages.map(message => variableParts(fixed, message));
+  const common = place => {
+    const first = parts[0]?.[place];
+    return first !== undefined && parts.every(own => own?.[place] === first) ? first : VARIABLE;
+  };
+  return fixed.map((text, place) => (place ? common(place - 1) : '') + text).join('');
+}
+
+/** What stands between the fixed texts in a message; undefined if it does not have them. */
+function variableParts(fixed, message) {
+  if (!message.startsWith(fixed[0]) || !message.endsWith(fixed.at(-1))) return undefined;
+  const parts = [];
+  let from = fixed[0].length;
+  for (let place = 1; place < fixed.length; place++) {
+    const to = place === fixed.length - 1 ? message.length - fixed[place].length : message.indexOf(fixed[place], from + 1);
+    if (to < from) return undefined;
+    parts.push(message.slice(from, to));
+    from = to + fixed[place].length;
+  }
+  return parts;
+}
+
+/** A failure in two lines: `title` says why, which is the root cause if there is one; `context` has the kind and what wraps the cause. */
+export function titleOf(kind = '', text = '') {
+  const oneLine = part => part.trim().replace(/\s*\n\s*/g, ' ').replace(/^…: /, '');
+  const at = text.lastIndexOf(CAUSED_BY);
+  if (at < 0) return text ? { title: oneLine(text), context: kind } : { title: kind || 'unknown cause', context: '' };
+  const outer = oneLine(text.slice(0, at)), root = oneLine(text.slice(at + CAUSED_BY.length));
+  const hasMessage = root.includes(': ');
+  return hasMessage || !outer ? { title: root, context: [kind, outer].filter(Boolean).join(': ') } : { title: `${outer} (${root})`, context: kind };
+}

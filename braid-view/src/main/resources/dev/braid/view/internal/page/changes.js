@@ -1,0 +1,54 @@
+// What has changed between the tasks of two logs.
+
+import { FAILED, SUCCEEDED } from './run.js';
+import { percentiles, timesOf } from './statistics.js';
+
+const MIN_DELAY = 10_000;  // microseconds; less is noise
+
+/**
+ * Compares two logs: { failing, slower, gone, unfinished, fixed, added, isStopped, isPartial, times }. The first three are lists of
+ * { before, after }, each a { run, row } or undefined. `isStopped`: the new log has not started all its tasks, which are among those that are
+ * gone. `isPartial`: some tasks were only counted, so that those that are gone or added are unknown.
+ */
+export function changesOf(oldLog, newLog) {
+  const sides = [oldLog, newLog].map(log => log.inOrder.filter(run => !run.isWrapper));
+  const hasSeveralNames = sides.some(runs => new Set(runs.map(run => run.name)).size > 1);
+  const [before, after] = sides.map(runs => tasksByName(runs, hasSeveralNames));
+  const times = sides.map(timesOf);
+  const isPartial = sides.flat().some(run => run.blocks.count);
+  const [wasStopped, isStopped] = sides.map(runs => runs.some(run => run.ended?.outcome !== 'completed' || run.counts.notStarted > 0));
+  const noise = Math.max(MIN_DELAY, percentiles(times[0]).p50 ?? 0);
+  const pairs = [...after].map(([name, task]) => ({ before: before.get(name), after: task }));
+  const delay = pair => tookOf(pair.after) - tookOf(pair.before);
+  return {
+    failing: pairs.filter(pair => outcomeOf(pair.after) === FAILED && outcomeOf(pair.before) !== FAILED),
+    slower: pairs
+      .filter(pair => outcomeOf(pair.before) === SUCCEEDED && outcomeOf(pair.after) !== FAILED)
+      .filter(pair => delay(pair) >= Math.max(noise, tookOf(pair.before)))
+      .sort((a, b) => delay(b) - delay(a)),
+    gone: isPartial ? [] : [...before].filter(([name]) => !after.has(name)).map(([, task]) => ({ before: task })),
+    fixed: pairs.filter(pair => outcomeOf(pair.before) === FAILED && outcomeOf(pair.after) === SUCCEEDED).length,
+    unfinished: pairs.filter(pair => outcomeOf(pair.before) === SUCCEEDED && outcomeOf(pair.after) > FAILED).length,
+    added: isPartial || wasStopped ? 0 : pairs.filter(pair => !pair.before).length,
+    isStopped,
+    isPartial,
+    times,
+  };
+}
+
+const outcomeOf = task => task?.run.tasks.outcome[task.row];
+const tookOf = ({ run, row }) => run.tasks.duration[row];
+
+/** Of tasks with one name, the first in one log belongs to the first in the other, and so on. */
+function tasksByName(runs, withRunName) {
+  const tasks = new Map(), seen = new Map();
+  for (const run of runs) {
+    const { index, count } = run.tasks;
+    for (const row of Int32Array.from(Array(count).keys()).sort((a, b) => index[a] - index[b])) {
+      const name = `${withRunName ? run.name : ''}\n${run.nameOf(row)}`;
+      seen.set(name, (seen.get(name) ?? 0) + 1);
+      tasks.set(`${seen.get(name)}\n${name}`, { run, row });
+    }
+  }
+  return tasks;
+}

@@ -1,0 +1,67 @@
+// Two runs side by side: which tasks have changed, and the times before and after.
+
+import { clock, duration, middle, number, plural } from './text.js';
+import { histogramsAlike, percentiles } from './statistics.js';
+import { titleOf } from './causes.js';
+import { changesOf } from './changes.js';
+import { totalsOf } from './summary.js';
+import { byId, element, fill, table, taskLink } from './dom.js';
+import { showTimesAlike } from './charts.js';
+
+const SHOWN = 8;  // tasks of a list, before it is opened
+const MOST_LISTED = 1000;
+
+/** Shows the changes from one log to another; returns the sentences about them. */
+export function showComparison(oldLog, newLog) {
+  const changes = changesOf(oldLog, newLog);
+  const taskOf = ({ run, row }) => run.task(row);
+  byId('comparison').hidden = false;
+  showList('failing', changes.failing, ({ after }) => {
+    const { kind, message } = taskOf(after);
+    return [taskLink(after, 'failing'), element('small', {}, middle(titleOf(kind, message).title, 120))];
+  });
+  showList('slower', changes.slower, ({ before, after }) => {
+    const { duration: took, outcome } = taskOf(after);
+    const text = `${duration(taskOf(before).duration)} → ${duration(took)}${outcome === 'succeeded' ? '' : `, ${outcome}`}`;
+    return [taskLink(after, 'slower'), element('small', {}, text)];
+  });
+  showList('gone', changes.gone, ({ before }) => middle(taskOf(before).name, 60), changes.isPartial ? 'Unknown.' : 'None.');
+  if (changes.isStopped) fill(byId('gone').previousSibling, 'Gone, or not started');
+  showSides([oldLog, newLog], changes.times);
+  showTimesAlike(histogramsAlike(changes.times));
+  return describeChanges(changes, oldLog);
+}
+
+function showList(id, pairs, describe, none = 'None.') {
+  const list = (from, to) => element('ul', {}, pairs.slice(from, to).map(pair => element('li', {}, describe(pair))));
+  const unlisted = pairs.length - MOST_LISTED;
+  fill(byId(id), pairs.length ? list(0, SHOWN) : none, pairs.length <= SHOWN ? undefined : element('details', { class: 'whole' },
+    element('summary', {}, `and ${number(pairs.length - SHOWN)} more`),
+    list(SHOWN, MOST_LISTED),
+    unlisted > 0 ? `and ${number(unlisted)} that are not listed` : undefined));
+}
+
+function showSides(logs, times) {
+  table(byId('sides'), ['Run', 'Tasks', 'Failed', 'Took', 'p50', 'p90', 'p99', 'max', 'Began'], logs.map((log, side) => {
+    const { all, failed, length, began } = totalsOf(log.inOrder.filter(run => !run.isWrapper));
+    const { p50, p90, p99, max } = percentiles(times[side]);
+    const name = element('span', { class: `swatch ${side ? 'after' : 'before'}` }, `${side ? 'After' : 'Before'}: ${middle(log.file, 40)}`);
+    return [name, number(all), number(failed), ...[length, p50, p90, p99, max].map(duration), clock(log.clockAt(began))];
+  }));
+}
+
+function describeChanges({ failing, slower, gone, unfinished, fixed, added, isStopped, isPartial }, oldLog) {
+  const listed = counts => counts.filter(([count]) => count).map(([count, one, many]) => plural(count, one, many)).join(', ');
+  const worse = listed([
+    [failing.length, 'task fails newly', 'tasks fail newly'],
+    [slower.length, 'task is much slower', 'tasks are much slower'],
+    [unfinished, 'task did not finish', 'tasks did not finish'],
+    isStopped ? [gone.length, 'task did not run', 'tasks did not run'] : [gone.length, 'task is gone', 'tasks are gone'],
+  ]);
+  const others = listed([[fixed, 'task no longer fails', 'tasks no longer fail'], [added, 'task is new', 'tasks are new']]);
+  return [
+    `Since ${oldLog.file}: ${worse || 'no task fails newly or is much slower'}`,
+    others,
+    isPartial && 'Some tasks of these long runs were only counted, and are not compared',
+  ].filter(Boolean).map(text => [text]);
+}

@@ -1,0 +1,132 @@
+// What went wrong and why, in a few sentences. A sentence is a list of texts, { task } and { group }, of which the page makes links.
+
+import { duration, middle, number, percent, plural } from './text.js';
+import { CANCELLED, OUTCOMES, RUNNING } from './run.js';
+import { slowest, sum } from './statistics.js';
+import { titleOf } from './causes.js';
+import { culpritOf, slowGroupOf } from './groups.js';
+import { bottleneckOf } from './stages.js';
+import { whereOf } from './stack.js';
+import { totalsOf } from './summary.js';
+
+const MOST_FAILURES = 3;  // causes
+const MOST_LETTERS = 160;  // of a message
+const STOPPED = { deadline: 'when the deadline passed', interrupted: 'when the run was interrupted' };
+
+/** The sentences about an analysis, the most important first. There is at least one. */
+export function diagnose(analysis) {
+  const failures = describeFailures(analysis), hung = describeHung(analysis);
+  const isStoppedByFailure = analysis.scope.some(run => run.ended?.outcome === 'failed');
+  const troubles = [
+    describeCutOff(analysis),
+    ...isStoppedByFailure ? [...failures, hung] : [hung ?? describeStop(analysis), ...failures],
+    describeEarlyEnd(analysis),
+    describeBottleneck(analysis),
+    describeRetries(analysis),
+    describeSlowGroup(analysis),
+  ].filter(Boolean);
+  return troubles.length ? troubles : [describeHealthy(analysis)];
+}
+
+function describeCutOff({ log, counted }) {
+  const open = counted.filter(run => !run.ended);
+  if (log.isAlive || !open.length) return undefined;
+  const { running, length } = totalsOf(open);
+  const text = `The program was probably killed: this report ends after ${duration(length)}`;
+  if (running === 1) return [`${text}, while `, { task: slowest(open, 1, RUNNING)[0] }, ' was running'];
+  return [running ? `${text}, while ${plural(running, 'task')} were running` : text];
+}
+
+/** A task hangs if it has not ended by itself, and has been running several times as long as nearly all others. */
+function describeHung({ log, longest, usual }) {
+  const hangs = ({ outcome, duration: took, run }) => took > 3 * (usual.p99 ?? Infinity)
+    && (outcome === 'running' ? took >= 2e6 : outcome === 'cancelled' && took >= 50_000 && run.ended?.outcome !== 'satisfied');
+  const [outer, ...others] = longest.filter(hangs);
+  if (!outer) return undefined;
+  const task = innermost(outer);
+  const took = duration(task.duration), where = whereOf(task.detail);
+  const when = task.run.ended ? STOPPED[task.run.ended.outcome] ?? 'when the run was stopped' : 'when the report ends';
+  const text = log.isAlive && task.outcome === 'running'
+    ? ` may hang: it has been running for ${took}`
+    : ` hung${where && ` ${where}`}: it had been running for ${took} ${when}`;
+  const more = others.length ? `, like ${others.length + 1 === longest.length ? 'at least ' : ''}${plural(others.length, 'other task')}` : '';
+  return [{ task }, `${text}${more}`];
+}
+
+/** A task that waits for a run of its own hangs where the longest task of that run does. */
+function innermost(task) {
+  const [inner] = slowest(task.run.runsWithin(task.row), 1, OUTCOMES.indexOf(task.outcome));
+  return inner?.duration > task.duration / 2 ? innermost(inner) : task;
+}
+
+/** A stage was cancelled by something that has no observer: a failure elsewhere in its pipeline, a deadline, or enough results. */
+function describeEarlyEnd({ log, scope }) {
+  const stage = scope.find(run => run.stage && run.ended?.outcome === 'cancelled' && !log.runs.get(run.outerRun)?.isWrapper);
+  const hasReason = run => run.stage?.pipeline === stage.stage.pipeline && run.ended?.outcome === 'failed';
+  if (!stage || log.inOrder.some(hasReason)) return undefined;
+  return [`The pipeline ended before its stage ${stage.label} was done: by a failure elsewhere, a deadline, or with enough results`];
+}
+
+/** Runs that were stopped, though no task stands out. A run that others cancel is often only no longer needed. */
+function describeStop({ scope, counted, run, log }) {
+  const words = { deadline: 'The deadline passed', interrupted: 'The run was interrupted', cancelled: 'The run was cancelled' };
+  const single = run ?? (log.outermost.length === 1 ? log.first : undefined);
+  const late = scope.filter(each => each.ended?.outcome === 'deadline');
+  const own = words[single?.ended?.outcome];
+  if (!own && !late.length) return undefined;
+  const { succeeded, failed, all } = totalsOf(counted);
+  const text = own
+    ? `${own} after ${duration(single.length)}, with ${number(succeeded + failed)} of ${plural(all, 'task')} done`
+    : `The deadline of ${plural(late.length, 'run')} passed`;
+  const [task] = slowest(own ? counted : late, 1, CANCELLED), where = whereOf(task?.detail);
+  return task ? [`${text}; `, { task }, ` had been running for ${duration(task.duration)}${where && `, ${where}`}`] : [text];
+}
+
+function describeFailures({ failures, groups, scope }) {
+  const all = sum(failures.map(({ count }) => count));
+  const described = failures.slice(0, MOST_FAILURES).map(({ kind, text, tasks, count }, place) => {
+    const subject = count === 1 && tasks.length ? { task: tasks[0].run.task(tasks[0].row) } : plural(count, 'task');
+    const isPart = place === 0 && count > 1 && count < all;  // the headline must not be taken for the total
+    const counted = isPart ? [`${number(count)} of ${number(all)} failures`] : [subject, ' failed'];
+    return [...counted, ...describeCulprit(tasks, groups), `: ${middle(titleOf(kind, text).title, MOST_LETTERS)}`];
+  });
+  const failedRun = scope.find(run => run.ended?.outcome === 'failed');
+  if (!described.length && failedRun) return [[`${failedRun.label} failed outside of its tasks: ${middle(failedRun.ended.cause ?? '', MOST_LETTERS)}`]];
+  const rest = failures.slice(MOST_FAILURES);
+  const others = sum(rest.map(({ count }) => count));
+  return others ? [...described, [`${plural(others, 'task')} failed by ${plural(rest.length, 'other cause')}`]] : described;
+}
+
+function describeCulprit(tasks, groups) {
+  const culprit = culpritOf(tasks, groups);
+  if (!culprit) return [];
+  const { group, count } = culprit;
+  return [`, ${count === tasks.length ? 'all' : number(count)} of them ${group.kind === 'key' ? 'with the key' : 'at'} `, { group }];
+}
+
+function describeRetries({ retries: [first], groups }) {
+  if (!first) return undefined;
+  const { kind, text, tasks, count } = first;
+  const why = middle(titleOf(kind, text).title, MOST_LETTERS);
+  return [`${plural(count, 'task was', 'tasks were')} tried again`, ...describeCulprit(tasks, groups), `: ${why}`];
+}
+
+function describeBottleneck({ pipelines: [stages] }) {
+  const { stage, before, after } = (stages && bottleneckOf(stages)) ?? {};
+  if (stage) return [`The stage ${stage.name} holds up the pipeline: it works ${percent(stage.working)} of the time, and the others wait for it`];
+  if (before) return [`The pipeline waits for its source: the stage ${before.name} has no input ${percent(before.input)} of the time`];
+  return after && [`The part after the stage ${after.name} holds up the pipeline: that stage waits for it ${percent(after.output)} of the time`];
+}
+
+function describeSlowGroup({ groups }) {
+  const slow = slowGroupOf(groups);
+  return slow && [{ group: slow.group }, ` is slow: its median is ${duration(slow.group.median)}, that of the others ${duration(slow.usual)}`];
+}
+
+function describeHealthy({ counted }) {
+  const { all, succeeded } = totalsOf(counted);
+  if (counted.some(run => !run.ended)) return [`${plural(succeeded, 'task')} done, and none has failed`];
+  if (!all) return ['There was no task'];
+  const tasks = plural(succeeded, 'task') + (counted.every(run => run.stage) ? ' of the parallel stages' : '');  // other parts may have failed
+  return [succeeded === all && all > 1 ? `All ${tasks} succeeded` : `${tasks} succeeded, and none failed`];
+}

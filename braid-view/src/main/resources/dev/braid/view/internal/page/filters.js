@@ -1,0 +1,66 @@
+// The controls above the timeline that choose tasks, and the numbers of the range that it shows.
+
+import { duration, instant, middle, number, plural, rate } from './text.js';
+import { attemptCounts, rangeOf } from './statistics.js';
+import { GROUP_KINDS } from './groups.js';
+import { titleOf } from './causes.js';
+import { byId, element, fill, taskLink } from './dom.js';
+
+const MOST_OPTIONS = 500;
+
+/** Calls `change` with the fields of the address that the user has changed. */
+export function listenToFilters(change) {
+  byId('search').addEventListener('input', ({ target }) => change({ search: target.value }));
+  byId('states').addEventListener('click', ({ target }) => {
+    const { only } = target.dataset;
+    if (only) change({ only: target.ariaPressed === 'true' ? '' : only, cause: '' });
+    else if (target.id === 'cause') change({ cause: '' });
+  });
+  byId('group').addEventListener('change', ({ target }) => {
+    const none = GROUP_KINDS.map(kind => [kind, '']);
+    change(Object.fromEntries([...none, ...new URLSearchParams(target.value)]));
+  });
+}
+
+/** Shows the filters that an address has, and those that would find something. */
+export function showFilters({ run, groups }, address, found) {
+  const counts = { ...run.counts, ...attemptCounts([run]) };
+  const cause = run.causes.get(Number(address.cause));
+  if (byId('search').value !== (address.search ?? '')) byId('search').value = address.search ?? '';
+  fill(byId('states'),
+    ['failed', 'retried', 'cancelled', 'running'].filter(only => counts[only] || address.only === only).map(only => (
+      element('button', { 'data-only': only, 'data-key': only, 'aria-pressed': address.only === only }, `${number(counts[only])} ${only}`))),
+    cause && element('button', { id: 'cause', 'aria-pressed': true }, `${middle(titleOf(cause.kind, cause.pattern ?? cause.text).title, 30)} ×`));
+  showGroupChoice(groups, address);
+  fill(byId('found'), found ? `${number(found.rows.length)} found` : '');
+  for (const id of ['previous', 'next']) byId(id).disabled = !found?.rows.length;
+}
+
+function showGroupChoice(groups, address) {
+  const select = byId('group');
+  const valueOf = (kind, name) => new URLSearchParams({ [kind]: name }).toString();
+  const chosen = GROUP_KINDS.find(kind => address[kind]);
+  const listed = groups.filter(({ kind, name }, place) => place < MOST_OPTIONS || address[kind] === name);
+  const kinds = GROUP_KINDS.filter(kind => listed.some(group => group.kind === kind));
+  select.hidden = !kinds.length;
+  if (select === document.activeElement && select.length) return;  // its list may be open
+  fill(select, element('option', { value: '' }, `Any ${kinds.join(', ')}`), kinds.map(kind => element('optgroup', { label: kind },
+    listed.filter(group => group.kind === kind).map(({ name }) => name).sort()
+      .map(name => element('option', { value: valueOf(kind, name) }, middle(name, 40))))));
+  select.value = chosen ? valueOf(chosen, address[chosen]) : '';
+}
+
+/** Shows the numbers of the visible time, unless that is the whole run. */
+export function showRange(run, { from, to, whole }) {
+  if (whole) {
+    fill(byId('range'));
+    return;
+  }
+  const { count, failed, perSecond, median, longest, isExact } = rangeOf(run, from, to);
+  const [begin, end] = [from, to].map(time => instant(time - run.began, (to - from) / 20));
+  const ended = `${isExact ? '' : 'about '}${plural(Math.round(count), 'task')} ended`;
+  fill(byId('range'),
+    element('strong', {}, `${begin} to ${end}: `),
+    count ? `${ended}, ${rate(perSecond)} per second, ${number(failed)} failed; median ${duration(median)}` : 'no task ended',
+    longest && [`, maximum ${duration(longest.duration)} (`, taskLink(longest, 'range'), ')']);
+}

@@ -1,0 +1,29 @@
+// Reads the stacks of Java, also within an output.
+
+const CAUSE = /^(?=Caused by: )/m;
+const MOST_LINES = 6;  // of each exception
+
+// Frames that are the same wherever a thread waits.
+const PLUMBING = /^(jdk\.internal\.|sun\.|java\.lang\.(Virtual)?Thread\.(?!sleep$|join$)|java\.util\.concurrent\.locks\.(LockSupport|Abstract))/;
+const LIBRARY = /^(java|javax|jdk|sun)\.|^dev\.braid\.(\w+\.)?[A-Z]\w*\./;
+
+/** The beginning of each exception in a stack, the root cause first; undefined if there is no cause. */
+export function causesFirst(text) {
+  const [outer, ...causes] = text.split(CAUSE).map(part => part.trimEnd().split('\n'));
+  if (!causes.length) return undefined;
+  const thrown = outer.slice(Math.max(0, outer.findLastIndex((line, place) => /^\S/.test(line) && /^\s+at /.test(outer[place + 1]))));
+  return [...causes.reverse(), thrown].map((lines, place) => {
+    const [first, ...rest] = lines.slice(0, MOST_LINES);
+    const head = `${place ? 'Wrapped in: ' : ''}${first.replace(/^Caused by: /, '')}`;
+    return [head, ...rest, ...lines.length > MOST_LINES ? [`\t… ${lines.length - MOST_LINES} more lines`] : []].join('\n');
+  }).join('\n');
+}
+
+/** Where a cancelled task was, by the stack of its exception: the call into a library, and the user's code that made it. */
+export function whereOf(stack = '') {
+  const frames = [...stack.split(CAUSE)[0].matchAll(/^\s+at (?:\S*\/)?([\w.$<>]+)\((.*)\)$/gm)];
+  const own = frames.findIndex(([, method]) => !LIBRARY.test(method));
+  const call = frames.slice(0, own < 0 ? undefined : own).findLast(([, method]) => !PLUMBING.test(method));
+  const short = ([, method]) => method.split('.').slice(-2).join('.');
+  return [call && `in ${short(call)}`, own >= 0 && `at ${frames[own][2]}`].filter(Boolean).join(' ');
+}

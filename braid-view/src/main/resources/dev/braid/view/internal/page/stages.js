@@ -1,0 +1,57 @@
+// The parallel stages of pipelines: how each spends its time, and which one holds up the others.
+
+import { sum } from './statistics.js';
+import { totalsOf } from './summary.js';
+
+/**
+ * The pipelines among runs, the longest first, each a list of stages: { name, run, working, input, output }, three shares that make 1.
+ * Pipelines whose stages have the same names count as one, and `run` is of the first.
+ */
+export function pipelinesOf(runs) {
+  const byId = collect(runs.filter(run => run.stage).sort((a, b) => a.called - b.called), run => run.stage.pipeline);
+  const alike = collect(byId, stages => JSON.stringify(stages.map(run => run.name)));
+  const length = pipelines => sum(pipelines.map(([first]) => first.length));
+  return alike.sort((a, b) => length(b) - length(a)).map(pipelines => pipelines[0].map((run, place, all) => ({
+    name: all.some(other => other !== run && other.name === run.name) ? `${run.name} ${place + 1}` : run.name,
+    run,
+    ...sharesOf(pipelines.map(stages => stages[place]), sum(pipelines.map(stages => totalsOf(stages).length))),
+  })));
+}
+
+function collect(items, keyOf) {
+  const lists = new Map();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (!lists.has(key)) lists.set(key, []);
+    lists.get(key).push(item);
+  }
+  return [...lists.values()];
+}
+
+/**
+ * A stage waits with those of its lanes that have no task. Where it waits for both neighbours at once, each gets a part. Once it has ended, it
+ * waits for those after it, until the end of the pipeline's `time`.
+ */
+function sharesOf(runs, time) {
+  const total = field => sum(runs.map(field));
+  const own = total(run => run.length), input = total(run => run.stage.input), output = total(run => run.stage.output);
+  const idle = Math.max(0, 1 - total(busyTime) / Math.max(1, total(run => run.length * lanesOf(run))));
+  const scale = idle * own / Math.max(1, own, input + output), whole = Math.max(1, time);
+  return { working: (own - scale * (input + output)) / whole, input: scale * input / whole, output: (scale * output + time - own) / whole };
+}
+
+function busyTime({ tasks, blockCounts }) {
+  return sum(tasks.duration.subarray(0, tasks.count)) + sum(blockCounts.map(([, , , busy]) => busy));
+}
+
+function lanesOf({ limit, tasks }) {
+  return limit ?? 1 + tasks.lane.reduce((most, lane) => Math.max(most, lane), 0);
+}
+
+/** What a pipeline waits for: a { stage }, or the part { before } or { after } one. Undefined if its stages keep pace. */
+export function bottleneckOf(stages) {
+  const busiest = stages.reduce((most, stage) => stage.working > most.working ? stage : most);
+  if (busiest.working >= 0.7) return stages.some(stage => stage.working < busiest.working - 0.25) ? { stage: busiest } : undefined;
+  const blocked = stages.findLast(stage => stage.output > stage.input);
+  return blocked ? { after: blocked } : { before: stages[0] };
+}

@@ -1,0 +1,69 @@
+// The table of all tasks, which has what the canvas shows in words, and that of all runs.
+
+import { clock, duration, middle, number } from './text.js';
+import { sum } from './statistics.js';
+import { titleOf } from './causes.js';
+import { patternsOf, search } from './search.js';
+import { stateOf, totalsOf } from './summary.js';
+import { bar, byId, element, mark, runLink, taskLink } from './dom.js';
+import { PagedTable } from './pagedtable.js';
+
+const TONES = ['bad', 'running', 'good'];  // in the order of the table
+
+export const taskTable = new PagedTable(byId('tasks'), 50, 'Began');
+export const runTable = new PagedTable(byId('runs'), 20, 'Outcome');
+
+/** `found` is what a search has found; null for all tasks. */
+export function showTasks(run, found) {
+  const { index, outcome, start, duration: took, count } = run.tasks;
+  const details = [...run.more.values()];
+  const more = (row, field) => run.more.get(row)?.[field];
+  const ifAny = (field, column) => details.some(detail => field in detail) ? [column] : [];
+  const ofText = (name, text) => ({ name, key: text, cell: row => middle(text(row), 200) });
+  const tries = row => more(row, 'attempts')?.length ?? 1;
+  const counted = sum(run.blockCounts.map(([succeeded, failed, cancelled]) => succeeded + failed + cancelled));
+  taskTable.show(found?.rows ?? Array(count).keys(), [
+    { name: 'Task', key: row => index[row], cell: row => taskLink({ run, row }, 'table', Math.max(30, Math.floor(innerWidth / 18))) },
+    { name: 'Outcome', key: row => outcome[row], cell: row => mark(run.task(row).outcome), isDescending: true },
+    { name: 'Began', key: row => start[row], cell: row => duration(start[row] - run.began) },
+    { name: 'Took', key: row => took[row], cell: row => duration(took[row]), isDescending: true },
+    ...ifAny('waited', { name: 'Waited', key: row => more(row, 'waited') ?? 0, cell: row => duration(more(row, 'waited')), isDescending: true }),
+    ...ifAny('attempts', { name: 'Attempts', key: tries, cell: tries, isDescending: true }),
+    ...ifAny('key', ofText('Key', row => more(row, 'key') ?? '')),
+    ...ifAny('member', ofText('Member', row => more(row, 'member') ?? '')),
+    ofText('Message', row => run.more.has(row) ? messageOf(run.task(row)) : ''),
+  ], counted ? `, and ${number(counted)} that were only counted` : '');
+}
+
+/** Why a task failed, or else why it was tried again. */
+function messageOf(task) {
+  const { cause, message } = task.cause ? task : task.attempts.findLast(attempt => attempt.cause) ?? {};
+  return cause ? `${task.cause ? '' : 'at first: '}${titleOf(cause.kind, message).title}` : '';
+}
+
+/** The runs that have a text in their name or in a task, each with its place in time. */
+export function showRuns(log, shown, text) {
+  byId('runs').hidden = log.runs.size < 2;
+  if (byId('runs').hidden) return;
+  const runs = log.inOrder, states = runs.map(run => stateOf(run, log.isAlive)), patterns = patternsOf(text);
+  const { began, length } = totalsOf(runs);
+  const isWanted = run => patterns.every(pattern => pattern.test(run.label)) || search(run, { search: text }).rows.length;
+  const ofNumber = (name, value, format) => ({ name, key: i => value(runs[i]), cell: i => format(value(runs[i])), isDescending: true });
+  const period = ({ began: from, length: own }, tone) => bar(tone, own / (length || 1), (from - began) / (length || 1));
+  runTable.show([...runs.keys()].filter(i => isWanted(runs[i])), [
+    { name: 'Run', key: i => runs[i].name, cell: i => runLink(runs[i], 'runs', runs[i] === shown ? 'true' : undefined) },
+    { name: 'Outcome', key: i => TONES.indexOf(states[i].tone), cell: i => mark(states[i].tone, states[i].word) },
+    ofNumber('Tasks', run => run.counts.all, number),
+    ofNumber('Failed', run => run.counts.failed, number),
+    ofNumber('Took', run => run.length, duration),
+    { name: 'Began', key: i => runs[i].began, cell: i => clock(log.clockAt(runs[i].began), { year: undefined }) },
+    ...runs.some(run => run.inner.length) ? [{ name: 'Within', key: i => placeOf(runs[i], log), cell: i => placeOf(runs[i], log) }] : [],
+    { name: 'When', key: i => runs[i].began, cell: i => element('span', { class: 'track' }, period(runs[i], states[i].tone)) },
+  ]);
+}
+
+function placeOf({ outerRun, outerTask }, log) {
+  const outer = log.runs.get(outerRun);
+  if (!outer) return '';
+  return outerTask === undefined || outer.isWrapper ? outer.label : `${outer.label}/${outerTask}`;
+}

@@ -1,0 +1,97 @@
+// Runs in trouble, as Braid has recorded them: the first screen says what went wrong, and the page leads to the rest.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { assertAccessible, awaitText, open } from './browser.js';
+
+const report = (name, options) => open(`file://${process.env.REPORTS}/${name}.html`, options);
+const isInSight = (page, selector) => page.locator(selector).first().evaluate(found => {
+  const { top, bottom } = found.getBoundingClientRect();
+  return top >= 0 && bottom <= innerHeight;
+});
+
+const HEADLINES = {
+  hung: /^customer-57 hung in Context\.sleep at BrowserTest\.java:\d+: it had been running for [\d.]+\ss when the deadline passed$/,
+  causes: /^40 of 41 failures: row … of … has no key$/,
+  stage: /^The stage resize holds up the pipeline/,
+  retried: /^10 tasks were tried again, all of them at shop\.example: status 503$/,
+  runs: /^10 tasks failed: no answer for …$/,
+  compared: /^Since old\.html: 1 task fails newly, 1 task is much slower, 1 task is gone$/,
+};
+
+for (const [name, headline] of Object.entries(HEADLINES)) {
+  test(`the headline on a telephone says what went wrong: ${name}`, async () => {
+    const page = await report(name, { viewport: { width: 360, height: 640 } });
+    await awaitText(page, '#headline', headline);
+    await page.locator('#tasks output:not(:empty), #runs output:not(:empty)').first().waitFor({ state: 'attached' });
+    assert.ok(await isInSight(page, '#headline'));
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
+    await assertAccessible(page);
+    assert.deepEqual(page.errors, []);
+  });
+}
+
+test('the cause of a deep stack is in sight, and a search finds it', async () => {
+  const page = await report('causes');
+  await page.fill('#search', 'too many connections');
+  await awaitText(page, '#found', '1 found');
+  await page.click('#tasks-table a');
+  assert.match(await page.locator('#task pre').first().textContent(), /^java\.util\.concurrent\.TimeoutException: too many connections\n/);
+  assert.ok(await isInSight(page, '#task pre mark'));
+});
+
+test('the command of a failed task can be copied', async () => {
+  const page = await report('compared', { permissions: ['clipboard-read', 'clipboard-write'] });
+  await page.click('#failures .command button');
+  await awaitText(page, '#failures button', 'Copied');
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), "load 'a  b'");
+});
+
+test('a host leads to its tasks, and a task says why it was tried again', async () => {
+  const page = await report('retried');
+  await page.click('#headline a');
+  await awaitText(page, '#tasks output', '1–10 of 10');
+  await page.click('#tasks-table a');
+  await awaitText(page, '#task table', 'status 503');
+  await page.selectOption('#group', { label: 'news.example' });
+  await awaitText(page, '#tasks-table', 'https://news.example/');
+});
+
+test('a range that is marked shows its numbers', async () => {
+  const page = await report('causes');
+  await page.locator('#waterfall[style]').waitFor();
+  const { x, y, width } = await page.locator('#waterfall').boundingBox();
+  await page.keyboard.down('Shift');
+  await page.mouse.move(x + width * 0.25, y + 30);
+  await page.mouse.down();
+  await page.mouse.move(x + width * 0.75, y + 30);
+  await page.mouse.up();
+  await awaitText(page, '#range', /^\d+ ms to \d+ ms: 48 tasks ended, \d+ per second, \d+ failed; median 10 ms, maximum 10 ms/);
+});
+
+test('many runs are sorted and paged, and a chosen one opens in sight', async () => {
+  const page = await report('runs', { viewport: { width: 1280, height: 600 } });
+  await awaitText(page, '#outcome', '500 runs: 10 failed');
+  await awaitText(page, '#runs tbody tr', '1 failed');
+  await page.click('#runs [data-sort=Began]');
+  await page.click('#runs [data-turn="1"]');
+  await awaitText(page, '#runs output', '21–40 of 500');
+  await page.locator('#runs-table a').last().click();
+  await awaitText(page, '#title', 'quotes #40');
+  assert.ok(await isInSight(page, '#waterfall'));
+  await page.goBack();
+  await awaitText(page, '#outcome', '500 runs');
+  await page.fill('#search-runs', 'no answer');
+  await awaitText(page, '#runs output', '1–10 of 10');
+  assert.deepEqual(page.errors, []);
+});
+
+test('one failure in a thousand tasks is seen, and does not colour the run', async () => {
+  const page = await report('many');
+  await page.locator('#waterfall[style]').waitFor();
+  const share = await page.locator('#waterfall').evaluate(canvas => {
+    const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
+    return data.filter((red, i) => i % 4 === 0 && red > 150 && data[i + 2] < 50 && data[i + 3]).length / (data.length / 4);
+  });
+  assert.ok(share > 0.001 && share < 0.03, `${share} of the picture has the colour of failures`);
+});

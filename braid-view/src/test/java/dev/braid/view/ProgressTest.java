@@ -1,0 +1,136 @@
+package dev.braid.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import dev.braid.Context;
+import dev.braid.FanOut;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The progress of a program in a process of its own: in a terminal (tmux), and without one. */
+@Timeout(90)
+class ProgressTest {
+
+    private static final int LINES = 180;
+    private static final Duration POLL = Duration.ofMillis(20);
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    /** Prints lines in two parts, on both streams, long enough for many redraws. Before and after that it waits for a file. */
+    static final class Program {
+
+        public static void main(String[] args) throws InterruptedException {
+            FanOut.limit(1).withName("job").withObserver(Progress.toTerminal()).forEach(IntStream.range(0, LINES).boxed().toList(), number -> {
+                await(Path.of(args[0], "begin"));
+                PrintStream stream = number % 2 == 0 ? System.out : System.err;
+                stream.print("line ");
+                stream.flush();
+                Context.sleep(Duration.ofMillis(8));
+                stream.println(number);
+                if (number == LINES - 1) {
+                    await(Path.of(args[0], "end"));
+                }
+            });
+        }
+
+        private static void await(Path file) throws InterruptedException {
+            while (!Files.exists(file)) {
+                Context.sleep(POLL);
+            }
+        }
+    }
+
+    private List<String> program() {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        return List.of(java, "-cp", System.getProperty("java.class.path"), Program.class.getName(), folder.toString());
+    }
+
+    private String tmux(String... arguments) throws IOException, InterruptedException {
+        List<String> command = Stream.concat(Stream.of("tmux", "-S", folder.resolve("socket").toString()), Stream.of(arguments)).toList();
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        process.waitFor();
+        return output.strip();
+    }
+
+    private void startInTerminal() throws Exception {
+        assumeThat(Stream.of(System.getenv("PATH").split(":"))).as("tmux is installed").anyMatch(bin -> Files.isExecutable(Path.of(bin, "tmux")));
+        Path script = Files.writeString(
+                folder.resolve("script"), "trap : INT; unset CI; '" + String.join("' '", program()) + "'; echo ended; exec sleep 100\n");
+        tmux("-f", "/dev/null", "new-session", "-d", "-x", "100", "-y", "20", "sh", script.toString());
+        awaitScreen(screen -> screen.contains("0/180 done"));
+    }
+
+    /** Returns the screen with all that has scrolled out of it. */
+    private String awaitScreen(Predicate<String> isWanted) throws Exception {
+        String screen = "";
+        for (int tries = 0; tries < 2_000 && !isWanted.test(screen); tries++) {
+            Thread.sleep(POLL);
+            screen = tmux("capture-pane", "-p", "-S", "-");
+        }
+        assertThat(screen).matches(isWanted);
+        return screen;
+    }
+
+    private void assertWholeScreenScrolls() throws Exception {
+        assertThat(tmux("display-message", "-p", "#{scroll_region_upper} #{scroll_region_lower}")).isEqualTo("0 19");
+    }
+
+    @AfterEach
+    void closeTerminal() throws Exception {
+        if (Files.exists(folder.resolve("socket"))) {
+            tmux("kill-server");
+        }
+    }
+
+    @Test
+    void what_tasks_print_on_either_stream_stays_whole() throws Exception {
+        startInTerminal();
+        Files.createFile(folder.resolve("begin"));
+        awaitScreen(screen -> screen.contains("179/180 done"));
+        Files.createFile(folder.resolve("end"));
+
+        List<String> lines = awaitScreen(screen -> screen.endsWith("ended")).lines().toList();
+
+        assertThat(lines.subList(0, LINES)).isEqualTo(IntStream.range(0, LINES).mapToObj(number -> "line " + number).toList());
+        assertThat(lines).hasSize(LINES + 2).element(LINES).asString().startsWith("job: 180 done in ");
+        assertWholeScreenScrolls();
+    }
+
+    @Test
+    void ctrl_c_leaves_the_terminal_as_it_was() throws Exception {
+        startInTerminal();
+
+        tmux("send-keys", "C-c");
+
+        assertThat(awaitScreen(screen -> screen.contains("ended"))).doesNotContain("done");
+        assertWholeScreenScrolls();
+    }
+
+    @Test
+    void where_CI_is_set_a_plain_line_comes_without_a_terminal() throws Exception {
+        var builder = new ProcessBuilder(program());
+        builder.environment().put("CI", "true");
+        Process process = builder.start();
+        try (BufferedReader errors = process.errorReader()) {
+            assertThat(errors.readLine()).startsWith("job: 0/180 done, 1 running, time left unknown");
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package dev.braid.view.internal.model;
+
+/** A failure like that of a process. */
+public final class FakeProcessFailure extends Exception implements FailureDetails {
+
+    private static final long serialVersionUID = 1;
+
+    private final String detail;
+    private final String command;
+
+    /** @param output its first line is the message */
+    public FakeProcessFailure(String output, String command) {
+        super(output.lines().findFirst().orElse(""));
+        this.detail = output;
+        this.command = command;
+    }
+
+    @Override
+    public String kind() {
+        return "exit status 3";
+    }
+
+    @Override
+    public String detail() {
+        return detail;
+    }
+
+    @Override
+    public String command() {
+        return command;
+    }
+}

@@ -1,0 +1,169 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { analyse } from '../../main/resources/dev/braid/view/internal/page/analysis.js';
+import { commonText } from '../../main/resources/dev/braid/view/internal/page/causes.js';
+import { diagnose } from '../../main/resources/dev/braid/view/internal/page/diagnosis.js';
+import { causesFirst } from '../../main/resources/dev/braid/view/internal/page/stack.js';
+import { describeTimeLeft, stateOf, stateOfAll, summaryOf } from '../../main/resources/dev/braid/view/internal/page/summary.js';
+import { logOf, quick, runOf } from './logs.js';
+import { samples } from './sample.js';
+
+const said = (log, run) => diagnose(analyse(log, run)).map(parts => parts.map(part => part.task?.name ?? part.group?.name ?? part).join(''));
+const saidOfFirst = (...lines) => {
+  const log = logOf(...lines);
+  return said(log, log.first);
+};
+const summary = log => {
+  const { counted, usual } = analyse(log);
+  return summaryOf(counted, log.isAlive, usual);
+};
+const DEADLINE = { end: { outcome: 'deadline' } };
+const STACK = ['java.net.SocketException: Closed by interrupt', 'java.base/sun.nio.ch.NioSocketImpl.read(NioSocketImpl.java:1)',
+  'java.base/java.net.Socket$SocketInputStream.read(Socket.java:2)', 'shop.Db.ask(Db.java:9)', 'shop.Main.run(Main.java:3)'].join('\n\tat ');
+
+test('a task that hung until the deadline is named, with where it was, and not the slowest that succeeded', () => {
+  assert.deepEqual(saidOfFirst(runOf(1, [...quick(20), ['slow', 90], ['stuck', 5000, 2, { detail: STACK }]], DEADLINE)),
+    ['stuck hung in Socket$SocketInputStream.read at Db.java:9: it had been running for 5 s when the deadline passed']);
+});
+
+test('no task has hung if the others took as long, but the longest one that was stopped is named', () => {
+  assert.deepEqual(saidOfFirst(runOf(1, [['a', 900], ['b', 1000, 2], ['c', 100, 2]], DEADLINE)),
+    ['The deadline passed after 1 s, with 1 of 3 tasks done; b had been running for 1 s']);
+});
+
+test('the failure that stopped a run stands before the tasks that it cancelled', () => {
+  const lines = runOf(1, [...quick(5), ['bad', 10, 1, { cause: 1 }], ['long', 900, 2]], { causes: [{ text: 'disk full' }], end: { outcome: 'failed' } });
+  assert.equal(saidOfFirst(lines)[0], 'bad failed: disk full');
+});
+
+test('a task that lost a race has not hung', () => {
+  assert.deepEqual(saidOfFirst(runOf(1, [['a', 10], ['b', 900, 2]], { end: { outcome: 'satisfied' } })), ['1 task succeeded, and none failed']);
+});
+
+test('a run without an end was killed, unless its log is alive', () => {
+  const log = logOf(runOf(1, quick(5), { end: null, tasks: 9 }), { run: 1, now: 4e6, running: [[5, 0, 1e6, 'old'], [6, 1, 3.99e6, 'young']] });
+  assert.equal(stateOf(log.first, log.isAlive).word, 'Cut off');
+  assert.equal(said(log)[0], 'The program was probably killed: this report ends after 4 s, while 2 tasks were running');
+  log.isAlive = true;
+  assert.equal(stateOf(log.first, log.isAlive).word, 'Running');
+  assert.deepEqual(said(log), ['old may hang: it has been running for 3 s']);
+  assert.equal(summary(log), '9 tasks, 4 s so far: 5 succeeded, 2 running, 2 waiting; half took less than 10 ms');
+});
+
+test('failures are told by their pattern and their root cause, the most frequent first', () => {
+  const causes = [
+    { text: 'could not store 1\nCaused by: SQLException: too many connections', pattern: 'could not store …\nCaused by: SQLException: too many connections' },
+    { text: 'row 1 has no key', pattern: 'row … has no key' },
+  ];
+  const tasks = [['a', 1, 1, { cause: 1 }], ['b', 1, 1, { cause: 2 }], ['c', 1, 1, { cause: 2, text: 'row 2 has no key' }]];
+  assert.deepEqual(saidOfFirst(runOf(1, tasks, { causes })), ['2 of 3 failures: row … has no key', 'a failed: SQLException: too many connections']);
+});
+
+test('a part of a pattern in which the messages do not differ is shown as it is', () => {
+  assert.equal(commonText('curl: (…) port … is closed: …', ['curl: (7) port 80 is closed: a b', 'curl: (7) port 81 is closed: a b']), 'curl: (7) port … is closed: a b');
+  assert.equal(commonText('… is …', ['a is b', 'other']), '… is …');
+});
+
+test('retries are told with their reason and the host or key that has most of them', () => {
+  const attempts = [[0, 1, 1, 0, 1], [2, 1, 0, 0]], causes = [{ text: 'status 503' }];
+  const ofHost = (host, more) => quick(10, i => `https://${host}/${i}`).map(task => [...task, 0, more]);
+  assert.deepEqual(saidOfFirst(runOf(1, [...ofHost('a'), ...ofHost('shop', { attempts })], { causes })),
+    ['10 tasks were tried again, all of them at shop: status 503']);
+  assert.deepEqual(saidOfFirst(runOf(1, [...ofHost('a', { key: 'x' }), ...ofHost('a', { attempts, key: 'y' })], { causes })),
+    ['10 tasks were tried again, all of them with the key y: status 503']);
+  assert.deepEqual(saidOfFirst(runOf(1, [...ofHost('a', { attempts }), ...ofHost('b', { attempts })], { causes })), ['20 tasks were tried again: status 503']);
+});
+
+test('members have their counts and medians, and a slow one is named', () => {
+  const log = logOf(runOf(1, [...quick(6, undefined, 20), ...quick(5, undefined, 90)].map((task, i) => [...task, 0, { member: i < 6 ? 'a' : 'b' }])));
+  assert.deepEqual(analyse(log).groups.map(({ name, tasks, median }) => [name, tasks, median]), [['b', 5, 90_000], ['a', 6, 20_000]]);
+  assert.deepEqual(said(log), ['b is slow: its median is 90 ms, that of the others 20 ms']);
+});
+
+/** Stages of one second with one lane each: [name, milliseconds working, waiting for input, for output]. */
+const pipeline = (...stages) => logOf(...stages.map(([name, working, input, output], run) => (
+  runOf(run + 1, [['x', working]], { name, limit: 1, called: run, end: { end: 1e6, outcome: 'completed', stage: [9, input * 1000, output * 1000] } }))));
+
+test('the stage, the source or the sink that holds up a pipeline is named', () => {
+  assert.match(said(pipeline(['a', 200, 0, 1000], ['b', 990, 0, 0], ['c', 100, 1000, 0]))[0], /^The stage b holds up the pipeline: it works 100 %/);
+  assert.equal(said(pipeline(['a', 100, 1000, 0], ['b', 200, 1000, 0]))[0], 'The pipeline waits for its source: the stage a has no input 90 % of the time');
+  assert.match(said(pipeline(['a', 100, 0, 1000], ['b', 200, 0, 1000]))[0], /^The part after the stage b holds up the pipeline/);
+  assert.match(said(pipeline(['a', 100, 0, 1000], ['b', 200, 1000, 0]))[0], /^The part after the stage a holds up the pipeline/);
+  assert.deepEqual(said(pipeline(['a', 950, 0, 100], ['b', 900, 200, 0])), ['All 2 tasks of the parallel stages succeeded']);
+});
+
+const stageOf = (run, name, millis, end, first) => (
+  runOf(run, [['x', millis]], { name, limit: 16, called: run, began: 0, ...first, end: { outcome: 'completed', stage: [1, 0, 0], ...end } }));
+
+test('a stage that has ended early does not count as working', () => {
+  assert.match(said(logOf(stageOf(2, 'a', 2), stageOf(3, 'b', 400)))[0], /^The stage b holds up/);
+});
+
+test('a pipeline that ended before a stage was done is no success', () => {
+  const log = logOf(stageOf(2, 'a', 9, { outcome: 'cancelled' }), stageOf(3, 'b', 9));
+  assert.equal(stateOfAll(log).word, '2 stages: 1 stopped');
+  assert.match(said(log)[0], /^The pipeline ended before its stage a was done/);
+});
+
+test('the run of a pipeline holds its stages, and tells why they were cancelled', () => {
+  const own = runOf(2, [['', 9, 1, { cause: 1 }]], { tasks: 1, began: 0, causes: [{ text: 'sink is full' }], end: { outcome: 'failed' } });
+  const log = logOf(own, stageOf(3, 'a', 9, { outcome: 'cancelled' }, { called: -5 }));
+  assert.deepEqual([stateOfAll(log).word, ...said(log)], ['Stopped by a failure', 'run/0 failed: sink is full']);
+  assert.match(summary(log), /^1 task in/);
+});
+
+test('a task that waits for a hung task of its own run is not blamed', () => {
+  const lines = [runOf(1, [['outer', 5000, 2], ...quick(9)], DEADLINE), runOf(2, [['inner', 4900, 2]], { in: [1, 0], ...DEADLINE })];
+  assert.match(saidOfFirst(...lines)[0], /^inner hung/);
+});
+
+test('a root cause without a message does not replace the message', () => {
+  const lines = runOf(1, [['a', 1, 1, { cause: 1 }]], { causes: [{ text: 'refused\nCaused by: java.io.IOException' }] });
+  assert.deepEqual(saidOfFirst(lines), ['a failed: refused (java.io.IOException)']);
+});
+
+test('many runs have their totals, failures and longest tasks together', () => {
+  const failing = run => runOf(run, [['west', run, 1, { cause: 1 }]], { causes: [{ text: `no answer after ${run} ms`, pattern: 'no answer after … ms' }] });
+  const log = logOf(...Array.from({ length: 50 }, (_, i) => (i + 1) % 10 ? runOf(i + 1, quick(2)) : failing(i + 1)));
+  assert.deepEqual(stateOfAll(log), { tone: 'bad', word: '50 runs: 5 failed', reason: '' });
+  assert.deepEqual(said(log), ['5 tasks failed: no answer after … ms']);
+  assert.equal(summary(log), '95 tasks in 50 ms: 90 succeeded, 5 failed; half took less than 10 ms');
+  assert.deepEqual(analyse(log).longest.slice(0, 2).map(task => task.run.label), ['run #50', 'run #40']);
+});
+
+test('a run tells of failures in the runs within it, and a task that passes one on is no second failure', () => {
+  const causes = [{ text: 'down' }], failed = name => [[name, 1, 1, { cause: 1 }]];
+  assert.deepEqual(saidOfFirst(runOf(1, [...failed('outer'), ...quick(1)], { causes }), runOf(2, failed('inner'), { causes, in: [1, 0] })), ['inner failed: down']);
+  const log = logOf(samples.nested());
+  assert.deepEqual(stateOf(log.runs.get(11), false), { tone: 'bad', word: 'Stopped by a failure', reason: 'line 812: no such column "prize"' });
+  assert.match(said(log, log.runs.get(3))[0], /no such column/);
+  assert.doesNotMatch(said(log, log.runs.get(4))[0], /no such column/);
+});
+
+test('no task takes less than no time', () => {
+  assert.match(summary(logOf(runOf(1, quick(3, undefined, 0)))), /half took less than 1 µs$/);
+});
+
+test('the time left counts down, and is unknown once it has passed', () => {
+  assert.deepEqual([0, 2.5e6, 4.5e6].map(since => describeTimeLeft({ left: 3e6 }, since)), ['about 3 s left', 'about 1 s left', 'time left unknown']);
+  assert.equal(describeTimeLeft({}, 0), 'time left unknown');
+});
+
+test('the root cause of a deep stack stands first, also in an output', () => {
+  const frames = count => '\tat a.B.c(B.java:1)\n'.repeat(count);
+  const text = causesFirst(`starting\nOuter: no\n${frames(200)}Caused by: Middle\n${frames(1)}Caused by: Root: why\n${frames(1)}`);
+  assert.equal(text, `Root: why\n${frames(1)}Wrapped in: Middle\n${frames(1)}Wrapped in: Outer: no\n${frames(5)}\t… 195 more lines`);
+  assert.equal(causesFirst(`Outer: no\n${frames(2)}`), undefined);
+});
+
+test('the data of a released report are read whole, and cut off anywhere', () => {
+  const text = readFileSync(new URL('released.ndjson', import.meta.url), 'utf8');
+  const log = logOf(text);
+  assert.deepEqual(log.inOrder.map(({ name, counts }) => [name, counts.succeeded, counts.failed]), [['crawl', 2, 2], ['parts', 2, 0]]);
+  assert.match(said(log, log.first)[0], /^2 tasks failed: port [12] is closed$/);
+  for (let end = 0; end < text.length; end++) {
+    const cut = logOf(text.slice(0, end));
+    if (cut.runs.size) assert.ok(said(cut).length && summary(cut), text.slice(0, end));
+  }
+});
