@@ -1,7 +1,6 @@
 package dev.braid.property;
 
 import dev.braid.FanOut;
-import dev.braid.FanOutException;
 import dev.braid.Observer;
 import dev.braid.Outcome;
 import dev.braid.property.Completions.Completion;
@@ -141,15 +140,9 @@ final class CheckingObserver implements Observer {
                 "P2 the cause of each cancelled task is the cause that ended the run", causes, reported);
         if (thrown != null) {
             call.require(
-                    failures.stream().allMatch(failure -> ResultChecks.refersTo(thrown, failure) || isCausedBy(failure, thrown)),
+                    failures.stream().allMatch(failure -> ResultChecks.isReported(thrown, failure)),
                     "P2 no failure is lost", thrown, failures);
         }
-    }
-
-    /** Returns whether {@code failure} refers to {@code thrown}, and so cannot be suppressed in it. */
-    private static boolean isCausedBy(Throwable failure, Throwable thrown) {
-        Throwable bare = thrown instanceof FanOutException ? thrown.getCause() : thrown;
-        return ResultChecks.refersTo(failure, bare);
     }
 
     /** Checks that each stuck task was reported. To be called after the tree has ended, because the reports come on their own threads. */

@@ -21,6 +21,7 @@ import dev.braid.property.Tree.Source;
 import dev.braid.property.Tree.Step;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -206,5 +207,20 @@ class FoundByTreesTest {
         for (long schedule = 0; schedule < 1_000; schedule++) {
             assertThat(Player.play(tree(run, schedule)).violations()).as("schedule %d", schedule).isEmpty();
         }
+    }
+
+    /**
+     * One exception that many calls throw collects their later failures until it has the 16 that P2 allows. The check of the observer took
+     * the next one for lost.
+     */
+    @Test
+    void P2_a_failure_is_left_out_of_an_exception_that_has_16_suppressed_ones() {
+        var shared = new Tree.Body(List.of(), Tree.End.THROWS_SHARED);
+        var later = new Tree.Body(List.of(new Step.Sleep(1)), Tree.End.THROWS_CHECKED);
+        var observed = new Policy(0, false, true, 0, 0, 0, 0, ObserverKind.CHECKS, 1);
+        var fails = new Run(Form.FIRST_SUCCESS, 0, observed, COLLECTION, false, List.of(shared, later));
+        var calls = Collections.nCopies(ResultChecks.MAX_SUPPRESSED + 1, task(new Step.NestedRun(fails)));
+
+        assertThat(Player.play(tree(new Run(Form.OUTCOMES, 0, UNLIMITED, COLLECTION, false, calls), 0)).violations()).isEmpty();
     }
 }

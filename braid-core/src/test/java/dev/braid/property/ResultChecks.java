@@ -217,6 +217,16 @@ final class ResultChecks {
         return failure == thrown || wrapped || timedOut;
     }
 
+    /**
+     * Returns whether {@code thrown} refers to {@code failure}, or cannot: it has the maximum of suppressed exceptions, or {@code failure}
+     * refers to it.
+     */
+    static boolean isReported(Throwable thrown, Throwable failure) {
+        Throwable bare = thrown instanceof FanOutException ? thrown.getCause() : thrown;
+        return refersTo(thrown, failure)
+                || Stream.of(thrown, bare).anyMatch(each -> each.getSuppressed().length >= MAX_SUPPRESSED || refersTo(failure, each));
+    }
+
     /** Returns whether {@code target} is {@code thrown}, or can be reached from it through causes and suppressed exceptions. */
     static boolean refersTo(Throwable thrown, Throwable target) {
         return thrown == target

@@ -40,7 +40,7 @@ final class ScopeExitChecks {
             call.require(otherReason || !block.isCancelledByScope(), "leaving a scope that Scope.cancel cancelled throws nothing", thrown);
             call.require(otherReason || thrown != block.joinFailure(), "an exception that the block caught is not thrown again", thrown);
             boolean repeated = blockFailure instanceof DeadlineExceededException && Objects.equals(thrown.getMessage(), blockFailure.getMessage());
-            boolean kept = blockFailure == null || repeated || isReported(thrown, blockFailure);
+            boolean kept = blockFailure == null || repeated || ResultChecks.isReported(thrown, blockFailure);
             call.require(kept, "P2 the exception of the block is not lost", thrown, blockFailure);
             ResultChecks.checkThrown(call, thrown);
         }
@@ -50,7 +50,7 @@ final class ScopeExitChecks {
                 shownByJoin
                         || ResultChecks.matches(end, thrown)
                         || Arrays.stream(thrown.getSuppressed()).anyMatch(suppressed -> ResultChecks.matches(end, suppressed))
-                        || isReported(thrown, Objects.requireNonNull(end.thrown())),
+                        || ResultChecks.isReported(thrown, Objects.requireNonNull(end.thrown())),
                 "P2 nothing hides the first failure", thrown, end));
     }
 
@@ -58,12 +58,5 @@ final class ScopeExitChecks {
     private static Optional<Completion> firstFailure(Call call) {
         boolean unknown = call.completions().isToleranceUnknown() || !call.isOrderObservable();
         return unknown ? Optional.empty() : call.completions().decidingFailure().filter(call::isBeforeCancel);
-    }
-
-    /** Returns whether {@code thrown} reports {@code failure}, or cannot because it has the maximum of suppressed exceptions. */
-    private static boolean isReported(Throwable thrown, Throwable failure) {
-        return thrown.getSuppressed().length >= ResultChecks.MAX_SUPPRESSED
-                || ResultChecks.refersTo(thrown, failure)
-                || ResultChecks.refersTo(failure, thrown);
     }
 }
