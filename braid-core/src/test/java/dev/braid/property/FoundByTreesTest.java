@@ -223,4 +223,19 @@ class FoundByTreesTest {
 
         assertThat(Player.play(tree(new Run(Form.OUTCOMES, 0, UNLIMITED, COLLECTION, false, calls), 0)).violations()).isEmpty();
     }
+
+    /**
+     * The watchdog of time-outs was held up while it looked at the attempts, as by the garbage collector. It took that time for its own
+     * cost and paused for eight times as long, so the last task ran past its time-out and succeeded.
+     */
+    @Test
+    void P9_a_watchdog_that_was_held_up_does_not_delay_later_time_outs() {
+        var timed = new Policy(2, false, true, 0, 1, 0, 0, ObserverKind.CHECKS, 1);
+        var run = map(timed, COLLECTION,
+                task(new Step.Sleep(1)), task(new Step.Compute(1), new Step.Sleep(1)), task(new Step.Compute(1)), task(new Step.Sleep(2)));
+
+        for (long schedule = 0; schedule < 1_000; schedule++) {
+            assertThat(Player.play(tree(run, schedule)).violations()).as("schedule %d", schedule).isEmpty();
+        }
+    }
 }

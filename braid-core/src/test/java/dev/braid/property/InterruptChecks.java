@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class InterruptChecks {
 
+    /** The timer of time-outs may pause for 8 µs for each worker, of which a call in a tree has few. */
+    private static final long MAX_TIMER_PAUSE_NANOS = 500_000;
+
     private final VirtualTimeHost host;
     private final Call call;
 
@@ -115,11 +118,10 @@ final class InterruptChecks {
     /**
      * Checks that a wait ended by the attempt's deadline.
      *
-     * @param spent the nanoseconds for which threads computed during the wait. If that was while the timer looked for late attempts, it
-     *     pauses for 8 times as long.
+     * @param spent the nanoseconds for which threads computed during the wait, and so held up the timer
      */
     void checkWakeUp(Attempt attempt, long spent) {
-        call.require(host.time() - 9 * spent <= attempt.due(),
+        call.require(host.time() - spent - MAX_TIMER_PAUSE_NANOS <= attempt.due(),
                 "P9 a task that waits at its deadline is interrupted", attempt.task(), attempt.due());
     }
 

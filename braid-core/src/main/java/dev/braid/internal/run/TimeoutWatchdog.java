@@ -26,6 +26,9 @@ public final class TimeoutWatchdog extends Watchdog {
     /** How much longer the timer pauses than it takes to look at all workers, of which a run may have very many. */
     private static final int PAUSE_FACTOR = 8;
 
+    /** The most that a look at one worker costs. If a check takes longer, its thread was held up, which is no reason to pause. */
+    private static final long MAX_NANOS_PER_WORKER = 1_000;
+
     private final Execution<?, ?, ?> run;
     private final Host host;
 
@@ -58,8 +61,20 @@ public final class TimeoutWatchdog extends Watchdog {
     @Override
     protected long check() {
         long start = host.nanoTime();
-        Attempt next = expireAttempts(start);
-        return next == null ? IDLE : Math.max(next.nanosLeft(start), PAUSE_FACTOR * (host.nanoTime() - start));
+        Attempt next = null; // the one that is due next
+        long maxCost = 0;
+        for (Worker worker = run.crew().newestWorker(); worker != null; worker = Crew.next(worker)) {
+            maxCost += MAX_NANOS_PER_WORKER;
+            if (((TaskWorker) worker).innermostContext() instanceof Attempt attempt) {
+                if (attempt.nanosLeft(start) <= 0) {
+                    attempt.expire();
+                } else if (next == null || attempt.nanosLeft(start) < next.nanosLeft(start)) {
+                    next = attempt;
+                }
+            }
+        }
+        long end = host.nanoTime();
+        return next == null ? IDLE : Math.max(next.nanosLeft(end), PAUSE_FACTOR * Math.min(end - start, maxCost));
     }
 
     /** The calling task waits between two attempts. If no other attempt runs, there is no timer meanwhile. */
@@ -76,20 +91,5 @@ public final class TimeoutWatchdog extends Watchdog {
     @Override
     protected void onFailed(Throwable thrown) {
         run.termination().fail(thrown); // no attempt may lose its time-out
-    }
-
-    /** Ends the attempts whose time-out has passed at {@code now}; returns the one that is due next, null if there is none. */
-    private @Nullable Attempt expireAttempts(long now) {
-        Attempt next = null;
-        for (Worker worker = run.crew().newestWorker(); worker != null; worker = Crew.next(worker)) {
-            if (((TaskWorker) worker).innermostContext() instanceof Attempt attempt) {
-                if (attempt.nanosLeft(now) <= 0) {
-                    attempt.expire();
-                } else if (next == null || attempt.nanosLeft(now) < next.nanosLeft(now)) {
-                    next = attempt;
-                }
-            }
-        }
-        return next;
     }
 }
