@@ -245,7 +245,9 @@ final class Call {
         TaskState state = tasks.get(task);
         require(!state.started, "a task starts once", task);
         sourceChecks.requireMayBegin(task);
-        require(policy.limit() == 0 || runningTasks < policy.limit(), "P8 no more tasks run at once than the limit", runningTasks);
+        // The collector's time does not count towards the limit, and the observer hears of a task's end after it.
+        long running = runningTasks - (run.form() == Tree.Form.COLLECT ? attempts().filter(TaskAttempts::mayBeOver).count() : 0);
+        require(policy.limit() == 0 || running < policy.limit(), "P8 no more tasks run at once than the limit", running);
         require(keyChecks.hasRoom(task), "P8 no more tasks of a key run at once than the limit per key", task);
         require(policy.bounds().perKey() > 1 || keyChecks.isNext(task), "P8 tasks of the same key start in order", task);
         state.startedAt = host.time();

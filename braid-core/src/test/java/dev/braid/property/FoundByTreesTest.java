@@ -238,4 +238,17 @@ class FoundByTreesTest {
             assertThat(Player.play(tree(run, schedule)).violations()).as("schedule %d", schedule).isEmpty();
         }
     }
+
+    /** The observer hears of a task's end after the collector has had its result. The check counted the task as running until then. */
+    @Test
+    void P8_a_task_whose_result_is_in_the_collector_does_not_count_towards_the_limit() {
+        var hedged = new Policy(3, true, true, 0, 0, 0, 0, ObserverKind.CHECKS, 1)
+                .withAttemptPolicy(new AttemptPolicy(AttemptPolicy.ONCE.retry(), 1, 0, false));
+        var fork = new Step.Fork(0, task(new Step.Sleep(1)));
+        var keyed = UNLIMITED.withBounds(new Tree.Bounds(1, 1, -1, -1, false));
+        var scope = new Run(Form.SCOPE, 0, keyed, COLLECTION, false, List.of(task(fork)));
+        var tasks = List.of(task(), task(), task(), task(new Step.Sleep(5)), task(new Step.Compute(1), new Step.NestedRun(scope)), task());
+
+        assertThat(Player.play(tree(new Run(Form.COLLECT, 0, hedged, COLLECTION, false, tasks), -27_718)).violations()).isEmpty();
+    }
 }
