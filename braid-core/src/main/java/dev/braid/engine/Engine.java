@@ -1,9 +1,18 @@
 package dev.braid.engine;
 
+import dev.braid.EngineException;
+import dev.braid.internal.context.SafeText;
 import dev.braid.internal.remote.Cluster;
+import dev.braid.internal.remote.Rendezvous;
 import dev.braid.internal.remote.Transport;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster whose members run tasks: {@code CRAWL.on(engine).map(urls, Crawler::fetch)}. Create one for each cluster, and keep it.
@@ -24,6 +33,11 @@ public abstract class Engine {
         public CompletionStage<byte[]> send(String member, byte[] request) {
             return Engine.this.send(member, request);
         }
+
+        @Override
+        public @Nullable String ownerOf(Object key) {
+            return Engine.this.memberOwning(key);
+        }
     });
 
     /** Creates an engine. */
@@ -38,8 +52,41 @@ public abstract class Engine {
     /**
      * Sends a request to a member, and returns the response of its {@link TaskServer}. Must not block. The stage fails if the member cannot
      * be reached. It may be completed late or never; then Braid sends another request.
+     *
+     * <p>A stage that fails with an {@link EngineException} says that the member can run no task at all. The message continues a sentence
+     * that begins with the member: "does not have Braid".
      */
     protected abstract CompletionStage<byte[]> send(String member, byte[] request);
+
+    /**
+     * Returns the member that owns the data of {@code key}; null if there is none. May block. By default the hash code of the key decides, so
+     * that equal keys have the same member for as long as that is there.
+     */
+    protected @Nullable String memberOwning(Object key) {
+        return Rendezvous.choose(key, members(), member -> member).orElse(null);
+    }
+
+    /**
+     * Returns the keys in groups, in their order, by the name of the member that owns their data now. With {@link RemoteFanOut#withAffinity},
+     * one task at each member then reads all its keys there.
+     *
+     * <pre>{@code
+     * SUMS.on(cluster).<List<String>>withAffinity(List::getFirst).map(cluster.groupByOwner(ids), Orders::sum);
+     * }</pre>
+     *
+     * @throws EngineException if the cluster has no member
+     */
+    public final <K> Map<String, List<K>> groupByOwner(Collection<? extends K> keys) {
+        Map<String, List<K>> groups = new LinkedHashMap<>();
+        for (K key : keys) {
+            String owner = memberOwning(Objects.requireNonNull(key, "key"));
+            if (owner == null) {
+                throw new EngineException("the key " + SafeText.brief(key) + " has no owner, because the cluster has no member");
+            }
+            groups.computeIfAbsent(owner, _ -> new ArrayList<>()).add(key);
+        }
+        return groups;
+    }
 
     final Cluster cluster() {
         return cluster;

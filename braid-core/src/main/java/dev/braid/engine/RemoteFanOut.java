@@ -2,21 +2,23 @@ package dev.braid.engine;
 
 import dev.braid.FanOut;
 import dev.braid.Outcome;
+import dev.braid.internal.context.Durations;
 import dev.braid.internal.form.EntryAdapters;
 import dev.braid.internal.form.Forms;
 import dev.braid.internal.form.ResultMap;
 import dev.braid.internal.remote.RemoteAccess;
 import dev.braid.internal.remote.RemoteForms;
+import dev.braid.internal.remote.RemoteOptions;
 import dev.braid.internal.run.Policy;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.internal.stream.StreamForm;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Collector;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +44,8 @@ import org.jspecify.annotations.Nullable;
  * {@link RemoteTask#attempt()}. A task that was at three lost members fails.
  *
  * <p><b>A cancel</b> reaches the tasks at the members, and the call returns when they have ended. If a member is out of reach, the call
- * waits for at most 12 seconds; the member cancels tasks by itself when it has not heard from their caller for 10 seconds. An element that
- * was taken from an iterator when the run was cancelled may be lost.
+ * waits for at most 12 seconds, or {@linkplain #withJoinTimeout less}; the member cancels tasks by itself after 10 seconds without contact
+ * with their caller. An element that was taken from an iterator when the run was cancelled may be lost.
  */
 public final class RemoteFanOut {
 
@@ -51,7 +53,7 @@ public final class RemoteFanOut {
 
     static {
         RemoteAccess.FAN_OUT.provide(
-                (policy, engine) -> new RemoteFanOut(new RemoteForms(Policy.of(policy), engine.cluster(), List.of())));
+                (policy, engine) -> new RemoteFanOut(new RemoteForms(Policy.of(policy), engine.cluster(), RemoteOptions.NONE)));
         RemoteAccess.FORMS.provide(fanOut -> fanOut.forms);
     }
 
@@ -70,10 +72,82 @@ public final class RemoteFanOut {
      * @param key returns the constant that holds the {@link ScopedValue}; it is called here and at the members
      */
     public RemoteFanOut withScopedValue(ScopedValueKey key) {
-        Objects.requireNonNull(key, "key");
-        List<Supplier<? extends ScopedValue<?>>> all = new ArrayList<>(forms.scopedValues());
-        all.add(key);
-        return new RemoteFanOut(new RemoteForms(forms.policy(), forms.cluster(), List.copyOf(all)));
+        return with(forms.options().withScopedValue(Objects.requireNonNull(key, "key")));
+    }
+
+    /**
+     * Returns this policy for members that have a further {@linkplain MemberProfile#withTag tag}. If no member has all its tags for 10 seconds,
+     * the tasks fail with an {@link dev.braid.EngineException}.
+     *
+     * @throws IllegalArgumentException if the tag is blank
+     */
+    public RemoteFanOut withTag(String tag) {
+        return with(forms.options().withTag(MemberProfile.requireName(tag, "RemoteFanOut.withTag")));
+    }
+
+    /**
+     * Returns this policy with tasks that each hold {@code amount} of a further {@linkplain MemberProfile#withResource resource} of their
+     * member. The tasks of all callers together never hold more than a member has; calls take turns. Members that have too little get no
+     * tasks, as with {@link #withTag}.
+     *
+     * <p>Calls on a cluster inside of such a task cannot have resources or a shared limit, because they could wait for each other: they are
+     * rejected with an {@link IllegalStateException}.
+     *
+     * @throws IllegalArgumentException if the name is blank, or {@code amount} is less than 1
+     */
+    public RemoteFanOut withResource(String name, long amount) {
+        String method = "RemoteFanOut.withResource";
+        return with(forms.options().withResource(MemberProfile.requireName(name, method), MemberProfile.requireAmount(name, amount, method)));
+    }
+
+    /**
+     * Returns this policy with a limit that it shares with all calls of all callers that have the same {@code name}, in place of an earlier
+     * one: a task begins when fewer than {@code limit} of them run, in the order of arrival. Calls inside of a task are restricted as by {@link
+     * #withResource}.
+     *
+     * <p>One member counts the tasks. If it is lost or the network splits, more may run until the callers agree on a member again.
+     *
+     * @throws IllegalArgumentException if the name is blank, or {@code limit} is less than 1
+     */
+    public RemoteFanOut withSharedLimit(String name, int limit) {
+        String method = "RemoteFanOut.withSharedLimit";
+        MemberProfile.requireAmount(MemberProfile.requireName(name, method), limit, method);
+        return with(forms.options().withSharedLimit(name, limit));
+    }
+
+    /**
+     * Returns this policy with tasks that run at the member that owns the data of their key, and wait for a slot there. If that member cannot
+     * run a task or does not answer, another one does.
+     *
+     * <pre>{@code
+     * TOTALS.on(cluster).withAffinity(Order::customerId).map(orders, Orders::total);
+     * }</pre>
+     *
+     * @param key is called at the caller; returns null for a task that may run anywhere
+     * @see Engine#groupByOwner
+     */
+    @SuppressWarnings("unchecked") // a task of another type fails
+    public <T> RemoteFanOut withAffinity(Function<? super T, ? extends @Nullable Object> key) {
+        return with(forms.options().withAffinity((Function<Object, ? extends @Nullable Object>) Objects.requireNonNull(key, "key")));
+    }
+
+    /**
+     * Returns this policy with a bound on the wait for cancelled tasks, so that a member that hangs does not delay {@code firstSuccess},
+     * {@code quorum}, a hedge, a failure or a deadline. <b>Tasks may then still run when the call has returned.</b> The log names those whose
+     * end was not confirmed in time, and their results are dropped.
+     *
+     * @param timeout how long after its cancel a task is awaited; zero returns at once
+     * @throws IllegalArgumentException if {@code timeout} is negative
+     */
+    public RemoteFanOut withJoinTimeout(Duration timeout) {
+        if (Objects.requireNonNull(timeout, "timeout").isNegative()) {
+            throw new IllegalArgumentException("RemoteFanOut.withJoinTimeout(" + timeout + "): the time must not be negative; zero returns at once");
+        }
+        return with(forms.options().withJoinTimeout(Durations.nanos(timeout)));
+    }
+
+    private RemoteFanOut with(RemoteOptions options) {
+        return new RemoteFanOut(new RemoteForms(forms.policy(), forms.cluster(), options));
     }
 
     /** As {@link FanOut#map(Collection, dev.braid.TaskFunction)}. */

@@ -1,6 +1,7 @@
 package dev.braid.engine;
 
 import dev.braid.internal.member.MemberNode;
+import dev.braid.internal.wire.Event;
 import java.io.ObjectInputFilter;
 import java.time.Duration;
 import java.util.Objects;
@@ -27,10 +28,19 @@ public final class TaskServer implements AutoCloseable {
      * @throws IllegalArgumentException if {@code slots} is less than 1
      */
     public TaskServer(int slots, @Nullable ClassLoader classes, @Nullable ObjectInputFilter filter) {
+        this(profileOf(slots), classes, filter);
+    }
+
+    /** Like {@link #TaskServer(int, ClassLoader, ObjectInputFilter)}, for a member with tags or resources. */
+    public TaskServer(MemberProfile profile, @Nullable ClassLoader classes, @Nullable ObjectInputFilter filter) {
+        this.member = new MemberNode(profile.slots(), new Event.Offer(profile.tags(), profile.resources()), classes, filter);
+    }
+
+    private static MemberProfile profileOf(int slots) {
         if (slots < 1) {
             throw new IllegalArgumentException("TaskServer(" + slots + ", …): a member must have at least 1 slot");
         }
-        this.member = new MemberNode(slots, classes, filter);
+        return MemberProfile.ofSlots(slots);
     }
 
     /**

@@ -5,7 +5,7 @@
  * dev.braid.engine.RemoteTask} tells a task how often it has begun.
  *
  * <p>An {@link dev.braid.engine.Engine} carries messages to the members of one kind of cluster, and a {@link dev.braid.engine.TaskServer}
- * answers them there.
+ * answers them there, with the slots, tags and resources of its {@link dev.braid.engine.MemberProfile}.
  */
 @NullMarked
 package dev.braid.engine;

@@ -3,93 +3,71 @@ package dev.braid.internal.member;
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Timer;
+import dev.braid.internal.member.ResourcePool.Reservation;
 import dev.braid.internal.wire.Command;
 import dev.braid.internal.wire.Event;
+import dev.braid.internal.wire.Inbox;
 import dev.braid.internal.wire.Request;
-import dev.braid.internal.wire.Response;
 import java.lang.System.Logger.Level;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One caller at a member.
+ * One caller at a member: carries out its commands, and keeps its tasks and reservations.
  *
- * <p><b>Held requests.</b> A request is held until the caller has no tasks here, or until shortly after the end of a task, so that one
- * response tells of several ends. Only the newest request is held, so a caller can send commands at any time, and needs at most two
- * requests at once.
+ * <p><b>The lease.</b> A caller with tasks here sends a request after each response. {@link #LEASE_NANOS} after the last response that it is
+ * known to have, its tasks are cancelled, and none begins. The caller gives this member up later than that, so by then its tasks have had their
+ * cancel. Counting from the arrival of a request is not enough: it may have waited in a paused member, or the responses alone may be lost.
  *
- * <p><b>The lease.</b> A caller with tasks here sends a request after each answer. If none comes for {@link #LEASE_NANOS}, the caller is
- * dead or out of reach, and its tasks are cancelled.
+ * <p>The session outlives its lease. A caller that was only paused gets the results that were ready, and sends the other tasks again.
  */
 final class CallerSession {
 
-    /** The longest time that a request is held. */
-    static final long HOLD_NANOS = 100_000_000;
-
-    /** How long a response waits for further tasks to end after the first. */
-    private static final long FLUSH_NANOS = 2_000_000;
-
-    /** The same if so many tasks are here that the caller need not send more soon. */
-    private static final long LATE_FLUSH_NANOS = 10_000_000;
-
     private static final long LEASE_NANOS = 10_000_000_000L;
-
-    /** The size from which events are sent at once. */
-    private static final int MAX_BYTES = 1 << 20;
 
     private final MemberNode member;
     private final Host host;
     private final long caller;
     private final long number;
+    private final long token;
+    private final Responder responder;
 
     /** Held while commands are carried out, so that this happens in order. */
     private final ReentrantLock order = new ReentrantLock();
 
     // All guarded by the lock order.
-    private long expected = 1; // the number of the next command
-    private final Map<Long, Command> early = new HashMap<>(); // commands that have overtaken others, by their number
+    private final Inbox<Command> commands = new Inbox<>(Command.class);
     private final Map<Integer, MemberRun> runs = new HashMap<>();
     private final List<Runnable> answers = new ArrayList<>(); // to be sent without the lock
 
-    // All below are guarded by this. No other code is called under that lock.
+    // All guarded by this. Only the responder is called under that lock.
     private final Map<Long, MemberTask> tasks = new HashMap<>(); // those that have not ended
-    private final Deque<Event> events = new ArrayDeque<>(); // those that have not been sent
-    private int eventBytes;
-    private final TreeMap<Integer, List<Event>> unconfirmed = new TreeMap<>(); // those that were sent, by the number of the response
-    private int responses;
-    private int round; // the newest of the caller
-    private @Nullable HeldRequest held;
-    private @Nullable Timer lease; // null without tasks
-    private long lastRequest;
+    private final Map<Long, Reservation> reservations = new HashMap<>(); // those that belong to no task
+    private @Nullable Timer lease; // null without tasks and reservations, and after their cancel
 
-    /** A request without an answer. */
-    private static final class HeldRequest {
+    /** When the lease ends; written under the lock of this. */
+    private volatile long leaseEnd;
 
-        final CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        final long expected;
-        @Nullable Timer hold;
-        @Nullable Timer flush;
+    /** Whether a run has closed since the last request; written by the last thread of that run. */
+    private volatile boolean hasClosedRun;
 
-        HeldRequest(long expected) {
-            this.expected = expected;
-        }
-    }
+    /** Whether commands were lost for lack of memory; written by the thread that carried them out. */
+    private volatile boolean isBroken;
 
     CallerSession(MemberNode member, long caller, long number) {
         this.member = member;
         this.host = member.host();
         this.caller = caller;
         this.number = number;
-        this.lastRequest = host.nanoTime();
+        this.token = host.random().nextLong(1, Long.MAX_VALUE);
+        this.responder = new Responder(member, token);
+        this.leaseEnd = host.nanoTime() + LEASE_NANOS;
     }
 
     long caller() {
@@ -104,10 +82,20 @@ final class CallerSession {
         return member;
     }
 
+    boolean owns(Request request) {
+        return request.session() == number && (request.token() == 0 || request.token() == token);
+    }
+
+    // Commands
+
     CompletableFuture<byte[]> answer(Request request) {
-        confirm(request);
+        if (request.token() != 0) {
+            renewLease(request.contact());
+        }
         long next = inOrder(() -> carryOut(request));
-        return hold(request.round(), next);
+        var answer = new CompletableFuture<byte[]>();
+        responder.hold(request, next, answer).run();
+        return answer;
     }
 
     /** Does something under the lock {@link #order}. Answers that it causes are sent afterwards, since the engine may call back at once. */
@@ -117,9 +105,9 @@ final class CallerSession {
         order.lock();
         try {
             result = action.get();
-        } finally {
             due = List.copyOf(answers);
             answers.clear();
+        } finally {
             order.unlock();
         }
         due.forEach(Runnable::run);
@@ -136,34 +124,18 @@ final class CallerSession {
 
     /** Carries out the commands whose turn it is, and returns the number of the next. */
     private long carryOut(Request request) {
-        long number = request.first();
-        for (Command command : request.commands()) {
-            if (number >= expected) { // others have been carried out
-                early.put(number, command);
+        try {
+            commands.receive(request.commands()).forEach(this::carryOut);
+            runs.values().forEach(MemberRun::returnStalled);
+            if (hasClosedRun) {
+                hasClosedRun = false;
+                returnUnreported();
             }
-            number++;
+            return commands.expected();
+        } catch (Throwable t) {
+            isBroken = true;
+            throw t;
         }
-        for (Command due = early.remove(expected); due != null; due = early.remove(expected)) {
-            expected++;
-            carryOut(due);
-        }
-        runs.values().forEach(MemberRun::returnStalled);
-        return expected;
-    }
-
-    private void confirm(Request request) {
-        Runnable earlier = () -> {};
-        synchronized (this) {
-            lastRequest = host.nanoTime();
-            request.received().forEach(unconfirmed::remove);
-            if (request.round() > round) {
-                round = request.round();
-                earlier = answerHeld(); // nobody waits for it, so its events are repeated too
-                unconfirmed.values().forEach(lost -> lost.forEach(this::add));
-                unconfirmed.clear();
-            }
-        }
-        earlier.run();
     }
 
     private void carryOut(Command command) {
@@ -182,21 +154,28 @@ final class CallerSession {
                     ended.end();
                 }
             }
+            case Command.Reserve reserve -> reserve(reserve);
+            case Command.Release(long reservation) -> release(takeReservation(reservation));
         }
     }
 
     private void begin(Command.Begin begin) {
+        Reservation resources = begin.reservation() == 0 ? null : takeReservation(begin.reservation());
+        boolean lacksResources = begin.reservation() != 0 && resources == null; // they have ended with an earlier lease
         MemberRun run = runs.get(begin.run());
-        if (run == null || member.isDraining()) {
+        if (run == null || member.isDraining() || lacksResources || isExpiredAt(host.nanoTime())) {
+            release(resources);
             report(new Event.Unfinished(begin.task(), false));
             return;
         }
-        var task = new MemberTask(run, begin);
+        if (run.wasCutShort()) {
+            run = run.reopen();
+            runs.put(begin.run(), run);
+        }
+        var task = new MemberTask(run, begin, resources);
         synchronized (this) {
             tasks.put(begin.task(), task);
-            if (lease == null) {
-                lease = host.schedule(LEASE_NANOS, this::checkLease);
-            }
+            onPendingChanged();
         }
         run.add(task);
     }
@@ -205,152 +184,134 @@ final class CallerSession {
         return tasks.get(task);
     }
 
-    // Answering
-
-    private CompletableFuture<byte[]> hold(int requestRound, long next) {
-        var request = new HeldRequest(next);
-        Runnable earlier;
-        Runnable now;
+    private void reserve(Command.Reserve command) {
+        var reservation = new Reservation(command.needs(), () -> report(new Event.Granted(command.reservation())));
         synchronized (this) {
-            if (requestRound < round) {
-                return CompletableFuture.completedFuture(new Response(member.openSlots(), true, next, 0, List.of()).toBytes());
-            }
-            earlier = answerHeld();
-            held = request;
-            now = answerIfDue();
-            if (held == request) {
-                request.hold = host.schedule(HOLD_NANOS, () -> answerLate(request));
-            }
+            reservations.put(command.reservation(), reservation);
+            onPendingChanged();
         }
-        earlier.run();
-        now.run();
-        return request.answer;
+        send(command.isInUse() ? member.resources().grant(reservation) : member.resources().add(reservation));
     }
 
-    private void answerLate(HeldRequest request) {
-        Runnable answer;
-        synchronized (this) {
-            answer = held == request ? answerHeld() : () -> {};
-        }
-        answer.run();
+    private synchronized @Nullable Reservation takeReservation(long reservation) {
+        Reservation taken = reservations.remove(reservation);
+        onPendingChanged();
+        return taken;
     }
+
+    private void release(@Nullable Reservation reservation) {
+        if (reservation != null) {
+            send(member.resources().remove(reservation));
+        }
+    }
+
+    // Events
 
     /** Adds an event that is not the end of a task. */
     void report(Event event) {
-        Runnable answer;
-        synchronized (this) {
-            add(event);
-            answer = answerHeld();
-        }
-        send(answer);
+        send(responder.report(event));
     }
 
     /** A task has ended, or will not run. */
     void onEnded(MemberTask task, Event event) {
-        Runnable answer;
+        release(task.resources());
         synchronized (this) {
-            if (tasks.remove(task.id()) == null) {
+            if (!tasks.containsKey(task.id())) {
                 return;
             }
-            add(event);
-            answer = answerIfDue();
-            endLeaseIfIdle();
+            responder.addEnd(event); // first, or a task whose event cannot be added would be forgotten
+            tasks.remove(task.id());
+            onPendingChanged();
         }
-        send(answer);
+        send(responder.answerIfDue());
     }
 
-    private void add(Event event) {
-        events.add(event);
-        eventBytes += event.size();
+    /** Takes no memory, because a run may close for lack of it. */
+    void onRunClosed() {
+        hasClosedRun = true;
     }
 
-    private void endLeaseIfIdle() {
-        if (tasks.isEmpty() && lease != null) {
+    /** Returns the tasks whose ends were not reported for lack of memory; their caller would wait for ever. */
+    private void returnUnreported() {
+        List<MemberTask> unreported;
+        synchronized (this) {
+            unreported = tasks.values().stream().filter(task -> task.run().hasEnded()).toList();
+        }
+        unreported.forEach(task -> task.run().notRun(task));
+    }
+
+    // The lease
+
+    private void onPendingChanged() {
+        int pending = tasks.size() + reservations.size();
+        responder.setPending(pending);
+        if (pending > 0 && lease == null) {
+            lease = host.schedule(Math.max(0, leaseEnd - host.nanoTime()), this::onLeaseTimer);
+        } else if (pending == 0) {
+            stopLeaseTimer();
+        }
+    }
+
+    private void stopLeaseTimer() {
+        if (lease != null) {
             lease.cancel();
             lease = null;
         }
     }
 
-    /** Returns an action that answers the held request, if that is due now. To be run without the lock. */
-    private Runnable answerIfDue() {
-        HeldRequest request = held;
-        if (request == null) {
-            return () -> {};
-        }
-        if (tasks.isEmpty() || eventBytes >= MAX_BYTES) {
-            return answerHeld();
-        }
-        if (!events.isEmpty() && request.flush == null) {
-            boolean many = tasks.size() > 2 * member.slots();
-            request.flush = host.schedule(many ? LATE_FLUSH_NANOS : FLUSH_NANOS, () -> answerLate(request));
-        }
-        return () -> {};
-    }
-
-    /** Returns an action that answers the held request, if there is one. To be run without the lock. */
-    private Runnable answerHeld() {
-        HeldRequest request = held;
-        if (request == null) {
-            return () -> {};
-        }
-        held = null;
-        cancel(request.hold);
-        cancel(request.flush);
-        List<Event> sent = takeEvents();
-        int number = responses++;
-        if (!sent.isEmpty()) {
-            unconfirmed.put(number, sent);
-        }
-        var response = new Response(member.openSlots(), true, request.expected, number, sent);
-        return () -> request.answer.complete(response.toBytes());
-    }
-
-    private static void cancel(@Nullable Timer timer) {
-        if (timer != null) {
-            timer.cancel();
+    private synchronized void renewLease(long contact) {
+        if (contact + LEASE_NANOS - leaseEnd > 0) {
+            leaseEnd = contact + LEASE_NANOS;
         }
     }
 
-    private List<Event> takeEvents() {
-        List<Event> taken = new ArrayList<>();
-        int bytes = 0;
-        while (!events.isEmpty() && bytes < MAX_BYTES) {
-            Event next = events.remove();
-            bytes += next.size();
-            taken.add(next);
+    boolean isExpiredAt(long time) {
+        return leaseEnd - time <= 0;
+    }
+
+    private void onLeaseTimer() {
+        boolean hasEnded = inOrder(() -> {
+            synchronized (this) {
+                if (lease == null || !isExpiredAt(host.nanoTime())) {
+                    stopLeaseTimer();
+                    onPendingChanged(); // for the renewed lease
+                    return false;
+                }
+            }
+            return cancelWork("there was no contact with its caller for 10 s");
+        });
+        if (hasEnded) {
+            BraidLog.log(Level.WARNING, "no contact with a caller for 10 s; its tasks are cancelled", null);
         }
-        eventBytes -= bytes;
-        return taken;
     }
 
     // Ending
 
-    private void checkLease() {
-        long left;
+    /** Cancels all tasks and ends all reservations, under the lock {@link #order}. Returns whether there was a run to cancel. */
+    private boolean cancelWork(String reason) {
+        List<Reservation> ended;
         synchronized (this) {
-            if (lease == null) {
-                return;
-            }
-            left = lastRequest + LEASE_NANOS - host.nanoTime();
-            if (left > 0) {
-                lease = host.schedule(left, this::checkLease);
-                return;
-            }
-            lease = null;
+            ended = List.copyOf(reservations.values());
+            reservations.clear();
+            responder.setPending(tasks.size());
+            stopLeaseTimer();
         }
-        BraidLog.log(Level.WARNING, "a caller has not answered for 10 s; its tasks are cancelled", null);
-        member.remove(this);
-        cancelAll("its caller is out of reach");
+        if (!ended.isEmpty()) {
+            ended.forEach(this::release);
+            report(new Event.Expired());
+        }
+        List<MemberRun> live = runs.values().stream().filter(run -> !run.context().isCancelled()).toList();
+        live.forEach(run -> run.abandon(reason));
+        return !live.isEmpty();
     }
 
     /** Cancels all tasks and forgets their runs, though the caller has not asked for it. */
-    void cancelAll(String reason) {
-        List<MemberRun> all = inOrder(() -> {
-            List<MemberRun> known = List.copyOf(runs.values());
+    void close(String reason) {
+        inOrder(() -> {
+            boolean hadRuns = cancelWork(reason);
             runs.clear();
-            return known;
+            return hadRuns;
         });
-        all.forEach(run -> run.abandon(reason));
     }
 
     /** Returns the tasks that have not begun to the caller. */
@@ -360,10 +321,11 @@ final class CallerSession {
 
     /** Returns whether tasks have not ended, or the caller will still ask for their ends. */
     synchronized boolean isBusy() {
-        return !tasks.isEmpty() || (!events.isEmpty() && host.nanoTime() - lastRequest < LEASE_NANOS);
+        return !tasks.isEmpty() || (responder.hasUnconfirmedEnd() && !isExpiredAt(host.nanoTime()));
     }
 
-    synchronized boolean isIdleSince(long time) {
-        return tasks.isEmpty() && lastRequest - time < 0;
+    /** Returns whether the member should forget this session, because it is broken or its lease had ended at {@code time}. */
+    synchronized boolean isOverAt(long time) {
+        return isBroken || (tasks.isEmpty() && isExpiredAt(time));
     }
 }

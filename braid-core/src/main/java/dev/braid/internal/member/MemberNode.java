@@ -3,12 +3,15 @@ package dev.braid.internal.member;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Waiter;
+import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.Host;
+import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.IncompatibleException;
 import dev.braid.internal.wire.ObjectCodec;
 import dev.braid.internal.wire.Request;
 import dev.braid.internal.wire.Response;
 import java.io.ObjectInputFilter;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,15 +23,20 @@ import org.jspecify.annotations.Nullable;
 /** One member of a cluster: answers the requests of callers, and runs their tasks. */
 public final class MemberNode {
 
-    /** How long a caller that has ended its tasks is remembered after its last request. */
+    /** How long a caller that has ended its tasks is remembered after its lease. */
     private static final long MAX_IDLE_NANOS = Duration.ofMinutes(10).toNanos();
 
     private static final long DRAIN_STEP_NANOS = 10_000_000;
 
     private final Host host = CurrentContext.host();
     private final int slots;
+    private final Event.Offer offer;
     private final @Nullable ClassLoader loader;
     private final ObjectCodec codec;
+    private final ResourcePool resources = new ResourcePool();
+
+    /** Made in advance, because it is needed when the heap is full. */
+    private final byte[] failed = Response.FAILED.toBytes();
 
     /** The newest session of each caller. Guarded by this. */
     private final Map<Long, CallerSession> sessions = new HashMap<>();
@@ -43,8 +51,9 @@ public final class MemberNode {
      * @param loader finds the classes of tasks
      * @param filter decides which classes are deserialised; null for the filter of the JVM, if it has one
      */
-    public MemberNode(int slots, @Nullable ClassLoader loader, @Nullable ObjectInputFilter filter) {
+    public MemberNode(int slots, Event.Offer offer, @Nullable ClassLoader loader, @Nullable ObjectInputFilter filter) {
         this.slots = slots;
+        this.offer = offer;
         this.loader = loader;
         this.codec = new ObjectCodec(loader, filter);
     }
@@ -55,6 +64,14 @@ public final class MemberNode {
 
     int slots() {
         return slots;
+    }
+
+    Event.Offer offer() {
+        return offer;
+    }
+
+    ResourcePool resources() {
+        return resources;
     }
 
     @Nullable ClassLoader loader() {
@@ -69,34 +86,39 @@ public final class MemberNode {
         return draining;
     }
 
-    /** Answers a request, at the latest after {@link CallerSession#HOLD_NANOS}. Does not block, and the answer is never an exception. */
+    /** Answers a request, at the latest after {@link Responder#HOLD_NANOS}. Does not block, and the answer is never an exception. */
     public CompletableFuture<byte[]> answer(byte[] bytes) {
-        Request request;
         try {
-            request = Request.of(bytes);
+            Request request = Request.of(bytes);
+            CallerSession session = session(request);
+            return session == null ? CompletableFuture.completedFuture(Response.NO_SESSION.toBytes()) : session.answer(request);
         } catch (IncompatibleException e) {
             return CompletableFuture.completedFuture(Response.ofOtherVersion());
+        } catch (OutOfMemoryError e) {
+            return CompletableFuture.completedFuture(onFailure(e));
         }
-        CallerSession session = session(request);
-        return session == null
-                ? CompletableFuture.completedFuture(new Response(openSlots(), false, 0, 0, List.of()).toBytes())
-                : session.answer(request);
+    }
+
+    /** Returns the response for a request that could not be answered. */
+    byte[] onFailure(OutOfMemoryError error) {
+        BraidLog.log(Level.WARNING, "a request of a caller could not be answered for lack of memory", error);
+        return failed;
     }
 
     int openSlots() {
         return draining ? 0 : slots;
     }
 
-    /** Returns the session; null if this member does not know it, because it was restarted, the lease has ended, or there is a newer session. */
+    /** Returns the session; null if this member does not know it, because it was restarted, has forgotten it, or there is a newer one. */
     private @Nullable CallerSession session(Request request) {
         List<CallerSession> over = new ArrayList<>();
         CallerSession known;
         synchronized (this) {
             long idle = host.nanoTime() - MAX_IDLE_NANOS;
-            sessions.values().stream().filter(session -> session.isIdleSince(idle)).forEach(over::add);
-            over.forEach(this::remove);
+            sessions.values().stream().filter(session -> session.isOverAt(idle)).forEach(over::add);
+            over.forEach(session -> sessions.remove(session.caller()));
             known = sessions.get(request.caller());
-            if (request.first() == 0 && (known == null || known.number() < request.session())) {
+            if (request.token() == 0 && (known == null || known.number() < request.session())) {
                 if (known != null) {
                     over.add(known);
                 }
@@ -104,13 +126,8 @@ public final class MemberNode {
                 sessions.put(request.caller(), known);
             }
         }
-        over.forEach(session -> session.cancelAll("its caller has given this member up"));
-        return known != null && known.number() == request.session() ? known : null;
-    }
-
-    /** The lease of a caller has ended. */
-    synchronized void remove(CallerSession session) {
-        sessions.remove(session.caller(), session);
+        over.forEach(session -> session.close("the session with its caller is over"));
+        return known != null && known.owns(request) ? known : null;
     }
 
     private synchronized List<CallerSession> sessions() {
@@ -130,6 +147,6 @@ public final class MemberNode {
     /** Cancels all tasks. Their callers run them elsewhere. Does not block. */
     public void close() {
         draining = true;
-        sessions().forEach(session -> session.cancelAll("the member was closed"));
+        sessions().forEach(session -> session.close("the member was closed"));
     }
 }

@@ -39,7 +39,8 @@ final class MemberRun implements Source {
     private static final long STALL_NANOS = 100_000_000;
 
     private final CallerSession session;
-    private final int id;
+    private final Command.Open open;
+    private final long openedAt;
     private final RunSettings settings;
     private final Execution<MemberTask, Payload, @Nullable Object> execution;
     private final RunFunction function;
@@ -54,12 +55,23 @@ final class MemberRun implements Source {
     /** Whether the caller has ended the run, so that it does not want its tasks to run elsewhere; written before the cancel. */
     private volatile boolean endedByCaller;
 
+    /** Whether this member has cancelled the run, so that the ends of its tasks mean nothing; written before the cancel. */
+    private volatile boolean abandoned;
+
+    /** Whether the function cannot be read here; written by a task before it cancels the run. */
+    private volatile boolean refused;
+
+    /** Whether all threads have left the run; written by the last. */
+    private volatile boolean ended;
+
     MemberRun(CallerSession session, Command.Open open) {
         this.session = session;
-        this.id = open.run();
+        this.open = open;
         this.settings = open.settings();
-        this.function = new RunFunction(session.member(), settings);
-        var parent = new ContextNode(session.member().host());
+        this.openedAt = now();
+        this.function = new RunFunction(session.member(), open);
+        var root = new ContextNode(session.member().host());
+        ContextNode parent = settings.holder().isEmpty() ? root : new ResourceContext(root, settings.holder());
         Policy policy = policy(session.member().slots(), settings, open.remainingNanos());
         var attempts = AttemptLayers.<MemberTask, Payload>wrap(this::perform, policy.attempts(), parent);
         this.execution = ContextClassLoader.call(
@@ -90,6 +102,24 @@ final class MemberRun implements Source {
     }
 
     // For the session
+
+    /** Returns whether this run takes no more tasks though its caller has more: the lease has ended, or the heap was full. */
+    boolean wasCutShort() {
+        return closed && !refused && remainingNanos() != 0;
+    }
+
+    /** Returns a new run for the further tasks. */
+    MemberRun reopen() {
+        return new MemberRun(session, new Command.Open(open.run(), settings, open.function(), remainingNanos()));
+    }
+
+    private long remainingNanos() {
+        return open.remainingNanos() < 0 ? -1 : Math.max(0, open.remainingNanos() - (now() - openedAt));
+    }
+
+    boolean hasEnded() {
+        return ended;
+    }
 
     void add(MemberTask task) {
         boolean late;
@@ -131,6 +161,7 @@ final class MemberRun implements Source {
 
     /** Cancels the run, though the caller has not asked for it. */
     void abandon(String reason) {
+        abandoned = true;
         execution.context().cancelWithoutWaiting(Exceptions.cancelled(label() + " was cancelled at this member: ", reason));
         execution.crew().closeIfDone();
     }
@@ -161,7 +192,7 @@ final class MemberRun implements Source {
         return all;
     }
 
-    private void notRun(MemberTask task) {
+    void notRun(MemberTask task) {
         session.onEnded(task, new Event.Unfinished(task.id(), task.hasBegun()));
     }
 
@@ -180,9 +211,12 @@ final class MemberRun implements Source {
 
     private Payload perform(MemberTask task) throws Exception {
         Callable<@Nullable Object> call = function.prepare(task);
-        task.setBegun();
         Host host = session.member().host();
         long start = host.nanoTime();
+        if (session.isExpiredAt(start)) { // after a pause of this member, the timer of the lease may be later than this thread
+            throw new ExpiredException();
+        }
+        task.setBegun();
         Object result;
         try {
             result = call.call();
@@ -192,25 +226,40 @@ final class MemberRun implements Source {
         return ObjectCodec.writeResult(task::name, result);
     }
 
+    /** A task does not begin, because the lease has ended. */
+    private static final class ExpiredException extends Exception {
+
+        private static final long serialVersionUID = 1;
+    }
+
     void onReturned(MemberTask task, Payload result) {
-        session.onEnded(task, new Event.Returned(task.id(), task.nanos(), result));
+        if (abandoned) { // the result may be a part, and the caller knows of no cancel
+            notRun(task);
+        } else {
+            session.onEnded(task, new Event.Returned(task.id(), task.nanos(), result));
+        }
     }
 
     void onThrew(MemberTask task, Throwable failure) {
-        if (failure instanceof RunFunction.RefusedException) {
+        if (abandoned || failure instanceof ExpiredException) {
+            notRun(task);
+        } else if (!(failure instanceof RunFunction.RefusedException)) {
+            session.onEnded(task, new Event.Threw(task.id(), task.nanos(), ThrownCodec.write(failure)));
+        } else if (function.isLoaded()) {
+            session.onEnded(task, new Event.TaskRefused(task.id(), String.valueOf(failure.getMessage())));
+        } else {
             refuse(failure);
             notRun(task);
-        } else {
-            session.onEnded(task, new Event.Threw(task.id(), task.nanos(), ThrownCodec.write(failure)));
         }
     }
 
     /**
-     * The member cannot run further tasks of this run, and returns those that it has. Several tasks may find that out at once; the caller
-     * takes the first report.
+     * The member cannot run any task of this run, and returns those that it has. Several tasks may find that out at once; the caller takes
+     * the first report.
      */
     private void refuse(Throwable reason) {
-        session.report(new Event.Refused(id, String.valueOf(reason.getMessage())));
+        refused = true;
+        session.report(new Event.RunRefused(open.run(), String.valueOf(reason.getMessage())));
         execution.context().cancel(reason);
     }
 
@@ -223,6 +272,8 @@ final class MemberRun implements Source {
     }
 
     void onClosed() {
+        ended = true;
+        session.onRunClosed();
         execution.conclude();
     }
 

@@ -3,6 +3,7 @@ package dev.braid.internal.member;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.ContextSupplier;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.member.ResourcePool.Reservation;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.wire.Command;
 import dev.braid.internal.wire.Payload;
@@ -16,6 +17,7 @@ public final class MemberTask implements ContextSupplier {
 
     private final MemberRun run;
     private final Command.Begin begin;
+    private final @Nullable Reservation resources;
 
     /** Created when the task asks for its context, or is cancelled. Guarded by this. */
     private @Nullable TaskContext context;
@@ -35,13 +37,19 @@ public final class MemberTask implements ContextSupplier {
     /** How long the function took; used by the task's thread. */
     private long nanos;
 
-    MemberTask(MemberRun run, Command.Begin begin) {
+    MemberTask(MemberRun run, Command.Begin begin, @Nullable Reservation resources) {
         this.run = run;
         this.begin = begin;
+        this.resources = resources;
     }
 
     MemberRun run() {
         return run;
+    }
+
+    /** Returns the resources that the task holds until it has ended; null if it needs none. */
+    @Nullable Reservation resources() {
+        return resources;
     }
 
     long id() {

@@ -6,6 +6,8 @@ import dev.braid.TaskFunction;
 import dev.braid.internal.context.SafeText;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.wire.ClassVersion;
+import dev.braid.internal.wire.Command;
+import dev.braid.internal.wire.MemoryShortage;
 import dev.braid.internal.wire.Payload;
 import dev.braid.internal.wire.RunSettings;
 import dev.braid.internal.wire.SentContext;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** The function of a run at a member. It is read by the first task, because users' classes may take long to load. */
 final class RunFunction {
 
-    /** This member cannot run the function. The message continues a sentence that begins with the member. */
+    /** This member cannot read the function, or an element. The message continues a sentence that begins with the member. */
     static final class RefusedException extends Exception {
 
         private static final long serialVersionUID = 1;
@@ -38,6 +40,7 @@ final class RunFunction {
 
     private final MemberNode member;
     private final RunSettings settings;
+    private final Payload bytes;
 
     /** Written once, under the lock of this. */
     private volatile @Nullable Loaded loaded;
@@ -45,9 +48,15 @@ final class RunFunction {
     /** That of the last task: most tasks have the same. */
     private volatile @Nullable Observed lastObserved;
 
-    RunFunction(MemberNode member, RunSettings settings) {
+    RunFunction(MemberNode member, Command.Open open) {
         this.member = member;
-        this.settings = settings;
+        this.settings = open.settings();
+        this.bytes = open.function();
+    }
+
+    /** Returns whether the function could be read. */
+    boolean isLoaded() {
+        return loaded != null;
     }
 
     /** Returns a call of the function for {@code task}, with the caller's state set. */
@@ -60,6 +69,8 @@ final class RunFunction {
             argument = Objects.requireNonNull(read(task.argument()));
         } catch (IOException | RuntimeException e) {
             throw new EngineException("a member could not read " + task.name() + ": " + SafeText.of(e), e);
+        } catch (OutOfMemoryError e) {
+            throw new EngineException("a member could not read " + task.name() + ": " + MemoryShortage.of(task.argument()), e);
         }
         return () -> ScopedValue.where(MemberTask.CURRENT, task)
                 .<@Nullable Object, Exception>call(() -> known.context.<@Nullable Object, Exception>call(
@@ -83,11 +94,13 @@ final class RunFunction {
             }
         }
         try {
-            Object function = Objects.requireNonNull(read(settings.function()));
+            Object function = Objects.requireNonNull(read(bytes));
             loaded = known = new Loaded(typed(function), readContext(settings.context()));
             return known;
         } catch (IOException | RuntimeException e) {
             throw new RefusedException("cannot read the function: " + SafeText.of(e), e);
+        } catch (OutOfMemoryError e) {
+            throw new RefusedException("cannot read the function: " + MemoryShortage.of(bytes), e);
         }
     }
 

@@ -1,56 +1,42 @@
 package dev.braid.internal.remote;
 
+import dev.braid.EngineException;
 import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.SafeText;
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Timer;
-import dev.braid.internal.remote.MemberLink.Outgoing;
+import dev.braid.internal.remote.Connection.Outgoing;
 import dev.braid.internal.remote.SentTask.Answer;
 import dev.braid.internal.run.Policy;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.IncompatibleException;
+import dev.braid.internal.wire.Payload;
 import dev.braid.internal.wire.Response;
 import dev.braid.internal.wire.RunSettings;
 import java.lang.System.Logger.Level;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of a cluster, as the runs of this process use them. Gives each task to the member that has the fewest for its slots, and the
- * tasks of a member that is lost to others.
+ * The members of a cluster, as the runs of this process use them: finds them, exchanges requests with them, and notices their loss.
  *
  * <p>A member is lost when the engine no longer lists it, when it has restarted, or when it has not answered for {@link #REACH_NANOS}. That
- * is longer than the lease after which a member cancels the tasks of a silent caller, so a task hardly ever runs in two places.
- *
- * <p>A task that was at several lost members may be the reason. From the second loss on it is a suspect: no member has two of them, so that
- * only the guilty one reaches {@link #MAX_LOSSES}.
+ * is longer than the lease after which a member cancels the tasks of a caller, so a task hardly ever runs in two places.
  */
 public final class Cluster {
 
     /** How long a silent member counts as one that will answer. */
-    static final long REACH_NANOS = 12_000_000_000L;
-
-    /** How long tasks wait for a member if there is none. */
-    static final long PATIENCE_NANOS = 10_000_000_000L;
-
-    /** With how many lost members a task is given up. */
-    static final int MAX_LOSSES = 3;
-
-    private static final int SUSPECT_LOSSES = 2;
-
-    /** How long the first tasks wait for other members than the one that answers first. */
-    private static final long SETTLING_NANOS = 50_000_000;
+    private static final long REACH_NANOS = 12_000_000_000L;
 
     /** How often members are looked for, and lost requests repeated. */
     private static final long TICK_NANOS = 100_000_000;
@@ -62,96 +48,76 @@ public final class Cluster {
     private final long id = host.random().nextLong();
 
     // All guarded by this. Nothing else is called under the lock: see Changes.
+    private final AwakeClock clock = new AwakeClock(host);
     private final Map<String, MemberLink> links = new LinkedHashMap<>();
+    private final Dispatcher dispatcher = new Dispatcher(links.values(), clock);
     private final Set<RemoteRun> runs = new LinkedHashSet<>();
-    private final Deque<SentTask> waiting = new ArrayDeque<>(); // tasks without a member
     private int nextRun;
     private long nextSession;
     private @Nullable Timer tick;
-    private long settledAt; // when tasks go to those members that have answered by then
-
-    /** What the engine threw since the last response, for messages; written by any thread. */
-    private volatile @Nullable Throwable lastProblem;
-
-    /** What remains to be done after a change, without the lock. */
-    private final class Changes {
-
-        private final List<MemberLink> touched = new ArrayList<>(1);
-        private final List<Runnable> actions = new ArrayList<>(0);
-        private final List<RemoteRun> resized = new ArrayList<>(0);
-
-        /** A request to the member may be due. */
-        void touch(MemberLink link) {
-            if (!touched.contains(link)) {
-                touched.add(link);
-            }
-        }
-
-        /** The run may have another number of tasks at its members. */
-        void resize(RemoteRun run) {
-            if (!resized.contains(run)) {
-                resized.add(run);
-            }
-        }
-
-        void complete(SentTask task, Answer answer) {
-            actions.add(() -> task.complete(answer));
-        }
-
-        void apply() {
-            actions.forEach(Runnable::run);
-            resized.forEach(Cluster.this::updateCapacity);
-            touched.forEach(Cluster.this::sendDue);
-        }
-    }
 
     /** Creates a cluster on the machine that the calling code runs on. */
     public Cluster(Transport transport) {
         this.transport = transport;
     }
 
-    static boolean isSuspect(SentTask task) {
-        return task.lostMembers.size() >= SUSPECT_LOSSES;
+    /** Makes a change under the lock, and then does what follows from it. */
+    private void change(Consumer<Changes> change) {
+        var changes = new Changes();
+        try {
+            synchronized (this) {
+                change.accept(changes);
+            }
+        } finally {
+            apply(changes);
+        }
+    }
+
+    private void apply(Changes changes) {
+        changes.actions.forEach(Runnable::run);
+        changes.resized.forEach(this::updateCapacity);
+        changes.touched.forEach(this::sendDue);
     }
 
     // Runs
 
     /** Creates a run. It begins with its first task, because a stream of results may never be read. To be closed. */
-    public synchronized RemoteRun open(Policy policy, RunSettings settings) {
-        return new RemoteRun(this, nextRun++, policy, settings);
+    synchronized RemoteRun open(Policy policy, RemoteOptions options, RunSettings settings, Payload function) {
+        return new RemoteRun(this, nextRun++, policy, options, settings, function);
     }
 
     /** A run is about to take its first task. Has no effect if it has begun. */
     void begin(RemoteRun run) {
         synchronized (this) {
-            if (runs.contains(run)) {
+            if (!runs.add(run)) {
                 return;
             }
-            long now = host.nanoTime();
-            run.lastUsable = now;
-            if (runs.isEmpty()) {
-                links.values().forEach(link -> link.expectContactFrom(now));
-                if (links.values().stream().noneMatch(MemberLink::isUsable)) {
-                    settledAt = now + SETTLING_NANOS;
-                }
+            run.lastUsable = clock.now();
+            if (tick == null) {
                 tick = host.schedule(TICK_NANOS, this::tick);
             }
-            runs.add(run);
-            links.values().forEach(MemberLink::askIfDraining);
+            links.values().forEach(Cluster::askIfUnusable);
         }
         findMembers();
     }
 
+    /** A member that has taken no tasks may have been restarted. */
+    private static void askIfUnusable(MemberLink link) {
+        if (!link.isUsable()) {
+            link.connection.ask();
+        }
+    }
+
     void close(RemoteRun run) {
-        var changes = new Changes();
-        synchronized (this) {
+        change(changes -> {
             if (runs.remove(run) && runs.isEmpty() && tick != null) {
                 tick.cancel();
                 tick = null;
             }
             end(run, changes);
-        }
-        changes.apply();
+            links.values().forEach(link -> link.connection.confirmEvents());
+            logUnconfirmed(run, changes);
+        });
     }
 
     private void end(RemoteRun run, Changes changes) {
@@ -162,205 +128,164 @@ public final class Cluster {
     }
 
     private void tick() {
-        findMembers();
-        var changes = new Changes();
         synchronized (this) {
             if (tick == null) {
                 return;
             }
-            long now = host.nanoTime();
-            for (MemberLink link : links.values()) {
-                link.retry(now);
-                link.askIfDraining();
+            tick.cancel(); // it may be that of a later run
+            tick = host.schedule(TICK_NANOS, this::tick); // first, so that no exception ends the ticks
+        }
+        findMembers();
+        change(changes -> {
+            for (MemberLink link : List.copyOf(links.values())) {
+                link.connection.tick();
+                askIfUnusable(link);
                 changes.touch(link);
-                if (link.isSilentSince(now - REACH_NANOS)) {
-                    lose(link, true, changes);
+                if (clock.now() - link.connection.lastContact() > REACH_NANOS) {
+                    replace(link, changes).hasFailed = true;
+                    lose(link, changes);
                 }
             }
-            placeWaiting(changes);
-            tick = host.schedule(TICK_NANOS, this::tick);
-        }
-        changes.apply();
+            dispatcher.review(changes);
+            runs.forEach(run -> logUnconfirmed(run, changes));
+        });
     }
 
     // Tasks
 
+    /** Returns the member that owns the data of {@code key}; null if it is unknown. May block. */
+    @Nullable String ownerOf(Object key) {
+        return transport.ownerOf(key);
+    }
+
     void send(SentTask task) {
         var changes = new Changes();
         synchronized (this) {
-            place(task, changes);
-            changes.touched.removeIf(link -> !link.beginGathering());
+            dispatcher.place(task, changes);
+            changes.touched.removeIf(link -> !link.connection.beginGathering());
         }
         if (!changes.touched.isEmpty()) {
             Thread.yield(); // other tasks may begin at this moment, and go with the same message
         }
-        changes.apply();
+        apply(changes);
     }
 
-    /** Gives the task to a member, or has it wait for one. */
-    private void place(SentTask task, Changes changes) {
-        if (task.run.over) {
-            changes.complete(task, new Answer.NotRun(null));
-            return;
-        }
-        if (task.remainingNanos() == 0 || isSettling()) {
-            waiting.add(task); // in the first case until its own deadline cancels it, in a moment
-            return;
-        }
-        MemberLink best = null;
-        for (MemberLink link : links.values()) {
-            if (canTake(link, task) && (best == null || cost(link, task) < cost(best, task))) {
-                best = link;
-            }
-        }
-        if (best != null) {
-            best.begin(task);
-            changes.touch(best);
-            return;
-        }
-        String reason = reasonAgainst(task.run);
-        if (reason == null) {
-            waiting.add(task);
-        } else {
-            changes.complete(task, new Answer.NotRun(reason));
-        }
-    }
-
-    private boolean isSettling() {
-        return settledAt - host.nanoTime() > 0 && links.values().stream().anyMatch(MemberLink::isUnknown);
-    }
-
-    private static boolean canTake(MemberLink link, SentTask task) {
-        return link.isUsable()
-                && !task.run.refusals.containsKey(link)
-                && !link.isStalled(task.run)
-                && !(isSuspect(task) && link.hasSuspect());
-    }
-
-    private static double cost(MemberLink link, SentTask task) {
-        SentTask sibling = task.sibling;
-        boolean isBeside = sibling != null && sibling.link == link;
-        // if there is a choice, the other attempt of a hedge goes elsewhere, and no task to a member that may be lost
-        return link.loadWithOneMore() + (isBeside ? 1e9 : 0) + (link.isMissingResponse() ? 1e12 : 0);
-    }
-
-    /** Returns why no member will run a task of {@code run}; null if one may. */
-    private @Nullable String reasonAgainst(RemoteRun run) {
-        if (links.values().stream().anyMatch(link -> link.isUsable() && !run.refusals.containsKey(link))) {
-            return null;
-        }
-        String refusals = run.refusals.entrySet().stream()
-                .map(refusal -> refusal.getKey().member + " " + refusal.getValue())
-                .collect(Collectors.joining("; "));
-        if (!refusals.isEmpty() && run.refusals.keySet().containsAll(links.values())) {
-            return "was not run: no member can run it: " + refusals;
-        }
-        return host.nanoTime() - run.lastUsable > PATIENCE_NANOS
-                ? "was not run: no member of the cluster has taken tasks for " + PATIENCE_NANOS / 1_000_000_000 + " s"
-                        + (refusals.isEmpty() ? "" : "; " + refusals)
-                        + (lastProblem == null ? "" : "; the last problem was " + SafeText.of(lastProblem))
-                : null;
-    }
-
-    /** A member that took tasks until {@code time} takes none any more. */
-    private void onUnusable(MemberLink link, long time) {
-        for (RemoteRun run : runs) {
-            if (!run.refusals.containsKey(link) && time - run.lastUsable > 0) {
-                run.lastUsable = time;
-            }
-        }
-    }
-
-    private void placeWaiting(Changes changes) {
-        for (int left = waiting.size(); left > 0; left--) {
-            place(waiting.remove(), changes);
-        }
+    /** Sends a task that has run at {@code link} to another member, for a reason that continues a sentence about the first. */
+    void sendElsewhere(SentTask task, MemberLink link, String reason) {
+        change(changes -> dispatcher.onRefused(link, task, reason, changes));
     }
 
     /** Cancels a task alone. */
     void cancel(SentTask task) {
-        var changes = new Changes();
-        synchronized (this) {
-            task.cancelled = true;
-            if (waiting.remove(task)) {
-                changes.complete(task, new Answer.NotRun(null));
-            } else if (task.link != null) {
-                task.link.cancel(task);
-                changes.touch(task.link);
+        change(changes -> {
+            dispatcher.cancel(task, changes);
+            MemberLink link = task.link;
+            if (link != null) {
+                link.cancel(task);
+                changes.touch(link);
             }
-        }
-        changes.apply();
+        });
     }
 
     /** Cancels a task because its run is over: ends the run at all members, and no other task of it begins. */
     void cancelWithRun(SentTask task) {
-        var changes = new Changes();
-        synchronized (this) {
+        change(changes -> {
             task.run.over = true;
-            task.cancelled = true;
-            if (waiting.remove(task)) {
-                changes.complete(task, new Answer.NotRun(null));
-            }
+            dispatcher.cancel(task, changes);
             end(task.run, changes);
+        });
+    }
+
+    /** Ends the wait for a cancelled task, unless its member has confirmed its end. */
+    void stopWaiting(SentTask task) {
+        change(changes -> {
+            MemberLink link = task.link;
+            if (link != null) {
+                task.run.unconfirmed.add(task.name() + " at " + link.member);
+                dispatcher.complete(task, new Answer.NotRun(null), changes);
+            }
+        });
+    }
+
+    private static void logUnconfirmed(RemoteRun run, Changes changes) {
+        if (!run.unconfirmed.isEmpty()) {
+            String timeout = Durations.text(run.options.joinTimeoutNanos());
+            changes.warn("these tasks were cancelled, and may still run after the join time-out of " + timeout + ": " + brief(run.unconfirmed));
+            run.unconfirmed.clear();
         }
-        changes.apply();
+    }
+
+    private static String brief(List<String> tasks) {
+        int named = Math.min(tasks.size(), 20);
+        return String.join(", ", tasks.subList(0, named)) + (named < tasks.size() ? " and " + (tasks.size() - named) + " more" : "");
     }
 
     // Members
 
     private void findMembers() {
-        List<String> found;
-        try {
-            found = List.copyOf(transport.members());
-        } catch (Throwable t) { // the engine was shut down, or is broken
-            found = List.of();
-            lastProblem = t;
-        }
-        var changes = new Changes();
-        synchronized (this) {
+        List<String> found = listMembers();
+        change(changes -> {
             for (String member : found) {
-                if (!links.containsKey(member)) {
-                    var link = new MemberLink(member, id, nextSession++);
-                    links.put(member, link);
-                    changes.touch(link);
-                }
+                changes.touch(links.computeIfAbsent(member, this::newLink));
             }
-            for (MemberLink link : List.copyOf(links.values())) {
-                if (!found.contains(link.member)) {
-                    links.remove(link.member);
-                    lose(link, false, changes);
-                }
-            }
-        }
-        changes.apply();
+            List<MemberLink> gone = links.values().stream().filter(link -> !found.contains(link.member)).toList();
+            links.values().removeAll(gone); // all first, so that none gets the tasks of another
+            gone.forEach(link -> lose(link, changes));
+        });
     }
 
-    /** The tasks of a member run elsewhere from now on. */
-    private void lose(MemberLink link, boolean silent, Changes changes) {
-        if (link.isUsable()) {
-            onUnusable(link, link.lastContact(host.nanoTime()));
+    private List<String> listMembers() {
+        try {
+            return List.copyOf(transport.members());
+        } catch (Throwable t) { // the engine was shut down, or is broken
+            synchronized (this) {
+                dispatcher.lastProblem = t;
+            }
+            return List.of();
         }
-        List<SentTask> tasks = link.reset(nextSession++);
-        runs.forEach(run -> run.refusals.remove(link)); // it may come back with other classes
-        List<SentTask> begun = tasks.stream().filter(link::mayHaveBegun).toList();
-        begun.forEach(task -> task.lostMembers.add(link.member));
-        for (SentTask task : tasks) {
-            if (task.cancelled) {
-                changes.complete(task, new Answer.NotRun(null));
-            } else if (task.lostMembers.size() < MAX_LOSSES) {
-                place(task, changes);
-            } else {
-                changes.complete(task, new Answer.NotRun("was given up: the members that ran it were lost, one after the other: "
-                        + String.join(", ", task.lostMembers)));
+    }
+
+    private MemberLink newLink(String member) {
+        return new MemberLink(member, new Connection(id, nextSession++, clock), clock.now());
+    }
+
+    /** Begins a new session with the member of a link that is about to be lost. */
+    private MemberLink replace(MemberLink link, Changes changes) {
+        MemberLink next = newLink(link.member);
+        next.defect = link.defect;
+        links.put(link.member, next);
+        changes.touch(next);
+        return next;
+    }
+
+    private boolean isCurrent(MemberLink link) {
+        return links.get(link.member) == link;
+    }
+
+    /** The tasks of a link that is no longer in {@link #links} run elsewhere from now on. */
+    private void lose(MemberLink link, Changes changes) {
+        if (link.isUsable()) {
+            onUnusable(link, link.connection.lastContact());
+        }
+        for (RemoteRun run : runs) {
+            run.forget(link);
+            changes.resize(run);
+        }
+        List<SentTask> begun = dispatcher.onLost(link, changes);
+        if (!begun.isEmpty()) {
+            List<String> cancelled = begun.stream().filter(task -> task.cancelled).map(SentTask::name).toList();
+            changes.warn("lost the member " + link.member + " with " + begun.size() + (begun.size() == 1 ? " task" : " tasks")
+                    + (cancelled.isEmpty() ? "" : "; it has not confirmed the end of " + cancelled.size() + " cancelled ones: " + brief(cancelled)));
+        }
+    }
+
+    /** A member that took tasks until {@code time} takes none any more. */
+    private void onUnusable(MemberLink link, long time) {
+        for (RemoteRun run : runs) {
+            if (link.reasonAgainst(run) == null) {
+                run.lastUsable = Math.max(run.lastUsable, time);
             }
         }
-        if (!begun.isEmpty()) {
-            long unconfirmed = silent ? begun.stream().filter(task -> task.cancelled).count() : 0;
-            String text = "lost the member " + link.member + " with " + begun.size() + (begun.size() == 1 ? " task" : " tasks")
-                    + (unconfirmed > 0 ? "; it has not confirmed the end of " + unconfirmed + " cancelled ones" : "");
-            changes.actions.add(() -> BraidLog.log(Level.WARNING, text, null));
-        }
-        runs.forEach(changes::resize);
     }
 
     // Requests
@@ -369,116 +294,119 @@ public final class Cluster {
         while (true) {
             Outgoing request;
             synchronized (this) {
-                boolean isListed = links.get(link.member) == link; // or it was lost since the change
-                request = isListed && !(runs.isEmpty() && link.isUnknown()) ? link.next(host.nanoTime()) : null;
+                if (link.isAwaited()) {
+                    link.connection.ask();
+                }
+                request = isCurrent(link) && !(runs.isEmpty() && link.isUnknown()) ? link.connection.next() : null;
             }
             if (request == null) {
                 return;
             }
             CompletionStage<byte[]> response;
             try {
-                response = Objects.requireNonNull(transport.send(link.member, request.request().toBytes()), "the engine's answer");
+                response = Objects.requireNonNull(transport.send(link.member, request.request.toBytes()), "the engine's answer");
             } catch (Throwable t) {
-                onLost(request, t);
+                onFailed(link, request, t);
                 return;
             }
             response.whenComplete((bytes, thrown) -> {
                 if (thrown == null) {
-                    onResponse(request, bytes);
+                    onResponse(link, request, bytes);
                 } else {
-                    onLost(request, thrown);
+                    onFailed(link, request, thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown);
                 }
             });
         }
     }
 
-    private void onLost(Outgoing request, Throwable reason) {
-        lastProblem = reason;
-        synchronized (this) {
-            if (request.link().isCurrent(request)) {
-                request.link().fail(host.nanoTime());
+    private void onFailed(MemberLink link, Outgoing request, Throwable reason) {
+        String defect = reason instanceof IncompatibleException || reason instanceof EngineException ? SafeText.message(reason) : null;
+        change(changes -> {
+            link.connection.fail(request);
+            link.hasFailed = true;
+            if (defect == null) {
+                dispatcher.lastProblem = reason;
+            } else if (link.defect == null) {
+                link.defect = defect;
+                changes.warn("the member " + link.member + " gets no tasks: it " + defect);
             }
-        }
+            dispatcher.placeWaiting(changes);
+        });
         findMembers(); // the member may have died
     }
 
-    private void onResponse(Outgoing request, byte[] bytes) {
-        MemberLink link = request.link();
+    private void onResponse(MemberLink link, Outgoing request, byte[] bytes) {
         Response response;
         try {
             response = Response.of(bytes);
-        } catch (IncompatibleException e) {
-            boolean isNew;
-            synchronized (this) {
-                isNew = link.setIncompatible();
-            }
-            if (isNew) {
-                BraidLog.log(Level.WARNING, "the member " + link.member + " gets no tasks: it " + SafeText.message(e), null);
-            }
-            onLost(request, e);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            onFailed(link, request, e);
             return;
         }
-        lastProblem = null;
-        var changes = new Changes();
-        synchronized (this) {
-            if (!link.isCurrent(request)) {
-                return; // it was given up meanwhile
-            }
-            boolean wasUsable = link.isUsable();
-            long now = host.nanoTime();
-            List<Event> events = link.receive(request, response, now);
-            changes.touch(link);
-            if (events == null) {
-                lose(link, false, changes);
-            } else {
-                if (wasUsable && !link.isUsable()) {
-                    onUnusable(link, now);
-                }
-                events.forEach(event -> handle(link, event, changes));
-                if (!waiting.isEmpty()) {
-                    placeWaiting(changes);
-                }
-                if (wasUsable != link.isUsable()) {
-                    runs.forEach(changes::resize);
-                }
-            }
+        if (response.token() == Response.FAILED.token()) {
+            onFailed(link, request, new IllegalStateException("the member " + link.member + " is out of memory"));
+            return;
         }
-        changes.apply();
+        try {
+            change(changes -> receive(link, request, response, changes));
+        } catch (RuntimeException | OutOfMemoryError e) { // events are lost, and their tasks would wait for ever
+            BraidLog.log(Level.WARNING, "a response of the member " + link.member + " could not be taken", e);
+            change(changes -> restart(link, changes));
+        }
+    }
+
+    private void restart(MemberLink link, Changes changes) {
+        if (isCurrent(link)) {
+            replace(link, changes);
+            lose(link, changes);
+        }
+    }
+
+    private void receive(MemberLink link, Outgoing request, Response response, Changes changes) {
+        if (!isCurrent(link)) {
+            return; // it was given up meanwhile
+        }
+        dispatcher.lastProblem = null;
+        boolean wasUsable = link.isUsable();
+        List<Event> events = link.receive(request, response);
+        if (events == null) {
+            restart(link, changes);
+            return;
+        }
+        changes.touch(link);
+        if (wasUsable && !link.isUsable()) {
+            onUnusable(link, clock.now());
+        }
+        events.forEach(event -> handle(link, event, changes));
+        dispatcher.placeWaiting(changes);
+        link.releaseUnusedResources();
+        if (wasUsable != link.isUsable()) {
+            runs.forEach(changes::resize);
+        }
     }
 
     private void handle(MemberLink link, Event event, Changes changes) {
         switch (event) {
-            case Event.Returned returned -> onEnded(link, returned.task(), returned.nanos(), returned, changes);
-            case Event.Threw threw -> onEnded(link, threw.task(), threw.nanos(), threw, changes);
+            case Event.Returned(long id, long nanos, _) -> dispatcher.onEnded(link, link.remove(id), nanos, event, changes);
+            case Event.Threw(long id, long nanos, _) -> dispatcher.onEnded(link, link.remove(id), nanos, event, changes);
             case Event.Unfinished(long id, boolean begun) -> {
                 SentTask task = link.remove(id);
-                if (task != null && task.cancelled) {
-                    changes.complete(task, new Answer.NotRun(null));
-                } else if (task != null) {
-                    task.unfinished += begun ? 1 : 0;
-                    task.run.stalled.add(link);
-                    place(task, changes);
-                }
+                task.unfinished += begun ? 1 : 0;
+                task.run.stalled.add(link);
+                dispatcher.place(task, changes);
             }
-            case Event.Refused(int id, String reason) -> {
+            case Event.TaskRefused(long id, String reason) -> dispatcher.onRefused(link, link.remove(id), reason, changes);
+            case Event.RunRefused(int id, String reason) -> {
                 for (RemoteRun run : runs) {
                     if (run.id == id && run.refusals.put(link, reason) == null) {
                         changes.resize(run);
-                        changes.actions.add(() -> BraidLog.log(
-                                Level.WARNING, run.label() + ": the member " + link.member + " gets no tasks: it " + reason, null));
+                        changes.warn(run.label() + ": the member " + link.member + " gets no tasks: it " + reason);
                     }
                 }
             }
-        }
-    }
-
-    private void onEnded(MemberLink link, long id, long nanos, Event event, Changes changes) {
-        SentTask task = link.remove(id);
-        if (task != null) { // or the event has come twice
-            task.run.capacity.record(nanos, task.argument.size() + event.size());
-            task.run.stalled.remove(link);
-            changes.resize(task.run);
-            changes.complete(task, new Answer.Ended(event, link.member));
+            case Event.Offer offer -> link.setOffer(offer);
+            case Event.Granted(long reservation) -> link.onGranted(reservation);
+            case Event.Expired() -> link.onExpired();
         }
     }
 
@@ -495,12 +423,13 @@ public final class Cluster {
             long least = 0;
             long wanted = 0;
             for (MemberLink link : links.values()) {
-                if (link.isUsable() && !run.refusals.containsKey(link)) {
+                if (link.serves(run)) {
                     least += run.capacity.leastTasksFor(link.slots());
                     wanted += run.capacity.tasksFor(link.slots());
                 }
             }
-            grows = source.setCapacity(Math.max(1, Math.max(least, Math.min(wanted, source.left() / 2))));
+            long capacity = Math.max(least, Math.min(wanted, source.left() / 2));
+            grows = source.setCapacity(Math.clamp(capacity, 1, run.options.maxTasks()));
         }
         if (grows) {
             source.ensureWorkers();

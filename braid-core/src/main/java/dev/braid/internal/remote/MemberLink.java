@@ -1,97 +1,105 @@
 package dev.braid.internal.remote;
 
+import dev.braid.internal.remote.Connection.Outgoing;
 import dev.braid.internal.wire.Command;
 import dev.braid.internal.wire.Event;
-import dev.braid.internal.wire.Request;
+import dev.braid.internal.wire.Need;
 import dev.braid.internal.wire.Response;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The caller's side of one member: its tasks there, and the commands that the member has not confirmed. All fields and methods are guarded
- * by the {@link Cluster}.
- *
- * <p>While the member has tasks, one request is always under way, which the member holds until there is something to say. A second one
- * carries urgent commands that have come meanwhile, and all others with them. A few more tasks for a member that has many are not urgent.
+ * The caller's side of one member: what it offers, and the tasks and reservations there. A member that was lost and answers again has a new
+ * link. Guarded by the {@link Cluster}.
  */
 final class MemberLink {
-
-    private static final int MAX_REQUESTS = 2;
 
     /** New tasks become urgent when there is one for each {@value} that wait for a slot at the member. */
     private static final int URGENT_PART = 4;
 
-    /** After which time without a response a request is given up. Members answer within a tenth of it. */
-    private static final long RESPONSE_NANOS = 1_000_000_000;
-
-    /** How long a member that has not answered yet is left alone after a lost request: it may not run Braid. */
-    private static final long UNKNOWN_PAUSE_NANOS = 500_000_000;
-
-    /** Whether the member takes tasks, by its last response. */
-    enum State {
-
-        /** It has not answered yet, so it gets no tasks. */
-        UNKNOWN,
-        USABLE,
-
-        /** It takes no new tasks. */
-        DRAINING
-    }
-
     final String member;
-    private final long caller;
-    private long session;
-    private int round; // see Request
-    private State state = State.UNKNOWN;
-    private int slots;
+    final Connection connection;
 
-    private final CommandQueue commands = new CommandQueue();
-    private boolean isGathering; // whether a thread is about to send the next request
-    private List<Integer> received = new ArrayList<>(); // the responses that the member does not know to have arrived
-    private final List<Outgoing> underWay = new ArrayList<>();
-    private boolean isMissingResponse; // since the last response, a request was given up
-    private boolean isIncompatible; // whether the last response could not be read
-    private boolean isAsked; // whether the member shall say if it takes tasks again
+    /** When the link was made, on the {@link AwakeClock}. */
+    final long since;
+
+    private Event.@Nullable Offer offer; // null until the member has answered
+    private int slots; // by its last response; 0 if it takes no new tasks
+
+    /** Whether the member is not expected to answer soon, because a request failed, or the link before this one was silent. */
+    boolean hasFailed;
+
+    /** Why the member can run no task at all, by its last response; continues a sentence that begins with the member. */
+    @Nullable String defect;
 
     private final Map<Long, SentTask> tasks = new HashMap<>();
     private final Map<RemoteRun, Integer> runs = new HashMap<>(); // those that the member knows, with how many of their tasks it has
     private long nextTask;
-    private long firstUnsent; // the first task that no request has carried
 
-    /** When the member last answered or, if nothing was under way then, when the next request was sent. */
-    private long lastContact;
+    private final Map<Long, Reservation> reservations = new HashMap<>(); // those that belong to no task at the member
+    private final Map<RemoteRun, Reservation> resources = new LinkedHashMap<>(); // of these, the one for the next task of each run
+    private long nextReservation = 1;
 
-    /** Whether the last request was lost, so that the next one must wait for {@link #retry}. */
-    private boolean failing;
-
-    private long failedAt; // when the last request was lost
-
-    MemberLink(String member, long caller, long session) {
+    MemberLink(String member, Connection connection, long since) {
         this.member = member;
-        this.caller = caller;
-        this.session = session;
+        this.connection = connection;
+        this.since = since;
     }
 
-    // Tasks
+    // The member
 
     boolean isUsable() {
-        return state == State.USABLE;
+        return offer != null && slots > 0;
     }
 
+    /** Returns whether the member has not answered yet. */
     boolean isUnknown() {
-        return state == State.UNKNOWN;
-    }
-
-    /** Returns whether the last request had no response in time. */
-    boolean isMissingResponse() {
-        return isMissingResponse;
+        return offer == null;
     }
 
     int slots() {
         return slots;
+    }
+
+    /** Returns whether the member takes tasks, and has what those of {@code run} need. */
+    boolean serves(RemoteRun run) {
+        return isUsable() && reasonAgainst(run) == null;
+    }
+
+    /** Returns why the member can run no task of {@code run}, as the rest of a sentence that begins with it; null if no reason is known. */
+    @Nullable String reasonAgainst(RemoteRun run) {
+        String refusal = defect == null ? run.refusals.get(this) : defect;
+        return refusal == null && offer != null ? run.options.missingIn(offer) : refusal;
+    }
+
+    void setOffer(Event.Offer offered) {
+        offer = offered;
+    }
+
+    /** Takes a response, and returns its new events; null if the member has lost the session. */
+    @Nullable List<Event> receive(Outgoing request, Response response) {
+        hasFailed = false;
+        defect = null;
+        List<Event> events = connection.receive(request, response);
+        if (connection.owns(response)) {
+            slots = response.slots();
+        }
+        return events;
+    }
+
+    /** Returns whether the caller waits for events. */
+    boolean isAwaited() {
+        return !tasks.isEmpty() || !reservations.isEmpty();
+    }
+
+    // Tasks
+
+    int taskCount() {
+        return tasks.size();
     }
 
     /** Returns how busy the member would be with one more task: 1 if each slot had one. */
@@ -101,7 +109,7 @@ final class MemberLink {
 
     /** Returns whether a task is here that other members were lost with. */
     boolean hasSuspect() {
-        return tasks.values().stream().anyMatch(task -> Cluster.isSuspect(task));
+        return tasks.values().stream().anyMatch(SentTask::isSuspect);
     }
 
     /** Returns whether a further task of {@code run} would wait, because slow ones have all slots. */
@@ -109,180 +117,115 @@ final class MemberLink {
         return run.stalled.contains(this) && runs.getOrDefault(run, 0) > 0;
     }
 
+    /** Sends a task, with the resources of {@link #hasResources} if it needs some. */
     void begin(SentTask task) {
         int siblings = runs.getOrDefault(task.run, 0);
         if (runs.put(task.run, siblings + 1) == null) {
-            commands.add(new Command.Open(task.run.id, task.run.settings, task.remainingNanos()), true);
+            connection.send(new Command.Open(task.run.id, task.run.settings, task.run.function, task.remainingNanos()));
         }
         task.link = this;
+        task.member = member;
         task.id = nextTask++;
         tasks.put(task.id, task);
-        boolean isUrgent = commands.unsent() >= (siblings - slots) / URGENT_PART;
-        commands.add(new Command.Begin(task.id, task.run.id, task.index, task.nextAttempt(), task.argument, task.observed), isUrgent);
+        Reservation held = resources.remove(task.run);
+        if (held != null) {
+            reservations.remove(held.id);
+        }
+        var begin = new Command.Begin(
+                task.id, task.run.id, task.index, task.nextAttempt(), held == null ? 0 : held.id, task.argument, task.observed);
+        if (connection.unsent() >= (siblings - slots) / URGENT_PART) {
+            connection.send(begin);
+        } else {
+            connection.enqueue(begin);
+        }
     }
 
     void cancel(SentTask task) {
-        commands.add(new Command.Cancel(task.id), true);
+        connection.send(new Command.Cancel(task.id));
     }
 
     void end(RemoteRun run) {
+        release(resources.remove(run));
         if (runs.remove(run) != null) {
-            commands.add(new Command.End(run.id), true);
+            connection.send(new Command.End(run.id));
         }
     }
 
-    @Nullable SentTask remove(long task) {
-        SentTask removed = tasks.remove(task);
-        if (removed != null) {
-            runs.computeIfPresent(removed.run, (_, count) -> count - 1);
+    /** The member has a task no more. */
+    SentTask remove(long id) {
+        SentTask task = tasks.remove(id);
+        if (task == null) {
+            throw new IllegalStateException(member + " has reported a task that it was not given");
         }
-        return removed;
+        task.link = null;
+        runs.computeIfPresent(task.run, (_, count) -> count - 1);
+        return task;
     }
 
-    // Requests
-
-    /**
-     * A request on its way.
-     *
-     * @param firstTask the first task that no earlier request has carried
-     */
-    record Outgoing(MemberLink link, long time, long firstTask, Request request) {}
-
-    private boolean isDue() {
-        if (failing) {
-            return false;
-        }
-        if (underWay.isEmpty()) {
-            return commands.unsent() > 0 || isMissingResponse || isAsked || !tasks.isEmpty() || state == State.UNKNOWN;
-        }
-        return commands.hasUrgent() && underWay.size() < MAX_REQUESTS;
-    }
-
-    /** Returns whether the calling thread should soon send the next request; false if none is due, or another thread is about to. */
-    boolean beginGathering() {
-        boolean begins = !isGathering && isDue();
-        isGathering |= begins;
-        return begins;
-    }
-
-    /** Returns the next request to send, or null if none is due. */
-    @Nullable Outgoing next(long now) {
-        isGathering = false;
-        if (!isDue()) {
-            return null;
-        }
-        long firstTask = firstUnsent;
-        CommandQueue.Batch batch = commands.take();
-        for (Command command : batch.commands()) {
-            if (command instanceof Command.Begin begin) {
-                firstUnsent = Math.max(firstUnsent, begin.task() + 1);
-            }
-        }
-        var request = new Outgoing(this, now, firstTask, new Request(caller, session, round, received, batch.first(), batch.commands()));
-        received = new ArrayList<>();
-        if (underWay.isEmpty() && !isMissingResponse) {
-            lastContact = now;
-        }
-        isAsked = false;
-        underWay.add(request);
-        return request;
-    }
-
-    /** Returns whether the response to {@code request} is awaited. */
-    boolean isCurrent(Outgoing request) {
-        return underWay.contains(request);
-    }
-
-    /** Takes a response, and returns its events; null if the member has lost the session. */
-    @Nullable List<Event> receive(Outgoing request, Response response, long now) {
-        underWay.remove(request);
-        isMissingResponse = false;
-        isIncompatible = false;
-        lastContact = now;
-        if (!response.known()) {
-            firstUnsent = Math.min(firstUnsent, request.firstTask); // the tasks that the request has carried have not begun
-            return underWay.isEmpty() ? null : List.of(); // the other response tells about its tasks
-        }
-        slots = response.slots();
-        state = slots > 0 ? State.USABLE : State.DRAINING;
-        commands.confirm(response.expected());
-        if (underWay.isEmpty()) {
-            commands.sendAgain();
-        }
-        if (!response.events().isEmpty()) {
-            received.add(response.number());
-        }
-        return response.events();
-    }
-
-    /** A response cannot be read. Returns whether the one before could. */
-    boolean setIncompatible() {
-        boolean isNew = !isIncompatible;
-        isIncompatible = true;
-        return isNew;
-    }
-
-    /** A request or its response was lost. */
-    void fail(long now) {
-        giveUpRequests();
-        failing = true;
-        failedAt = now;
-        commands.sendAgain();
-    }
-
-    /** Allows the next request after one that was lost, and gives up those that have taken too long. */
-    void retry(long now) {
-        failing = failing && state == State.UNKNOWN && now - failedAt < UNKNOWN_PAUSE_NANOS;
-        if (underWay.stream().anyMatch(request -> now - request.time >= RESPONSE_NANOS)) {
-            giveUpRequests(); // but not their commands, which may be large and still arrive: the next response tells
-        }
-    }
-
-    private void giveUpRequests() {
-        underWay.clear();
-        isMissingResponse = true;
-        round++;
-    }
-
-    /** Asks a member that has taken no new tasks whether it does now: it may have been restarted. */
-    void askIfDraining() {
-        isAsked = state == State.DRAINING;
-    }
-
-    /** Before {@code time} there was no run, so nothing was repeated. */
-    void expectContactFrom(long time) {
-        lastContact = time;
-    }
-
-    /** Returns when the member was last known to be there: now, if no answer is missing. */
-    long lastContact(long now) {
-        return underWay.isEmpty() && !isMissingResponse ? now : lastContact;
-    }
-
-    /** Returns whether an answer is missing since {@code time}. */
-    boolean isSilentSince(long time) {
-        return (!underWay.isEmpty() || isMissingResponse) && lastContact - time < 0;
-    }
-
-    /** Returns whether the member may have begun the task, which it has, or had when it was lost. */
-    boolean mayHaveBegun(SentTask task) {
-        return task.id < firstUnsent;
-    }
-
-    /** The member is lost. Returns its tasks; if it answers again, it is a new member. */
-    List<SentTask> reset(long newSession) {
+    /** The member is lost. Returns its tasks. */
+    List<SentTask> removeAll() {
         List<SentTask> lost = new ArrayList<>(tasks.values());
         lost.forEach(task -> task.link = null);
         tasks.clear();
-        runs.clear();
-        commands.clear();
-        received = new ArrayList<>();
-        underWay.clear();
-        isMissingResponse = false;
-        round = 0;
-        failing = false;
-        session = newSession;
-        state = State.UNKNOWN;
+        reservations.clear();
         return lost;
+    }
+
+    // Reservations
+
+    /**
+     * Returns whether the member has granted the resources for a further task of {@code run}; asks for them if it has a slot for one. A run
+     * has one reservation at a time here, so runs take turns.
+     */
+    boolean hasResources(RemoteRun run) {
+        Reservation next = resources.get(run);
+        if (next == null && offer != null && runs.getOrDefault(run, 0) < slots) {
+            resources.put(run, reserve(new Command.Reserve(nextReservation++, run.options.needsIn(offer), false)));
+        }
+        return next != null && next.isGranted;
+    }
+
+    /** Releases the resources that were granted when no task waited for them any more. */
+    void releaseUnusedResources() {
+        resources.values().removeIf(next -> next.isGranted && release(next));
+    }
+
+    /** Asks for the permit of a shared limit; a task that is at a member has it already. */
+    Reservation reservePermit(Need permit, SentTask task) {
+        return reserve(new Command.Reserve(nextReservation++, List.of(permit), task.link != null));
+    }
+
+    private Reservation reserve(Command.Reserve command) {
+        var reservation = new Reservation(this, command.reservation());
+        reservations.put(reservation.id, reservation);
+        connection.send(command);
+        return reservation;
+    }
+
+    /** Returns whether the member still has the reservation. */
+    boolean has(Reservation reservation) {
+        return reservation.link == this && reservations.containsKey(reservation.id);
+    }
+
+    void onGranted(long id) {
+        Reservation reservation = reservations.get(id);
+        if (reservation != null) { // or it was released meanwhile
+            reservation.isGranted = true;
+        }
+    }
+
+    /** Ends a reservation. Returns whether the member had it. */
+    boolean release(@Nullable Reservation reservation) {
+        boolean had = reservation != null && reservations.remove(reservation.id) != null;
+        if (reservation != null && had) {
+            connection.send(new Command.Release(reservation.id));
+        }
+        return had;
+    }
+
+    /** The lease has ended. The member may have reservations that arrived after that, so all are released. */
+    void onExpired() {
+        resources.clear();
+        List.copyOf(reservations.values()).forEach(this::release);
     }
 }

@@ -10,11 +10,14 @@ import dev.braid.internal.observe.TaskObservation;
 import dev.braid.internal.remote.SentTask.Answer;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.wire.Event;
+import dev.braid.internal.wire.MemoryShortage;
 import dev.braid.internal.wire.ObjectCodec;
 import dev.braid.internal.wire.Payload;
 import dev.braid.internal.wire.ThrownCodec;
 import java.io.IOException;
+import java.io.InvalidClassException;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The function of a remote run at the caller: sends each task to a member, and returns or throws what the member has answered. */
@@ -33,36 +36,64 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         TaskWorker worker = TaskWorker.requireCurrent();
         HedgeSource hedge = worker.execution().source() instanceof HedgeSource source ? source : null;
         long index = hedge == null ? worker.index() : hedge.taskIndex();
-        var task = new SentTask(run, index, ObjectCodec.writeTask(() -> run.label() + "/" + index, element), run.captureObservers());
+        Payload argument = ObjectCodec.writeTask(() -> run.label() + "/" + index, element);
+        var task = new SentTask(run, index, element.getClass(), ownerOf(element), argument, run.captureObservers());
         if (hedge != null) {
             task.sibling = run.addAttempt(task, hedge);
         }
-        run.cluster().send(task);
-        Answer answer = await(worker, task, hedge);
-        TaskObservation observation = worker.observation();
-        if (observation != null && answer instanceof Answer.Ended(_, String member)) {
-            observation.ranAt(member);
-        }
-        return switch (answer) {
-            case Answer.Ended(Event.Returned(_, _, Payload result), _) -> (R) read(task, result);
-            case Answer.Ended(Event.Threw(_, _, Payload thrown), String member) -> throw failure(task, thrown, member);
-            case Answer.Ended(Event event, _) -> throw new AssertionError(event);
-            case Answer.NotRun(String reason) -> {
-                worker.context().throwIfCancelled(); // the run may be over, though this thread has not been interrupted yet
-                throw new EngineException(task.name() + " " + reason);
-            }
-        };
-    }
-
-    private Answer await(TaskWorker worker, SentTask task, @Nullable HedgeSource hedge) throws InterruptedException {
         try {
-            return task.await(() -> cancel(worker, task, hedge != null));
+            run.cluster().send(task);
+            return (R) resultOf(worker, task, hedge != null);
         } finally {
-            worker.onWaited();
             if (hedge != null) {
                 run.removeAttempt(hedge);
             }
         }
+    }
+
+    private @Nullable String ownerOf(Object element) {
+        Function<Object, ? extends @Nullable Object> affinity = run.options.affinity();
+        Object key = affinity == null ? null : affinity.apply(element);
+        return key == null ? null : run.cluster().ownerOf(key);
+    }
+
+    /** Waits for the result. One of another version of its class is asked of another member, which may have the caller's. */
+    private @Nullable Object resultOf(TaskWorker worker, SentTask first, boolean hedged) throws InterruptedException {
+        Throwable unreadable = null;
+        for (SentTask task = first; ; ) {
+            switch (await(worker, task, hedged)) {
+                case Answer.Ended(Event.Returned(_, _, Payload result), MemberLink link) -> {
+                    try {
+                        return read(task, result);
+                    } catch (InvalidClassException | ClassNotFoundException | LinkageError e) {
+                        unreadable = e;
+                        worker.context().throwIfCancelled();
+                        task = task.again();
+                        run.cluster().sendElsewhere(task, link, "returns results that cannot be read here: " + e);
+                    }
+                }
+                case Answer.Ended(Event.Threw(_, _, Payload thrown), MemberLink link) -> throw failure(task, thrown, link.member);
+                case Answer.Ended(Event event, _) -> throw new AssertionError(event);
+                case Answer.NotRun(String reason) -> {
+                    worker.context().throwIfCancelled(); // the run may be over, though this thread has not been interrupted yet
+                    throw unreadable == null ? new EngineException(task.name() + " " + reason) : cannotRead(task, unreadable.toString(), unreadable);
+                }
+            }
+        }
+    }
+
+    private Answer await(TaskWorker worker, SentTask task, boolean hedged) throws InterruptedException {
+        Answer answer;
+        try {
+            answer = task.await(() -> cancel(worker, task, hedged));
+        } finally {
+            worker.onWaited();
+        }
+        TaskObservation observation = worker.observation();
+        if (observation != null && answer instanceof Answer.Ended(_, MemberLink link)) {
+            observation.ranAt(link.member);
+        }
+        return answer;
     }
 
     private void cancel(TaskWorker worker, SentTask task, boolean hedged) {
@@ -73,12 +104,20 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         }
     }
 
-    private @Nullable Object read(SentTask task, Payload result) {
+    private @Nullable Object read(SentTask task, Payload result) throws InvalidClassException, ClassNotFoundException {
         try {
             return codec.read(result);
-        } catch (IOException | ClassNotFoundException | LinkageError e) {
-            throw new EngineException("the result of " + task.name() + " cannot be read here: " + e, e);
+        } catch (InvalidClassException e) {
+            throw e;
+        } catch (IOException e) {
+            throw cannotRead(task, e.toString(), e);
+        } catch (OutOfMemoryError e) {
+            throw cannotRead(task, MemoryShortage.of(result), e);
         }
+    }
+
+    private static EngineException cannotRead(SentTask task, String reason, Throwable cause) {
+        return new EngineException("the result of " + task.name() + " cannot be read here: " + reason, cause);
     }
 
     private RuntimeException failure(SentTask task, Payload payload, String member) {

@@ -3,8 +3,10 @@ package dev.braid.internal.remote;
 import dev.braid.EngineException;
 import dev.braid.Propagator;
 import dev.braid.TaskFunction;
+import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.SafeText;
+import dev.braid.internal.member.ResourceContext;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.Policy;
 import dev.braid.internal.run.TaskInput;
@@ -27,12 +29,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Carries out the forms of a {@code FanOut} on a cluster: each is the local form with a function that sends its tasks.
- *
- * @param scopedValues return the scoped values that go along to tasks
- */
-public record RemoteForms(Policy policy, Cluster cluster, List<Supplier<? extends ScopedValue<?>>> scopedValues) {
+/** Carries out the forms of a {@code FanOut} on a cluster: each is the local form with a function that sends its tasks. */
+public record RemoteForms(Policy policy, Cluster cluster, RemoteOptions options) {
 
     /** A local form, with the tasks and the function of a run on a cluster. */
     @FunctionalInterface
@@ -79,15 +77,16 @@ public record RemoteForms(Policy policy, Cluster cluster, List<Supplier<? extend
      * Opens a run at the members; to be closed.
      *
      * @throws EngineException if the function, or what it finds in its thread, cannot be sent
+     * @throws IllegalStateException if its tasks would wait for resources or a shared limit while a task around the call holds some
      */
     public RemoteRun open(Serializable function) {
         Objects.requireNonNull(function, "function");
         FunctionCodec.FunctionBytes bytes = FunctionCodec.write(policy.label() + ": the function", function);
         FunctionCodec.FunctionBytes context = context();
         Duration taskTimeout = policy.attempts().timeout();
-        return cluster.open(policy, new RunSettings(
+        var settings = new RunSettings(
                 policy.label(),
-                bytes.bytes(),
+                holder(),
                 Stream.of(bytes, context).flatMap(part -> part.classes().stream()).distinct().toList(),
                 context.bytes(),
                 taskTimeout == null ? 0 : Durations.nanos(taskTimeout),
@@ -95,7 +94,22 @@ public record RemoteForms(Policy policy, Cluster cluster, List<Supplier<? extend
                 Durations.nanos(policy.cleanUpTime()),
                 policy.interrupts(),
                 policy.computing(),
-                policy.hasThreadPerTask()));
+                policy.hasThreadPerTask());
+        return cluster.open(policy, options, settings, bytes.bytes());
+    }
+
+    /** Returns which run holds resources or a shared limit while these tasks run. At most one does, so none waits for another. */
+    private String holder() {
+        String around = ResourceContext.holderAround(CurrentContext.node());
+        if (options.held().isEmpty()) {
+            return around;
+        }
+        String held = String.join(" and ", options.held());
+        if (!around.isEmpty()) {
+            throw new IllegalStateException(policy.label() + " needs " + held + ", and " + around + " around this call; if all tasks held"
+                    + " some and waited for more, none would ever end. Take them either in that task or in this call");
+        }
+        return "a task of " + policy.label() + " holds " + held;
     }
 
     /** Tries one element of each class, so that most problems are found before anything is sent. */
@@ -117,7 +131,7 @@ public record RemoteForms(Policy policy, Cluster cluster, List<Supplier<? extend
                     + " leave out withScopedValues, and name each with on(engine).withScopedValue(() -> Request.USER)");
         }
         List<SentValue> values = new ArrayList<>();
-        for (Supplier<? extends ScopedValue<?>> key : scopedValues) {
+        for (Supplier<? extends ScopedValue<?>> key : options.scopedValues()) {
             ScopedValue<?> value = key.get();
             if (value.isBound()) {
                 values.add(new SentValue(key, value.get()));

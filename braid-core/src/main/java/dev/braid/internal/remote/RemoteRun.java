@@ -11,6 +11,8 @@ import dev.braid.internal.wire.Payload;
 import dev.braid.internal.wire.RunSettings;
 import dev.braid.internal.wire.SentContext;
 import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +26,9 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
 
     private final Cluster cluster;
     final int id;
+    final RemoteOptions options;
     final RunSettings settings;
+    final Payload function;
     private final Policy policy;
 
     /** Gives the tasks; written once, before the run begins. */
@@ -45,12 +49,19 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     final CapacityEstimator capacity = new CapacityEstimator();
     final Map<MemberLink, String> refusals = new LinkedHashMap<>(); // why members cannot run it
     final Set<MemberLink> stalled = new HashSet<>(); // members that have returned tasks, and have not ended one since
+    final List<String> unconfirmed = new ArrayList<>(); // cancelled tasks that are not awaited any more, for the log
+    private final Map<Pairing, Boolean> doubted = new HashMap<>(); // true while the doubt lasts
 
-    RemoteRun(Cluster cluster, int id, Policy policy, RunSettings settings) {
+    /** A member, and the class of elements that it could not run. */
+    private record Pairing(MemberLink link, Class<?> type) {}
+
+    RemoteRun(Cluster cluster, int id, Policy policy, RemoteOptions options, RunSettings settings, Payload function) {
         this.cluster = cluster;
         this.id = id;
         this.policy = policy;
+        this.options = options;
         this.settings = settings;
+        this.function = function;
     }
 
     String label() {
@@ -103,6 +114,27 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     /** An attempt of a hedged task has ended. */
     void removeAttempt(HedgeSource hedge) {
         firstAttempts.remove(hedge);
+    }
+
+    /** A member could not run {@code task}, so tasks like it prefer others. Returns whether that is news. */
+    boolean doubt(MemberLink link, SentTask task) {
+        return doubted.put(new Pairing(link, task.type), true) == null;
+    }
+
+    /** Ends a {@link #doubt}. */
+    void trust(MemberLink link, SentTask task) {
+        doubted.replace(new Pairing(link, task.type), false);
+    }
+
+    boolean doubts(MemberLink link, SentTask task) {
+        return !doubted.isEmpty() && doubted.getOrDefault(new Pairing(link, task.type), false);
+    }
+
+    /** A member is lost. It may come back with other classes. */
+    void forget(MemberLink link) {
+        refusals.remove(link);
+        stalled.remove(link);
+        doubted.keySet().removeIf(pairing -> pairing.link == link);
     }
 
     /** Ends the run at all members. Does not block. */

@@ -3,10 +3,13 @@ package dev.braid.internal.remote;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Waiter;
+import dev.braid.internal.host.Timer;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.Payload;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +20,19 @@ final class SentTask {
     sealed interface Answer {
 
         /** A member has returned a result or an exception. */
-        record Ended(Event event, String member) implements Answer {}
+        record Ended(Event event, MemberLink link) implements Answer {}
 
         /** No member will run the task; {@code reason} is null if it was cancelled, and otherwise continues a sentence that begins with the task. */
         record NotRun(@Nullable String reason) implements Answer {}
     }
 
+    /** After how many lost members a task is a suspect; see {@link Dispatcher}. */
+    private static final int SUSPECT_LOSSES = 2;
+
     final RemoteRun run;
     final long index;
+    final Class<?> type; // of the element
+    final @Nullable String owner; // the member that has its data
     final Payload argument;
     final Payload observed; // what observers have captured for the function
     private final ContextNode context = CurrentContext.node();
@@ -35,24 +43,43 @@ final class SentTask {
 
     // All guarded by the cluster; the volatile one is also read by reports.
     @Nullable SentTask sibling; // the other attempt of a hedged task, which runs elsewhere if possible
-    volatile @Nullable MemberLink link; // the member that has the task
+    @Nullable MemberLink link; // the member that has the task
+    volatile @Nullable String member; // the same, or the member that had it when its deadline passed
     long id; // at that member
     boolean cancelled;
+    boolean isCompleted;
+    final Map<MemberLink, String> refusals = new HashMap<>(0); // why members cannot run it
     final List<String> lostMembers = new ArrayList<>(0); // those that were lost while they had the task
-    int unfinished; // how many others have begun the task and left in order
+    int unfinished; // how many others have begun the task without an end that counts
 
     /** Creates an attempt of the calling task. */
-    SentTask(RemoteRun run, long index, Payload argument, Payload observed) {
+    SentTask(RemoteRun run, long index, Class<?> type, @Nullable String owner, Payload argument, Payload observed) {
         this.run = run;
         this.index = index;
+        this.type = type;
+        this.owner = owner;
         this.argument = argument;
         this.observed = observed;
         waiter.setPlace(this::place);
     }
 
+    /** Returns the next attempt of a task that has ended with a result that cannot be used. */
+    SentTask again() {
+        var next = new SentTask(run, index, type, owner, argument, observed);
+        next.sibling = sibling;
+        next.refusals.putAll(refusals);
+        next.lostMembers.addAll(lostMembers);
+        next.unfinished = unfinished + 1;
+        return next;
+    }
+
+    boolean isSuspect() {
+        return lostMembers.size() >= SUSPECT_LOSSES;
+    }
+
     private String place() {
-        MemberLink current = link;
-        return current == null ? "waiting for a member" : "at " + current.member;
+        String current = member;
+        return current == null ? "waiting for a member" : "at " + current;
     }
 
     String name() {
@@ -79,7 +106,7 @@ final class SentTask {
 
     /**
      * Waits for the answer. If the task is cancelled meanwhile, {@code cancel} is called, and the wait goes on until the member has
-     * confirmed that the task has ended.
+     * confirmed that the task has ended, or the join time-out has passed.
      *
      * @throws InterruptedException if the task was cancelled by an interrupt before it began
      * @throws dev.braid.CancelledException if the task was cancelled otherwise before it began
@@ -89,13 +116,26 @@ final class SentTask {
             waiter.await();
         } catch (Throwable thrown) {
             cancel.run();
-            Answer ended = awaitEnd();
+            Answer ended = awaitCancelled();
             if (ended instanceof Answer.NotRun) {
                 throw thrown;
             }
             return ended;
         }
         return awaitEnd();
+    }
+
+    private Answer awaitCancelled() {
+        long timeout = run.options.joinTimeoutNanos();
+        if (timeout < 0) {
+            return awaitEnd();
+        }
+        Timer timer = context.host().schedule(timeout, () -> run.cluster().stopWaiting(this));
+        try {
+            return awaitEnd();
+        } finally {
+            timer.cancel();
+        }
     }
 
     private Answer awaitEnd() {

@@ -2,6 +2,7 @@ package dev.braid.internal.remote;
 
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** The way to the members of a cluster. */
 public interface Transport {
@@ -11,4 +12,7 @@ public interface Transport {
 
     /** Sends a request to a member and returns its response. Does not block. */
     CompletionStage<byte[]> send(String member, byte[] request);
+
+    /** Returns the member that owns the data of {@code key}; null if it is unknown. May block. */
+    @Nullable String ownerOf(Object key);
 }

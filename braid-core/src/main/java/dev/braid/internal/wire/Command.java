@@ -3,16 +3,29 @@ package dev.braid.internal.wire;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.List;
 
 /** What a caller tells a member. A member carries out the commands of one caller in order, each once. */
-public sealed interface Command {
+public sealed interface Command extends Message {
 
     /**
      * Opens a run, before the first of its tasks.
      *
+     * @param function the function as bytes of {@link ObjectCodec}
      * @param remainingNanos the time until the deadline; negative if there is none
      */
-    record Open(int run, RunSettings settings, long remainingNanos) implements Command {}
+    record Open(int run, RunSettings settings, Payload function, long remainingNanos) implements Command {
+
+        @Override
+        public Payload payload() {
+            return function;
+        }
+
+        @Override
+        public Open with(Payload payload) {
+            return new Open(run, settings, payload, remainingNanos);
+        }
+    }
 
     /**
      * Runs a task.
@@ -20,9 +33,26 @@ public sealed interface Command {
      * @param task identifies the task among those of this caller at this member
      * @param index the index of the task in its run
      * @param attempt how many members have begun this task, this one included
+     * @param reservation has the resources of the task, and ends with it; 0 if the task needs none
      * @param observed what observers have captured for the function: a {@link SentContext} as bytes; empty if nothing
      */
-    record Begin(long task, int run, long index, int attempt, Payload argument, Payload observed) implements Command {}
+    record Begin(long task, int run, long index, int attempt, long reservation, Payload argument, Payload observed) implements Command {
+
+        @Override
+        public Payload payload() {
+            return argument;
+        }
+
+        @Override
+        public Begin with(Payload payload) {
+            return new Begin(task, run, index, attempt, reservation, payload, observed);
+        }
+
+        @Override
+        public long size() {
+            return Command.super.size() + observed.size();
+        }
+    }
 
     /** Cancels a task. */
     record Cancel(long task) implements Command {}
@@ -30,29 +60,34 @@ public sealed interface Command {
     /** Ends a run. Cancels its tasks, if it has any. */
     record End(int run) implements Command {}
 
-    /** Returns about how many bytes it takes. */
-    default int size() {
-        return switch (this) {
-            case Open open -> 128 + open.settings().function().size() + open.settings().context().size();
-            case Begin begin -> 32 + begin.argument().size() + begin.observed().size();
-            default -> 16;
-        };
-    }
+    /**
+     * Asks for all of {@code needs} at once. {@link Event.Granted} follows when it is this reservation's turn.
+     *
+     * @param reservation identifies it among those of this caller at this member; from 1 on
+     * @param isInUse whether a running task has the needs already, from another member, so that they count at once
+     */
+    record Reserve(long reservation, List<Need> needs, boolean isInUse) implements Command {}
 
+    /** Ends a reservation, granted or not. */
+    record Release(long reservation) implements Command {}
+
+    @Override
     default void write(DataOutput out) throws IOException {
         switch (this) {
-            case Open(int run, RunSettings settings, long remainingNanos) -> {
+            case Open(int run, RunSettings settings, Payload function, long remainingNanos) -> {
                 out.writeByte(0);
                 out.writeInt(run);
                 settings.write(out);
+                function.write(out);
                 out.writeLong(remainingNanos);
             }
-            case Begin(long task, int run, long index, int attempt, Payload argument, Payload observed) -> {
+            case Begin(long task, int run, long index, int attempt, long reservation, Payload argument, Payload observed) -> {
                 out.writeByte(1);
                 out.writeLong(task);
                 out.writeInt(run);
                 out.writeLong(index);
                 out.writeInt(attempt);
+                out.writeLong(reservation);
                 argument.write(out);
                 observed.write(out);
             }
@@ -64,17 +99,30 @@ public sealed interface Command {
                 out.writeByte(3);
                 out.writeInt(run);
             }
+            case Reserve(long reservation, List<Need> needs, boolean isInUse) -> {
+                out.writeByte(4);
+                out.writeLong(reservation);
+                out.writeInt(needs.size());
+                for (Need need : needs) {
+                    need.write(out);
+                }
+                out.writeBoolean(isInUse);
+            }
+            case Release(long reservation) -> {
+                out.writeByte(5);
+                out.writeLong(reservation);
+            }
         }
     }
 
-    static Command read(DataInput in) throws IOException {
-        byte kind = in.readByte();
+    static Command read(byte kind, DataInput in) throws IOException {
         return switch (kind) {
-            case 0 -> new Open(in.readInt(), RunSettings.read(in), in.readLong());
-            case 1 -> new Begin(
-                    in.readLong(), in.readInt(), in.readLong(), in.readInt(), Payload.read(in), Payload.read(in));
+            case 0 -> new Open(in.readInt(), RunSettings.read(in), Payload.read(in), in.readLong());
+            case 1 -> new Begin(in.readLong(), in.readInt(), in.readLong(), in.readInt(), in.readLong(), Payload.read(in), Payload.read(in));
             case 2 -> new Cancel(in.readLong());
             case 3 -> new End(in.readInt());
+            case 4 -> new Reserve(in.readLong(), Frames.readList(in, Need::read), in.readBoolean());
+            case 5 -> new Release(in.readLong());
             default -> throw new IOException("no command has the number " + kind);
         };
     }

@@ -3,24 +3,42 @@ package dev.braid.internal.wire;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 
-/** What a member tells a caller. A caller may receive an event twice. */
-public sealed interface Event {
+/** What a member tells a caller. A caller receives the events of one member in order, each once. */
+public sealed interface Event extends Message {
+
+    /** The first event of each session: the tags of the member, and how much it has of each resource. */
+    record Offer(Set<String> tags, Map<String, Long> resources) implements Event {}
 
     /**
      * A task has returned.
      *
      * @param nanos how long the function took
-     * @param result the result, as bytes of {@link ObjectCodec}
+     * @param payload the result, as bytes of {@link ObjectCodec}
      */
-    record Returned(long task, long nanos, Payload result) implements Event {}
+    record Returned(long task, long nanos, Payload payload) implements Event {
+
+        @Override
+        public Returned with(Payload result) {
+            return new Returned(task, nanos, result);
+        }
+    }
 
     /**
      * A task has thrown.
      *
-     * @param thrown the exception, as bytes of {@link ThrownCodec}
+     * @param payload the exception, as bytes of {@link ThrownCodec}
      */
-    record Threw(long task, long nanos, Payload thrown) implements Event {}
+    record Threw(long task, long nanos, Payload payload) implements Event {
+
+        @Override
+        public Threw with(Payload thrown) {
+            return new Threw(task, nanos, thrown);
+        }
+    }
 
     /**
      * A task was cancelled before it began, or will not end at this member.
@@ -30,22 +48,26 @@ public sealed interface Event {
     record Unfinished(long task, boolean begun) implements Event {}
 
     /**
-     * The member can run no further tasks of a run. It returns those that it has.
+     * The member cannot read the element of a task.
      *
      * @param reason continues a sentence that begins with the member
      */
-    record Refused(int run, String reason) implements Event {}
+    record TaskRefused(long task, String reason) implements Event {}
 
-    /** Returns about how many bytes it takes. */
-    default int size() {
-        return switch (this) {
-            case Returned returned -> 32 + returned.result().size();
-            case Threw threw -> 32 + threw.thrown().size();
-            case Unfinished _ -> 16;
-            case Refused refused -> 32 + refused.reason().length();
-        };
-    }
+    /**
+     * The member cannot read the function of a run. It returns the tasks that it has.
+     *
+     * @param reason continues a sentence that begins with the member
+     */
+    record RunRefused(int run, String reason) implements Event {}
 
+    /** A reservation has its needs. */
+    record Granted(long reservation) implements Event {}
+
+    /** The lease of the caller has ended, and with it the reservations that belong to no task. */
+    record Expired() implements Event {}
+
+    @Override
     default void write(DataOutput out) throws IOException {
         switch (this) {
             case Returned(long task, long nanos, Payload result) -> {
@@ -65,22 +87,55 @@ public sealed interface Event {
                 out.writeLong(task);
                 out.writeBoolean(begun);
             }
-            case Refused(int run, String reason) -> {
+            case RunRefused(int run, String reason) -> {
                 out.writeByte(3);
                 out.writeInt(run);
                 Frames.writeText(out, reason);
             }
+            case TaskRefused(long task, String reason) -> {
+                out.writeByte(4);
+                out.writeLong(task);
+                Frames.writeText(out, reason);
+            }
+            case Granted(long reservation) -> {
+                out.writeByte(5);
+                out.writeLong(reservation);
+            }
+            case Expired() -> out.writeByte(6);
+            case Offer(Set<String> tags, Map<String, Long> resources) -> {
+                out.writeByte(7);
+                out.writeInt(tags.size());
+                for (String tag : tags) {
+                    Frames.writeText(out, tag);
+                }
+                out.writeInt(resources.size());
+                for (Map.Entry<String, Long> resource : resources.entrySet()) {
+                    Frames.writeText(out, resource.getKey());
+                    out.writeLong(resource.getValue());
+                }
+            }
         }
     }
 
-    static Event read(DataInput in) throws IOException {
-        byte kind = in.readByte();
+    static Event read(byte kind, DataInput in) throws IOException {
         return switch (kind) {
             case 0 -> new Returned(in.readLong(), in.readLong(), Payload.read(in));
             case 1 -> new Threw(in.readLong(), in.readLong(), Payload.read(in));
             case 2 -> new Unfinished(in.readLong(), in.readBoolean());
-            case 3 -> new Refused(in.readInt(), Frames.readText(in));
+            case 3 -> new RunRefused(in.readInt(), Frames.readText(in));
+            case 4 -> new TaskRefused(in.readLong(), Frames.readText(in));
+            case 5 -> new Granted(in.readLong());
+            case 6 -> new Expired();
+            case 7 -> new Offer(Set.copyOf(Frames.readList(in, Frames::readText)), readResources(in));
             default -> throw new IOException("no event has the number " + kind);
         };
+    }
+
+    private static Map<String, Long> readResources(DataInput in) throws IOException {
+        Map<String, Long> resources = new HashMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            resources.put(Frames.readText(in), in.readLong());
+        }
+        return resources;
     }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 final class Frames {
 
     /** To be raised with each change of what is written. */
-    static final byte VERSION = 1;
+    static final byte VERSION = 2;
 
     private static final int MAX_BYTES = 1 << 30;
 

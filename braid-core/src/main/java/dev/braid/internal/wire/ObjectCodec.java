@@ -1,12 +1,14 @@
 package dev.braid.internal.wire;
 
 import dev.braid.EngineException;
+import dev.braid.internal.host.BraidLog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectStreamClass;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -87,6 +89,10 @@ public final class ObjectCodec {
                     "the result of " + task.get() + " cannot be sent to the caller: "
                             + UnserializablePart.describe(Objects.requireNonNull(result), e),
                     e);
+        } catch (OutOfMemoryError e) {
+            String text = "the result of " + task.get() + " cannot be sent to the caller: " + MemoryShortage.ofObject(result);
+            BraidLog.log(Level.WARNING, text, null); // the heap of this machine is the reason
+            throw new EngineException(text, e);
         }
     }
 
@@ -96,6 +102,8 @@ public final class ObjectCodec {
             return write(element);
         } catch (IOException | RuntimeException e) {
             throw new EngineException(task.get() + " cannot be sent to other machines: " + UnserializablePart.describe(element, e), e);
+        } catch (OutOfMemoryError e) {
+            throw new EngineException(task.get() + " cannot be sent to other machines: " + MemoryShortage.ofObject(element), e);
         }
     }
 

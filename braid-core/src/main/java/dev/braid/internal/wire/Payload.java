@@ -13,26 +13,40 @@ public final class Payload {
     public static final Payload EMPTY = new Payload(new byte[0]);
 
     private final byte[] bytes;
+    private final int size;
 
     /** Creates a payload of {@code bytes}, which must not change any more. */
     Payload(byte[] bytes) {
+        this(bytes, bytes.length);
+    }
+
+    private Payload(byte[] bytes, int size) {
         this.bytes = bytes;
+        this.size = size;
+    }
+
+    /** Returns a stand-in for a payload that the heap had no room for. Reading it throws an {@link OutOfMemoryError}. */
+    static Payload dropped(int size) {
+        return new Payload(EMPTY.bytes, size);
     }
 
     public int size() {
-        return bytes.length;
+        return size;
     }
 
     public boolean isEmpty() {
-        return bytes.length == 0;
+        return size == 0;
     }
 
     byte[] all() {
+        if (bytes.length < size) {
+            throw new OutOfMemoryError("no room for " + size + " bytes from another machine");
+        }
         return bytes;
     }
 
     byte tag() {
-        return bytes[0];
+        return all()[0];
     }
 
     /** Returns the bytes after the tag. */

@@ -1,40 +1,32 @@
 package dev.braid.internal.wire;
 
-import java.util.List;
-
 /**
- * A message of a caller to a member, which answers each with a {@link Response}. Either may be lost, and requests may overtake each other.
- * So commands are numbered, and the member carries out each once and in order; responses are numbered, and the member repeats their events
- * until the caller has received them.
+ * Goes from a caller to a member, which answers each with a {@link Response}. Either may be lost, late or repeated, so the commands and events
+ * in them pass through an {@link Outbox} and an {@link Inbox}.
  *
  * @param caller identifies the caller
  * @param session grows when the caller has given the member up, and its tasks run elsewhere. The member then cancels those that it has
- * @param round grows when the caller has given up earlier requests. The member then repeats the events of unconfirmed responses, and gives
- *     none to requests of earlier rounds
- * @param received the numbers of the responses that the caller has received since its last request
- * @param first the number of the first command, from 1; 0 in the request that begins the session, which has none
+ * @param token as in the responses of this session; 0 before the first, which asks the member to begin the session
+ * @param contact since when the caller waits for a response, on the clock of the member. The lease counts from then
+ * @param isAlone whether the caller waits for no other response, so that the events that it lacks are lost
+ * @param expected the number of the next event; the caller has all before it
  */
-public record Request(long caller, long session, int round, List<Integer> received, long first, List<Command> commands) {
+public record Request(long caller, long session, long token, long contact, boolean isAlone, long expected, Batch commands) {
 
     public byte[] toBytes() {
         return Frames.write(out -> {
             out.writeLong(caller);
             out.writeLong(session);
-            out.writeInt(round);
-            out.writeInt(received.size());
-            for (int number : received) {
-                out.writeInt(number);
-            }
-            out.writeLong(first);
-            out.writeInt(commands.size());
-            for (Command command : commands) {
-                command.write(out);
-            }
+            out.writeLong(token);
+            out.writeLong(contact);
+            out.writeBoolean(isAlone);
+            out.writeLong(expected);
+            commands.write(out);
         });
     }
 
     /**
-     * Reads a message.
+     * Reads a request.
      *
      * @throws IncompatibleException if {@code bytes} come from another version of Braid
      */
@@ -42,11 +34,6 @@ public record Request(long caller, long session, int round, List<Integer> receiv
         return Frames.read(
                 bytes,
                 in -> new Request(
-                        in.readLong(),
-                        in.readLong(),
-                        in.readInt(),
-                        Frames.readList(in, part -> part.readInt()),
-                        in.readLong(),
-                        Frames.readList(in, Command::read)));
+                        in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readBoolean(), in.readLong(), Batch.read(in, Command::read)));
     }
 }

@@ -1,16 +1,21 @@
 package dev.braid.internal.wire;
 
-import java.util.List;
-
 /**
  * A member's answer to a {@link Request}.
  *
+ * @param token tells this session from one with the same number that a late request has begun after a restart; positive. Otherwise that of
+ *     {@link #NO_SESSION} or {@link #FAILED}
+ * @param time the clock of the member
  * @param slots how many tasks of one run the member runs at once; 0 if it takes no new tasks
- * @param known whether the member knows the session; if not, it has none of the caller's tasks
  * @param expected the number of the next command; the member has carried out all before it
- * @param number the number of this response
  */
-public record Response(int slots, boolean known, long expected, int number, List<Event> events) {
+public record Response(long token, long time, int slots, long expected, Batch events) {
+
+    /** The member does not know the session, and has none of the caller's tasks. */
+    public static final Response NO_SESSION = new Response(0, 0, 0, 0, Batch.EMPTY);
+
+    /** The member could not answer, for lack of memory. The request counts as lost. */
+    public static final Response FAILED = new Response(-1, 0, 0, 0, Batch.EMPTY);
 
     /** Returns an answer to a caller with another version of Braid: it can read the version of this one. */
     public static byte[] ofOtherVersion() {
@@ -19,25 +24,20 @@ public record Response(int slots, boolean known, long expected, int number, List
 
     public byte[] toBytes() {
         return Frames.write(out -> {
+            out.writeLong(token);
+            out.writeLong(time);
             out.writeInt(slots);
-            out.writeBoolean(known);
             out.writeLong(expected);
-            out.writeInt(number);
-            out.writeInt(events.size());
-            for (Event event : events) {
-                event.write(out);
-            }
+            events.write(out);
         });
     }
 
     /**
-     * Reads a message.
+     * Reads a response.
      *
      * @throws IncompatibleException if {@code bytes} come from another version of Braid
      */
     public static Response of(byte[] bytes) {
-        return Frames.read(
-                bytes,
-                in -> new Response(in.readInt(), in.readBoolean(), in.readLong(), in.readInt(), Frames.readList(in, Event::read)));
+        return Frames.read(bytes, in -> new Response(in.readLong(), in.readLong(), in.readInt(), in.readLong(), Batch.read(in, Event::read)));
     }
 }

@@ -9,14 +9,14 @@ import java.util.List;
  * The part of a run that its members need.
  *
  * @param label the name of the run
- * @param function the function as bytes of {@link ObjectCodec}
+ * @param holder says which run holds resources or a shared limit while these tasks run, this one or one around it; empty if none does
  * @param classes the classes whose lambdas the function needs
  * @param context the {@link SentContext}, as bytes; empty if nothing goes along
  * @param taskTimeoutNanos the time-out of each attempt; 0 for none
  */
 public record RunSettings(
         String label,
-        Payload function,
+        String holder,
         List<ClassVersion> classes,
         Payload context,
         long taskTimeoutNanos,
@@ -28,7 +28,7 @@ public record RunSettings(
 
     void write(DataOutput out) throws IOException {
         Frames.writeText(out, label);
-        function.write(out);
+        Frames.writeText(out, holder);
         out.writeInt(classes.size());
         for (ClassVersion version : classes) {
             Frames.writeText(out, version.name());
@@ -46,7 +46,7 @@ public record RunSettings(
     static RunSettings read(DataInput in) throws IOException {
         return new RunSettings(
                 Frames.readText(in),
-                Payload.read(in),
+                Frames.readText(in),
                 Frames.readList(in, part -> new ClassVersion(Frames.readText(part), part.readLong())),
                 Payload.read(in),
                 in.readLong(),

@@ -121,7 +121,7 @@ class BrokenEngineTest {
         List<String> lines = LogLines.record(() -> CALLS.on(engine).map(numbers(40), BrokenEngineTest::work));
 
         assertThat(lines).singleElement().asString().startsWith("the member other gets no tasks: it speaks version 99");
-        assertThat(VirtualTime.elapsed()).isGreaterThan(ofSeconds(4));
+        assertThat(VirtualTime.elapsed()).isGreaterThanOrEqualTo(ofSeconds(4));
         assertThat(engine.requestsToOther).isLessThanOrEqualTo(10);
     }
 

@@ -1,0 +1,149 @@
+package dev.braid.internal.member;
+
+import dev.braid.internal.host.Timer;
+import dev.braid.internal.wire.Event;
+import dev.braid.internal.wire.Outbox;
+import dev.braid.internal.wire.Request;
+import dev.braid.internal.wire.Response;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers the requests of one caller with the events for it.
+ *
+ * <p>A request is held until the caller has nothing to wait for, or until shortly after the end of a task, so that one response tells of
+ * several ends. Only the newest request is held, so a caller can send commands at any time, and needs at most two requests at once.
+ *
+ * <p>Methods return an action that sends the responses that are due. It is to be run without any lock, since the engine may call back at once.
+ */
+final class Responder {
+
+    static final Runnable NOTHING = () -> {};
+
+    /** The longest time that a request is held. */
+    static final long HOLD_NANOS = 100_000_000;
+
+    /** How long a response waits for further tasks to end after the first. */
+    private static final long FLUSH_NANOS = 2_000_000;
+
+    /** The same if so many tasks are here that the caller need not send more soon. */
+    private static final long LATE_FLUSH_NANOS = 10_000_000;
+
+    private final MemberNode member;
+    private final long token;
+
+    // All guarded by this.
+    private final Outbox events = new Outbox();
+    private boolean hasUrgent; // whether an unsent event should not wait for others
+    private boolean hasAddedEnd; // since all events were last confirmed
+    private long expected; // the number of the next command
+    private int pending; // how many tasks and reservations the caller has here
+    private @Nullable HeldRequest held;
+
+    /** A request without an answer. */
+    private static final class HeldRequest {
+
+        final CompletableFuture<byte[]> answer;
+        @Nullable Timer hold;
+        @Nullable Timer flush;
+
+        HeldRequest(CompletableFuture<byte[]> answer) {
+            this.answer = answer;
+        }
+    }
+
+    Responder(MemberNode member, long token) {
+        this.member = member;
+        this.token = token;
+        events.add(member.offer());
+    }
+
+    /** Holds a request, after its commands were carried out, in place of an earlier one. */
+    synchronized Runnable hold(Request request, long nextCommand, CompletableFuture<byte[]> answer) {
+        expected = Math.max(expected, nextCommand);
+        events.confirm(request.expected());
+        hasAddedEnd &= !events.isEmpty();
+        Runnable earlier = answerHeld();
+        if (request.isAlone()) {
+            events.sendAgain(); // nobody waits for the earlier one either
+        }
+        var next = new HeldRequest(answer);
+        held = next;
+        Runnable now = request.commands().fillsWindow() ? answerHeld() : answerIfDue();
+        if (held == next) {
+            next.hold = member.host().schedule(HOLD_NANOS, () -> answerLate(next).run());
+        }
+        return () -> {
+            earlier.run();
+            now.run();
+        };
+    }
+
+    synchronized void setPending(int count) {
+        pending = count;
+    }
+
+    /** Adds the end of a task, which may wait for others. Adds nothing if the heap is full. */
+    synchronized void addEnd(Event event) {
+        events.add(event);
+        hasAddedEnd = true;
+    }
+
+    /** Adds an event that waits for no other. */
+    synchronized Runnable report(Event event) {
+        events.add(event);
+        hasUrgent = true;
+        return answerIfDue();
+    }
+
+    /** Returns whether the caller may lack the end of a task. */
+    synchronized boolean hasUnconfirmedEnd() {
+        return hasAddedEnd;
+    }
+
+    synchronized Runnable answerIfDue() {
+        HeldRequest request = held;
+        if (request == null) {
+            return NOTHING;
+        }
+        if (pending == 0 || (events.canSend() && (hasUrgent || events.isFull()))) {
+            return answerHeld();
+        }
+        if (events.unsent() > 0 && request.flush == null) {
+            boolean many = pending > 2 * member.slots();
+            request.flush = member.host().schedule(many ? LATE_FLUSH_NANOS : FLUSH_NANOS, () -> answerLate(request).run());
+        }
+        return NOTHING;
+    }
+
+    private synchronized Runnable answerLate(HeldRequest request) {
+        return held == request ? answerHeld() : NOTHING;
+    }
+
+    private Runnable answerHeld() {
+        HeldRequest request = held;
+        if (request == null) {
+            return NOTHING;
+        }
+        held = null;
+        cancel(request.hold);
+        cancel(request.flush);
+        var response = new Response(token, member.host().nanoTime(), member.openSlots(), expected, events.take());
+        hasUrgent &= events.unsent() > 0;
+        return () -> request.answer.complete(toBytes(response));
+    }
+
+    private byte[] toBytes(Response response) {
+        try {
+            return response.toBytes();
+        } catch (OutOfMemoryError e) {
+            return member.onFailure(e); // the events are repeated
+        }
+    }
+
+    private static void cancel(@Nullable Timer timer) {
+        if (timer != null) {
+            timer.cancel();
+        }
+    }
+}

@@ -1,0 +1,232 @@
+package dev.braid.internal.remote;
+
+import dev.braid.internal.context.SafeText;
+import dev.braid.internal.remote.SentTask.Answer;
+import dev.braid.internal.wire.Event;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives each task to the member that has the fewest for its slots, among those that suit it best, and keeps the tasks that must wait for one.
+ * Guarded by the {@link Cluster}.
+ *
+ * <p>A task that was at several lost members may be the reason. From the second loss on it is a suspect: no member has two of them, so that
+ * only the guilty one reaches {@link #MAX_LOSSES}.
+ */
+final class Dispatcher {
+
+    /** How long tasks wait for a member if there is none. */
+    private static final long PATIENCE_NANOS = 10_000_000_000L;
+
+    /** With how many lost members a task is given up. */
+    private static final int MAX_LOSSES = 3;
+
+    /** How long tasks are kept for a member that has not answered yet. The first answer of a JVM may take a second. */
+    private static final long FIRST_ANSWER_NANOS = 2_000_000_000;
+
+    /** How well a member suits a task, the best first. */
+    private enum Fit {
+
+        /** It has the data of the task. */
+        OWNER,
+        GOOD,
+
+        /** It could not read an element like this one, or the caller could not read its result. */
+        DOUBTFUL,
+        NONE
+    }
+
+    private final Collection<MemberLink> links;
+    private final AwakeClock clock;
+    private final SharedPermits permits;
+    private Set<SentTask> waiting = new LinkedHashSet<>(); // tasks without a member
+
+    /** What the engine threw since the last response, for messages. */
+    @Nullable Throwable lastProblem;
+
+    Dispatcher(Collection<MemberLink> links, AwakeClock clock) {
+        this.links = links;
+        this.clock = clock;
+        this.permits = new SharedPermits(links, clock);
+    }
+
+    // Placing
+
+    /** Gives the task to a member, or has it wait for one. */
+    void place(SentTask task, Changes changes) {
+        if (task.cancelled || task.run.over) {
+            complete(task, new Answer.NotRun(null), changes);
+            return;
+        }
+        if (task.remainingNanos() == 0) {
+            waiting.add(task); // until its own deadline cancels it, in a moment
+            return;
+        }
+        task.member = null;
+        Fit best = Fit.NONE;
+        for (MemberLink link : links) {
+            Fit fit = fit(link, task);
+            best = fit.compareTo(best) < 0 ? fit : best;
+        }
+        String reason = best == Fit.NONE ? reasonAgainst(task) : null;
+        if (reason != null) {
+            task.refusals.keySet().forEach(link -> task.run.trust(link, task)); // this task is the odd one
+            complete(task, new Answer.NotRun(reason), changes);
+            return;
+        }
+        MemberLink link = best != Fit.NONE && permits.acquire(task, changes) ? choose(task, best, changes) : null;
+        if (link == null || (best != Fit.OWNER && isKeptForNewMember(task, link))) {
+            waiting.add(task);
+        } else {
+            link.begin(task);
+            changes.touch(link);
+        }
+    }
+
+    private static Fit fit(MemberLink link, SentTask task) {
+        if (!link.serves(task.run) || task.refusals.containsKey(link)) {
+            return Fit.NONE;
+        }
+        if (task.run.doubts(link, task)) {
+            return Fit.DOUBTFUL;
+        }
+        return link.member.equals(task.owner) && !isBeside(link, task) && !link.connection.isMissingResponse() ? Fit.OWNER : Fit.GOOD;
+    }
+
+    private static boolean isBeside(MemberLink link, SentTask task) {
+        SentTask sibling = task.sibling;
+        return sibling != null && sibling.link == link;
+    }
+
+    private @Nullable MemberLink choose(SentTask task, Fit fit, Changes changes) {
+        MemberLink best = null;
+        for (MemberLink link : links) {
+            if (fit(link, task) == fit && hasRoom(link, task, changes) && (best == null || cost(link, task) < cost(best, task))) {
+                best = link;
+            }
+        }
+        return best;
+    }
+
+    /** A task that needs resources asks all members that suit it, and goes to the first that grants them. */
+    private static boolean hasRoom(MemberLink link, SentTask task, Changes changes) {
+        if (link.isStalled(task.run) || (task.isSuspect() && link.hasSuspect())) {
+            return false;
+        }
+        if (task.run.options.resources().isEmpty()) {
+            return true;
+        }
+        changes.touch(link);
+        return link.hasResources(task.run);
+    }
+
+    private static double cost(MemberLink link, SentTask task) {
+        // if there is a choice, the other attempt of a hedge goes elsewhere, and no task to a member that may be lost
+        return link.loadWithOneMore() + (isBeside(link, task) ? 1e9 : 0) + (link.connection.isMissingResponse() ? 1e12 : 0);
+    }
+
+    /** Members that are about to answer get as many tasks as {@code chosen} has, and those whose data they own. */
+    private boolean isKeptForNewMember(SentTask task, MemberLink chosen) {
+        int newMembers = 0;
+        for (MemberLink link : links) {
+            if (link.isUnknown() && !link.hasFailed && clock.now() - link.since < FIRST_ANSWER_NANOS) {
+                if (link.member.equals(task.owner) && task.run.options.resources().isEmpty()) {
+                    return true;
+                }
+                newMembers++;
+            }
+        }
+        return waiting.size() < newMembers * chosen.taskCount() && task.run.options.resources().isEmpty(); // a grant must be used at once
+    }
+
+    /** Returns why no member will run the task, if none can now; null if one may. */
+    private @Nullable String reasonAgainst(SentTask task) {
+        List<String> reasons = new ArrayList<>();
+        boolean isFinal = !links.isEmpty();
+        for (MemberLink link : links) {
+            String reason = task.refusals.containsKey(link) ? task.refusals.get(link) : link.reasonAgainst(task.run);
+            if (reason != null) {
+                reasons.add(link.member + " " + reason);
+            }
+            // A member with other tags or resources is no reason to hurry: the right one may be restarting.
+            isFinal &= task.refusals.containsKey(link) || task.run.refusals.containsKey(link) || link.defect != null;
+        }
+        if (isFinal) {
+            return "was not run: no member can run it: " + String.join("; ", reasons);
+        }
+        return clock.now() - task.run.lastUsable > PATIENCE_NANOS
+                ? "was not run: no member of the cluster has taken tasks for " + PATIENCE_NANOS / 1_000_000_000 + " s"
+                        + (reasons.isEmpty() ? "" : "; " + String.join("; ", reasons))
+                        + (lastProblem == null ? "" : "; the last problem was " + SafeText.of(lastProblem))
+                : null;
+    }
+
+    void placeWaiting(Changes changes) {
+        if (!waiting.isEmpty()) {
+            Set<SentTask> tasks = waiting;
+            waiting = new LinkedHashSet<>();
+            tasks.forEach(task -> place(task, changes));
+        }
+    }
+
+    /** Time has passed, or members have come or gone. */
+    void review(Changes changes) {
+        permits.follow(changes);
+        placeWaiting(changes);
+    }
+
+    // Ends
+
+    void complete(SentTask task, Answer answer, Changes changes) {
+        permits.release(task, changes);
+        if (!task.isCompleted) {
+            task.isCompleted = true;
+            changes.actions.add(() -> task.complete(answer));
+        }
+    }
+
+    /** Marks a task as cancelled, and ends it if no member has it. */
+    void cancel(SentTask task, Changes changes) {
+        task.cancelled = true;
+        if (waiting.remove(task)) {
+            complete(task, new Answer.NotRun(null), changes);
+        }
+    }
+
+    /** A member has ended a task with a result or an exception. */
+    void onEnded(MemberLink link, SentTask task, long nanos, Event event, Changes changes) {
+        task.run.capacity.record(nanos, task.argument.size() + event.size());
+        task.run.stalled.remove(link);
+        changes.resize(task.run);
+        complete(task, new Answer.Ended(event, link), changes);
+    }
+
+    /** A task cannot run at a member, for a reason that continues a sentence about that member. */
+    void onRefused(MemberLink link, SentTask task, String reason, Changes changes) {
+        task.refusals.put(link, reason);
+        if (task.run.doubt(link, task)) {
+            changes.warn(task.name() + ": the member " + link.member + " " + reason + "; such tasks run at other members if they can");
+        }
+        place(task, changes);
+    }
+
+    /** The tasks of a member that is lost run elsewhere. Returns those that may have begun. */
+    List<SentTask> onLost(MemberLink link, Changes changes) {
+        List<SentTask> tasks = link.removeAll();
+        List<SentTask> begun = tasks.stream().filter(task -> link.connection.mayHaveBegun(task.id)).toList();
+        begun.forEach(task -> task.lostMembers.add(link.member));
+        for (SentTask task : tasks) {
+            if (task.cancelled || task.lostMembers.size() < MAX_LOSSES) {
+                place(task, changes);
+            } else {
+                String members = String.join(", ", task.lostMembers);
+                complete(task, new Answer.NotRun("was given up: the members that ran it were lost, one after the other: " + members), changes);
+            }
+        }
+        return begun;
+    }
+}

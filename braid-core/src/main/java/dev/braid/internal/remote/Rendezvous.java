@@ -1,0 +1,22 @@
+package dev.braid.internal.remote;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+
+/**
+ * Rendezvous hashing (Thaler and Ravishankar, 1998): all callers find the same member for a key, and a key moves only if its member leaves, or
+ * to one that joins.
+ */
+public final class Rendezvous {
+
+    private Rendezvous() {}
+
+    /** Returns the member for {@code key}; empty if there is none. */
+    public static <M> Optional<M> choose(Object key, Collection<M> members, Function<M, String> name) {
+        long hash = (long) (key instanceof Enum<?> constant ? constant.name() : key).hashCode() << 32; // that of a constant differs by JVM
+        return members.stream().max(Comparator.comparingLong(member -> new SplittableRandom(hash + name.apply(member).hashCode()).nextLong()));
+    }
+}

@@ -1,0 +1,23 @@
+package dev.braid.internal.wire;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+
+/**
+ * An amount of something that the tasks of all callers share: a resource of a member, or a limit that the member keeps for the cluster.
+ *
+ * @param total how much of it all reservations may hold together
+ */
+public record Need(String name, long amount, long total) {
+
+    void write(DataOutput out) throws IOException {
+        Frames.writeText(out, name);
+        out.writeLong(amount);
+        out.writeLong(total);
+    }
+
+    static Need read(DataInput in) throws IOException {
+        return new Need(Frames.readText(in), in.readLong(), in.readLong());
+    }
+}
