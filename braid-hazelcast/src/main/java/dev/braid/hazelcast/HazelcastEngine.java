@@ -9,7 +9,6 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import dev.braid.EngineException;
 import dev.braid.engine.Engine;
-import dev.braid.engine.TaskServer;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +75,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
         }
     }
 
-    /** Returns the cluster of an application's own member or client. Such a member runs tasks too. */
+    /** Returns the cluster of an application's own member or client. Such a member runs tasks too, unless it is drained. */
     public static HazelcastEngine of(HazelcastInstance hazelcast) {
         if (isMember(hazelcast)) {
             MemberServer.of(hazelcast);
@@ -86,7 +85,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
 
     /**
      * Returns the cluster of an application's own member, and sets how many tasks that member runs. Call it when the member starts: tasks
-     * that are there already begin again.
+     * that are there already begin again. A {@linkplain #drain drained} member takes tasks again.
      *
      * @param slots how many tasks of one call the member runs at once; {@value MemberServer#DEFAULT_SLOTS} if this is not called
      * @throws IllegalArgumentException if {@code slots} is less than 1, or {@code hazelcast} is a client, which runs no tasks
@@ -181,6 +180,9 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
      * Has an application's own member take no more tasks, and waits until those that run there have ended. Those that have not after
      * {@code timeout} are cancelled; like those that have not begun, they run elsewhere. Call it before the member is shut down.
      *
+     * <p>The member can still make calls. It stays drained until {@link #resume} or {@link #of(HazelcastInstance, int)} is called. To drain
+     * on SIGTERM, set {@code hazelcast.shutdownhook.enabled} to {@code false}: Hazelcast's hook would end the member first.
+     *
      * @throws IllegalStateException if this uses a client, which runs no tasks
      * @throws InterruptedException if the calling thread is interrupted
      */
@@ -188,9 +190,20 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
         if (!isMember(hazelcast)) {
             throw new IllegalStateException(this + ": a client runs no tasks that could be drained");
         }
-        TaskServer tasks = MemberServer.of(hazelcast);
-        tasks.drain(timeout);
-        tasks.close();
+        MemberServer.drain(hazelcast, timeout);
+    }
+
+    /**
+     * Has a {@linkplain #drain drained} member take tasks again, with the settings that it had. If the drain is still waiting for tasks,
+     * they are cancelled and begin again. Does nothing if the member is not drained.
+     *
+     * @throws IllegalStateException if this uses a client, which runs no tasks
+     */
+    public void resume() {
+        if (!isMember(hazelcast)) {
+            throw new IllegalStateException(this + ": a client runs no tasks, so it cannot resume; call this at the drained member");
+        }
+        MemberServer.resume(hazelcast);
     }
 
     /** Ends the client that {@link #connect} has created. An application's own member or client stays as it is. */

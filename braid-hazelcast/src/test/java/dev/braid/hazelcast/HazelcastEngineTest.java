@@ -8,6 +8,7 @@ import dev.braid.FanOut;
 import dev.braid.hazelcast.Tasks.Place;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -136,6 +137,27 @@ class HazelcastEngineTest {
         } finally {
             HazelcastEngine.of(member, MemberServer.DEFAULT_SLOTS);
         }
+    }
+
+    @Test void a_drained_member_gets_no_tasks_until_it_resumes() throws Exception {
+        long here = ProcessHandle.current().pid();
+        HazelcastEngine.of(member).drain(Duration.ZERO);
+        HazelcastEngine cluster = HazelcastEngine.of(member); // ends no drain, nor do the requests below
+
+        try (Stream<Place> places = FanOut.limit(20).on(client).stream(Stream.iterate(0, task -> task + 1), Tasks::placeAfterAWhile)) {
+            Iterator<Long> processes = places.map(Place::process).iterator();
+            assertThat(Stream.generate(processes::next).limit(100)).doesNotContain(here);
+
+            cluster.resume();
+
+            assertThat(Stream.generate(processes::next).anyMatch(process -> process == here)).isTrue();
+        } finally {
+            cluster.resume();
+        }
+    }
+
+    @Test void a_client_cannot_resume() {
+        assertThatThrownBy(client::resume).isInstanceOf(IllegalStateException.class).hasMessageContaining("a client runs no tasks");
     }
 
     @Test void a_member_that_joins_gets_work() {

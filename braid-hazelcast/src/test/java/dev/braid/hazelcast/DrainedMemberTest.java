@@ -1,0 +1,78 @@
+package dev.braid.hazelcast;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
+
+import com.hazelcast.core.HazelcastInstance;
+import dev.braid.FanOut;
+import dev.braid.engine.TaskServer;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The return of a member after a drain. It used to keep its closed server for ever. */
+class DrainedMemberTest {
+
+    private static HazelcastInstance member;
+
+    @BeforeAll static void startMember() {
+        List<String> addresses = FreeAddresses.find(1);
+        member = MemberProcess.newMember("braid-" + ProcessHandle.current().pid(), addresses.getFirst(), addresses);
+    }
+
+    @AfterAll static void stopMember() {
+        member.getLifecycleService().terminate();
+    }
+
+    private static HazelcastEngine drained(int slots) throws InterruptedException {
+        HazelcastEngine cluster = HazelcastEngine.of(member, slots);
+        cluster.drain(Duration.ZERO);
+        return cluster;
+    }
+
+    private static void assertRunsTasks(HazelcastEngine cluster) throws InterruptedException {
+        assertThat(FanOut.unlimited().on(cluster).map(List.of(1, 2), String::valueOf)).containsExactly("1", "2");
+    }
+
+    @Test void setting_the_same_slots_ends_a_drain() throws Exception {
+        drained(64);
+
+        assertRunsTasks(HazelcastEngine.of(member, 64));
+    }
+
+    @Test void resume_ends_a_drain_and_keeps_the_slots() throws Exception {
+        HazelcastEngine cluster = drained(3);
+
+        cluster.resume();
+
+        assertRunsTasks(cluster);
+        TaskServer resumed = MemberServer.of(member);
+        HazelcastEngine.of(member, 3); // would replace a server with other slots
+        assertThat(MemberServer.of(member)).isSameAs(resumed);
+    }
+
+    @Test void resume_leaves_a_member_alone_that_is_not_drained() {
+        HazelcastEngine cluster = HazelcastEngine.of(member, 3);
+        TaskServer server = MemberServer.of(member);
+
+        cluster.resume();
+
+        assertThat(MemberServer.of(member)).isSameAs(server);
+    }
+
+    @Test void replaced_servers_leave_no_listeners_behind() throws Exception {
+        drained(1);
+        int before = listenerCount();
+
+        drained(2);
+        drained(3);
+
+        assertThat(listenerCount()).isEqualTo(before);
+    }
+
+    private static int listenerCount() {
+        return assertThat(member.getLifecycleService()).extracting("lifecycleListeners", MAP).actual().size();
+    }
+}
