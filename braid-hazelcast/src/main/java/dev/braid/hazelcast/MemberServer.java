@@ -3,7 +3,10 @@ package dev.braid.hazelcast;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
+import com.hazelcast.spi.properties.ClusterProperty;
+import com.hazelcast.spi.properties.HazelcastProperties;
 import dev.braid.engine.TaskServer;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -21,6 +24,8 @@ record MemberServer(int slots, @Nullable ClassLoader classes, TaskServer tasks, 
     static final int DEFAULT_SLOTS = 64;
 
     private static final String KEY = "dev.braid.hazelcast.MemberServer";
+
+    private static final System.Logger LOG = System.getLogger("dev.braid.hazelcast");
 
     /** Returns the server of a member, drained or not; creates it if nobody has. */
     static TaskServer of(HazelcastInstance member) {
@@ -57,6 +62,7 @@ record MemberServer(int slots, @Nullable ClassLoader classes, TaskServer tasks, 
 
     /** Starts the first server of a member, with one listener for it and all that replace it. */
     private static MemberServer startFirst(HazelcastInstance member, int slots) {
+        warnOfShutdownHook(member);
         Map<String, Object> context = member.getUserContext();
         member.getLifecycleService().addLifecycleListener(event -> {
             if (event.getState() == LifecycleState.SHUTTING_DOWN && context.get(KEY) instanceof MemberServer server) {
@@ -64,6 +70,14 @@ record MemberServer(int slots, @Nullable ClassLoader classes, TaskServer tasks, 
             }
         });
         return start(member, slots, classes(member));
+    }
+
+    private static void warnOfShutdownHook(HazelcastInstance member) {
+        if (new HazelcastProperties(member.getConfig()).getBoolean(ClusterProperty.SHUTDOWNHOOK_ENABLED)) {
+            LOG.log(Level.WARNING, "the member " + member.getName() + " has Hazelcast's shutdown hook on, so SIGTERM interrupts its tasks"
+                    + " before a drain lets them end, and they run again elsewhere; set " + ClusterProperty.SHUTDOWNHOOK_ENABLED.getName()
+                    + " to false in its configuration, and shut it down after HazelcastEngine.drain");
+        }
     }
 
     private static @Nullable ClassLoader classes(HazelcastInstance member) {
