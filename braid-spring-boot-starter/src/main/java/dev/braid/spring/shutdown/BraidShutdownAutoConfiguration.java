@@ -53,5 +53,11 @@ public class BraidShutdownAutoConfiguration {
         MemberDrain braidMemberDrain(HazelcastEngine cluster) {
             return cluster.hazelcast().getLocalEndpoint() instanceof Member ? cluster::drain : _ -> {}; // a client runs no tasks
         }
+
+        @Bean
+        @ConditionalOnBooleanProperty(name = "braid.shutdown.enabled", matchIfMissing = true)
+        static HazelcastHookPostProcessor braidHazelcastHookPostProcessor() {
+            return new HazelcastHookPostProcessor();
+        }
     }
 }

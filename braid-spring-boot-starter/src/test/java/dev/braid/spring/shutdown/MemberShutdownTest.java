@@ -1,0 +1,166 @@
+package dev.braid.spring.shutdown;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.hazelcast.config.ClasspathYamlConfig;
+import com.hazelcast.config.Config;
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
+import dev.braid.FanOut;
+import dev.braid.hazelcast.HazelcastEngine;
+import java.io.BufferedReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
+
+/** The end of an application that is a member of a cluster. Hazelcast's own shutdown hook used to end its tasks before the drain. */
+class MemberShutdownTest {
+
+    private static final String HOOK = "hazelcast.shutdownhook.enabled";
+    private static final String YAML = "spring.hazelcast.config=classpath:lone-member.yaml";
+
+    private final ApplicationContextRunner application = new ApplicationContextRunner().withUserConfiguration(Replica.class);
+    private final Logger logger = Logger.getLogger("dev.braid.hazelcast");
+    private final List<String> log = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void recordLog() {
+        logger.setFilter(record -> log.add(record.getLevel() + " " + record.getMessage()));
+    }
+
+    @AfterEach
+    void restoreLog() {
+        logger.setFilter(null);
+    }
+
+    /** An application with only the parts that its member needs, so that it starts soon. */
+    @ImportAutoConfiguration({HazelcastAutoConfiguration.class, BraidShutdownAutoConfiguration.class})
+    static class Replica {
+
+        @Bean
+        HazelcastEngine cluster(HazelcastInstance hazelcast) {
+            return HazelcastEngine.of(hazelcast);
+        }
+    }
+
+    /** A replica in a process of its own. It runs one task, which ends during the drain. */
+    static class ReplicaProcess {
+
+        public static void main(String[] args) throws InterruptedException {
+            ApplicationContext context = new SpringApplicationBuilder(Replica.class, ReplicaProcess.class)
+                    .web(WebApplicationType.NONE)
+                    .properties(YAML)
+                    .run();
+            FanOut.unlimited().on(context.getBean(HazelcastEngine.class)).forEach(List.of(1), ReplicaProcess::awaitDrain);
+        }
+
+        private static void awaitDrain(int task) throws InterruptedException {
+            System.out.println("task begun");
+            while (Thread.getAllStackTraces().values().stream().flatMap(Stream::of).noneMatch(frame -> frame.getMethodName().equals("drain"))) {
+                Thread.sleep(10);
+            }
+            System.out.println("task ended");
+        }
+
+        /** Lets Hazelcast's hook, if it runs, win the race with Spring's. */
+        @EventListener(ContextClosedEvent.class)
+        void awaitHazelcastsHook() throws InterruptedException {
+            for (Thread thread : Thread.getAllStackTraces().keySet()) {
+                if (thread.getName().equals("hz.ShutdownThread")) {
+                    thread.join();
+                }
+            }
+        }
+    }
+
+    @Test
+    void SIGTERM_lets_the_tasks_of_a_replica_end() throws Exception {
+        Process replica = new ProcessBuilder(
+                        System.getProperty("java.home") + "/bin/java", "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+                        "-cp", System.getProperty("java.class.path"), ReplicaProcess.class.getName())
+                .redirectErrorStream(true)
+                .start();
+        List<String> lines = new ArrayList<>();
+        try (BufferedReader output = replica.inputReader()) {
+            for (String line; (line = output.readLine()) != null; lines.add(line)) {
+                if (line.equals("task begun")) {
+                    replica.toHandle().destroy();
+                }
+            }
+        } finally {
+            replica.destroyForcibly();
+        }
+
+        assertThat(lines).containsOnlyOnce("task begun", "task ended").noneMatch(line -> line.contains(HOOK));
+    }
+
+    @Test
+    void the_hook_is_off_for_a_member_from_a_config_bean() {
+        application.withBean(Config.class, MemberShutdownTest::config).run(context -> assertThat(hasHook(context)).isFalse());
+
+        assertThat(log).isEmpty();
+    }
+
+    @Test
+    void the_hook_is_off_for_a_member_that_the_application_creates() {
+        application.withBean(HazelcastInstance.class, () -> Hazelcast.newHazelcastInstance(config()), bean -> bean.setDestroyMethodName("shutdown"))
+                .run(context -> {
+                    assertThat(hasHook(context)).isFalse();
+                    assertThat(System.getProperty(HOOK)).as("for other members in this JVM").isNull();
+                });
+
+        assertThat(log).isEmpty();
+    }
+
+    @Test
+    void a_member_that_fails_to_start_leaves_no_system_property() {
+        application.withPropertyValues("spring.hazelcast.config=classpath:application.properties")
+                .run(context -> assertThat(context).hasFailed());
+
+        assertThat(System.getProperty(HOOK)).isNull();
+    }
+
+    @Test
+    void the_hook_stays_on_if_the_configuration_says_so_and_the_member_warns_once() {
+        application.withBean(Config.class, () -> config().setProperty(HOOK, "true")).run(context -> {
+            HazelcastEngine.of(context.getBean(HazelcastInstance.class), 3);
+            assertThat(hasHook(context)).isTrue();
+        });
+
+        assertThat(log).singleElement().asString().startsWith("WARNING").contains(HOOK);
+    }
+
+    @Test
+    void the_hook_stays_on_if_a_system_property_says_so() {
+        application.withPropertyValues(YAML).withSystemProperties(HOOK + "=true").run(context -> assertThat(hasHook(context)).isTrue());
+    }
+
+    @Test
+    void the_hook_stays_on_if_braid_does_not_take_part_in_the_shutdown() {
+        application.withPropertyValues(YAML, "braid.shutdown.enabled=false").run(context -> assertThat(hasHook(context)).isTrue());
+    }
+
+    private static Config config() {
+        return new ClasspathYamlConfig("lone-member.yaml");
+    }
+
+    /** Asks the JVM, not the configuration, which may have changed since the member started. Removes the hook. */
+    private static boolean hasHook(ApplicationContext context) {
+        Thread hook = (Thread) assertThat(context.getBean(HazelcastInstance.class)).extracting("original.node.shutdownHookThread").actual();
+        return Runtime.getRuntime().removeShutdownHook(hook);
+    }
+}
