@@ -41,7 +41,7 @@ public class BraidShutdownAutoConfiguration {
         Duration phase = phases.getTimeoutPerShutdownPhase();
         boolean immediate = "immediate".equalsIgnoreCase(environment.getProperty("server.shutdown")); // the server waits for no request
         return new ShutdownLifecycle(
-                runs, member.getIfAvailable(() -> _ -> {}), phase, immediate ? Duration.ZERO : properties.cancelAfter(phase));
+                runs, member.getIfAvailable(() -> MemberDrain.NONE), phase, immediate ? Duration.ZERO : properties.cancelAfter(phase));
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -51,7 +51,7 @@ public class BraidShutdownAutoConfiguration {
         @Bean
         @ConditionalOnBean(HazelcastEngine.class)
         MemberDrain braidMemberDrain(HazelcastEngine cluster) {
-            return cluster.hazelcast().getLocalEndpoint() instanceof Member ? cluster::drain : _ -> {}; // a client runs no tasks
+            return cluster.hazelcast().getLocalEndpoint() instanceof Member ? new HazelcastMemberDrain(cluster) : MemberDrain.NONE;
         }
 
         @Bean

@@ -65,6 +65,7 @@ final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
         if (runs.base().isCancelled()) { // it was stopped before
             destroy();
             runs.reopen();
+            member.resume();
         }
         running = true;
     }

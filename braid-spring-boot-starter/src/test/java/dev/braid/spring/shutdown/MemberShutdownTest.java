@@ -154,6 +154,16 @@ class MemberShutdownTest {
         application.withPropertyValues(YAML, "braid.shutdown.enabled=false").run(context -> assertThat(hasHook(context)).isTrue());
     }
 
+    @Test
+    void an_application_that_is_stopped_and_started_again_runs_tasks() {
+        application.withPropertyValues(YAML).run(context -> {
+            context.stop();
+            context.start();
+
+            assertThat(FanOut.unlimited().on(context.getBean(HazelcastEngine.class)).map(List.of(1), String::valueOf)).containsExactly("1");
+        });
+    }
+
     private static Config config() {
         return new ClasspathYamlConfig("lone-member.yaml");
     }
