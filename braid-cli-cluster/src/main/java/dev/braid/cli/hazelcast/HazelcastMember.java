@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A member in this process. */
@@ -25,6 +26,7 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
     /** @throws EngineException if it cannot be started; the message says why */
     static HazelcastMember start(MemberSettings settings, Consumer<String> printError) {
         String host = localAddress(settings, printError);
+        Hazelcast.setOutOfMemoryHandler(new OutOfMemoryExit());
         HazelcastInstance hazelcast;
         try {
             hazelcast = Hazelcast.newHazelcastInstance(config(settings, host));
@@ -101,8 +103,18 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
         engine.drain(timeout);
     }
 
+    /** Asks for the state, because listeners get no event when Hazelcast shuts a member down by itself. */
+    @Override
+    public Optional<String> failure() {
+        return engine.hazelcast().getLifecycleService().isRunning()
+                ? Optional.empty()
+                : Optional.of("Hazelcast has shut this member down, as it does if a member cannot rejoin its cluster; start it again");
+    }
+
     @Override
     public void close() {
-        engine.hazelcast().shutdown();
+        if (failure().isEmpty()) { // otherwise this would wait for Hazelcast's own shutdown, which may never end
+            engine.hazelcast().shutdown();
+        }
     }
 }

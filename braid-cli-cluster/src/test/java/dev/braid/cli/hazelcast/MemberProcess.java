@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** A process of {@code braid member}, at a port of this machine. */
 record MemberProcess(String address, Process process) {
@@ -14,11 +13,11 @@ record MemberProcess(String address, Process process) {
     private static final Path LAUNCHER = Path.of(System.getProperty("braid.launcher", "../braid")).toAbsolutePath().normalize();
 
     /** Starts a member of one slot that joins those at {@code others}. Its processes run in {@code folder}. */
-    static MemberProcess start(Path folder, String address, List<String> others) {
-        List<String> command = Stream.of(
-                        "env", "--default-signal=HUP,INT,PIPE,TERM", LAUNCHER.toString(),
-                        "member", "--slots", "1", "--bind", address, "--join", String.join(",", others))
-                .toList();
+    static MemberProcess start(Path folder, String address, List<String> others, String... options) {
+        List<String> command = new ArrayList<>(List.of(
+                "env", "--default-signal=HUP,INT,PIPE,TERM", LAUNCHER.toString(),
+                "member", "--slots", "1", "--bind", address, "--join", String.join(",", others)));
+        command.addAll(List.of(options));
         try {
             return new MemberProcess(address, new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start());
         } catch (IOException e) {

@@ -13,12 +13,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Implements {@code braid member}: runs a member of a cluster until a signal ends it. */
+/** Implements {@code braid member}: runs a member of a cluster until a signal ends it, or it fails. */
 public final class MemberCommand {
 
     /** The options, each with an example of its value. */
@@ -33,6 +35,9 @@ public final class MemberCommand {
 
     private static final Duration FOREVER = Duration.ofDays(10_000);
     private static final Duration MAX_FETCH = Duration.ofSeconds(10);
+
+    /** How often the member is checked for a failure, of which there is no event. */
+    private static final long CHECK_MILLIS = 500;
 
     private final Console console;
     private final SignalCounter signalCounter;
@@ -102,13 +107,17 @@ public final class MemberCommand {
                 host.setAddress(member.address());
                 printError("ready at " + member.address() + ", with " + count(settings.slots(), "slot") + " in a cluster of "
                         + count(member.memberCount(), "member"));
-                firstSignal.await();
+                do {
+                    requireAlive(member, host);
+                } while (!firstSignal.await(CHECK_MILLIS, TimeUnit.MILLISECONDS));
+                requireAlive(member, host);
                 int running = host.runningCount();
                 if (running > 0) {
                     printError("stopping when " + running + (running == 1 ? " process has" : " processes have") + " ended; a second signal kills");
                 }
                 member.drain(FOREVER);
                 host.awaitFetched(MAX_FETCH);
+                requireAlive(member, host);
             }
             return ExitStatus.OK;
         } catch (EngineException e) {
@@ -117,6 +126,15 @@ public final class MemberCommand {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // nobody does that
             return ExitStatus.FAILED;
+        }
+    }
+
+    /** Kills the processes of a member that has failed, as their lines run elsewhere, and throws its message. */
+    private static void requireAlive(RunningMember member, ProcessHost host) {
+        Optional<String> failure = member.failure();
+        if (failure.isPresent()) {
+            host.kill();
+            throw new EngineException(failure.get());
         }
     }
 

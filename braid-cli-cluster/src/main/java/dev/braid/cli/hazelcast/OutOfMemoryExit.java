@@ -1,0 +1,32 @@
+package dev.braid.cli.hazelcast;
+
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.impl.DefaultOutOfMemoryHandler;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+
+/** Ends this process with status 1 where Hazelcast would shut the member down for lack of memory. */
+final class OutOfMemoryExit extends DefaultOutOfMemoryHandler {
+
+    // The heap is full, and may stay so. The command's usual way out needs memory, to print and to kill, and would fail halfway. So all
+    // that is needed here exists beforehand, and the member's watchdog ends its processes, as after kill -9.
+
+    private final byte[] message = "braid member: out of memory, so this member ends; start it again, with fewer --slots or smaller tasks\n"
+            .getBytes(StandardCharsets.UTF_8);
+    private final FileOutputStream standardError = new FileOutputStream(FileDescriptor.err);
+    private final Runtime runtime = Runtime.getRuntime();
+
+    /** Synchronized, so that only the first thread prints. */
+    @Override
+    public synchronized void onOutOfMemory(OutOfMemoryError error, HazelcastInstance[] members) {
+        try {
+            standardError.write(message);
+        } catch (IOException e) {
+            // no other place to report this
+        } finally {
+            runtime.halt(1);
+        }
+    }
+}
