@@ -62,7 +62,7 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
         throw new EngineException("--bind " + settings.host() + ": this machine has no such address; ip addr lists those that it has");
     }
 
-    private static Config config(MemberSettings settings, String host) {
+    static Config config(MemberSettings settings, String host) {
         TaskClasses classes = TaskClasses.of(settings.classPath());
         Config config = new Config().setClassLoader(classes.loader());
         NetworkConfig network = config.getNetworkConfig()
@@ -83,8 +83,13 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
         config.setProperty("hazelcast.socket.bind.any", "false");
         config.setProperty("hazelcast.shutdownhook.enabled", "false"); // it would end the member before its tasks
         config.setProperty("hazelcast.wait.seconds.before.join", "0");
+        // A killed member is noticed when messages to it fail, so the interval decides how soon, and the time-out does not.
         config.setProperty("hazelcast.heartbeat.interval.seconds", "1");
-        config.setProperty("hazelcast.max.no.heartbeat.seconds", "5");
+        // Longer than the 12 s after which callers give a silent member up; not much, as each new call waits for it until it is expelled.
+        config.setProperty("hazelcast.max.no.heartbeat.seconds", "20");
+        // An expelled member returns only when the clusters look for each other: by default after 300 s, and then every 120 s.
+        config.setProperty("hazelcast.merge.first.run.delay.seconds", "15");
+        config.setProperty("hazelcast.merge.next.run.delay.seconds", "10");
         return config;
     }
 
