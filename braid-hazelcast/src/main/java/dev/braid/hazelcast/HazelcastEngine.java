@@ -7,19 +7,20 @@ import com.hazelcast.config.ExecutorConfig;
 import com.hazelcast.config.InvalidConfigurationException;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
+import com.hazelcast.partition.Partition;
 import dev.braid.EngineException;
 import dev.braid.engine.Engine;
+import dev.braid.engine.MemberProfile;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Hazelcast cluster whose members run tasks. Members need only this module and the classes of the tasks on their class path.
@@ -43,17 +44,14 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     /** How long requests wait for {@link #configuration}. It needs the common pool, which applications may block. */
     private static final Duration MAX_CONFIGURATION_TIME = Duration.ofSeconds(1);
 
-    /** After which an answer counts as lost. Members answer within 100 ms. */
-    private static final int MAX_WAIT_SECONDS = 5;
+    /** How long a thread waits for an answer: longer than Braid waits for a member, so that the answer on a slow link counts. */
+    private static final int MAX_WAIT_SECONDS = 15;
 
     private static final System.Logger LOG = System.getLogger("dev.braid.hazelcast");
 
     private final HazelcastInstance hazelcast;
     private final String name;
     private final boolean owned;
-
-    /** The members that could not read a request. The log names each once. */
-    private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
 
     /** Configures the executor, which must happen before its first use. */
     private final Thread configuration;
@@ -94,11 +92,20 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
         if (slots < 1) {
             throw new IllegalArgumentException("HazelcastEngine.of(…, " + slots + "): a member must have at least 1 slot");
         }
+        return of(hazelcast, MemberProfile.ofSlots(slots), String.valueOf(slots));
+    }
+
+    /** Like {@link #of(HazelcastInstance, int)}, for a member with tags or resources. */
+    public static HazelcastEngine of(HazelcastInstance hazelcast, MemberProfile profile) {
+        return of(hazelcast, profile, profile.toString());
+    }
+
+    private static HazelcastEngine of(HazelcastInstance hazelcast, MemberProfile profile, String given) {
         if (!isMember(hazelcast)) {
             throw new IllegalArgumentException(
-                    "HazelcastEngine.of(…, " + slots + "): a client runs no tasks; leave out the slots, and set them at the members");
+                    "HazelcastEngine.of(…, " + given + "): a client runs no tasks; leave out the slots, and set them at the members");
         }
-        MemberServer.setSlots(hazelcast, slots);
+        MemberServer.setProfile(hazelcast, profile);
         return new HazelcastEngine(hazelcast, false);
     }
 
@@ -142,10 +149,8 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
             try {
                 response.complete(call(member, request));
             } catch (ExecutionException e) {
-                Throwable thrown = Objects.requireNonNullElse(e.getCause(), e);
-                logIfUnreadable(member, thrown);
-                response.completeExceptionally(thrown);
-            } catch (InterruptedException | TimeoutException | RuntimeException e) {
+                response.completeExceptionally(explain(Objects.requireNonNullElse(e.getCause(), e)));
+            } catch (InterruptedException | TimeoutException | RuntimeException | OutOfMemoryError e) {
                 response.completeExceptionally(e);
             }
         });
@@ -164,11 +169,25 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
         throw new IllegalStateException(name + " has left the cluster");
     }
 
-    private void logIfUnreadable(String member, Throwable thrown) {
-        if (thrown instanceof HazelcastSerializationException && unreadable.add(member)) {
-            LOG.log(Level.WARNING, "the member " + member + " gets no tasks, because it cannot read requests: " + thrown
-                    + "; it needs braid-hazelcast on its class path");
+    /** A member that lacks Braid cannot read the request. Other such errors, as for lack of memory, pass. */
+    private static Throwable explain(Throwable thrown) {
+        String text = String.valueOf(thrown.getMessage());
+        if (!(thrown instanceof HazelcastSerializationException) || !text.contains(MemberCall.class.getName())) {
+            return thrown;
         }
+        return new EngineException(
+                text.contains(ClassNotFoundException.class.getName())
+                        ? "does not have Braid on its class path; add braid-hazelcast there"
+                        : "cannot read the requests of Braid: " + text,
+                thrown);
+    }
+
+    /** Returns the member with the partition of {@code key}, as for the keys of Hazelcast's maps. */
+    @Override
+    protected @Nullable String memberOwning(Object key) {
+        Partition partition = hazelcast.getPartitionService().getPartition(key);
+        Member owner = partition == null ? null : partition.getOwner();
+        return owner == null ? super.memberOwning(key) : name(owner); // without data no partition is assigned
     }
 
     /** Returns the member or client that this uses. */

@@ -5,6 +5,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import com.hazelcast.spi.properties.ClusterProperty;
 import com.hazelcast.spi.properties.HazelcastProperties;
+import dev.braid.engine.MemberProfile;
 import dev.braid.engine.TaskServer;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -15,13 +16,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The task server of a member. It is kept in the user context of the member, where requests find it.
  *
- * @param slots how many tasks of one run it runs at once
  * @param classes finds the classes of tasks
  * @param isDrained whether a drain has begun. Such a server never takes tasks again; only a new one does
  */
-record MemberServer(int slots, @Nullable ClassLoader classes, TaskServer tasks, boolean isDrained) {
+record MemberServer(MemberProfile profile, @Nullable ClassLoader classes, TaskServer tasks, boolean isDrained) {
 
     static final int DEFAULT_SLOTS = 64;
+
+    private static final MemberProfile DEFAULT_PROFILE = MemberProfile.ofSlots(DEFAULT_SLOTS);
 
     private static final String KEY = "dev.braid.hazelcast.MemberServer";
 
@@ -29,39 +31,40 @@ record MemberServer(int slots, @Nullable ClassLoader classes, TaskServer tasks, 
 
     /** Returns the server of a member, drained or not; creates it if nobody has. */
     static TaskServer of(HazelcastInstance member) {
-        return ((MemberServer) member.getUserContext().computeIfAbsent(KEY, _ -> startFirst(member, DEFAULT_SLOTS))).tasks;
+        return ((MemberServer) member.getUserContext().computeIfAbsent(KEY, _ -> startFirst(member, DEFAULT_PROFILE))).tasks;
     }
 
-    /** Sets the slots of a member. If its server has others or is drained, it is replaced; callers then send their tasks to the new one. */
-    static void setSlots(HazelcastInstance member, int slots) {
-        update(member, slots, server -> server.slots == slots && !server.isDrained ? server : server.replace(member, slots, classes(member)));
+    /** Sets the profile of a member. If its server has another or is drained, it is replaced; callers then send their tasks to the new one. */
+    static void setProfile(HazelcastInstance member, MemberProfile profile) {
+        update(member, profile, server ->
+                server.profile.equals(profile) && !server.isDrained ? server : server.replace(member, profile, classes(member)));
     }
 
     /** Drains the server of a member, and closes it. It stays in its place, and refuses the tasks of later requests. */
     static void drain(HazelcastInstance member, Duration timeout) throws InterruptedException {
-        TaskServer tasks = update(member, DEFAULT_SLOTS, server -> new MemberServer(server.slots, server.classes, server.tasks, true)).tasks;
+        TaskServer tasks = update(member, DEFAULT_PROFILE, server -> new MemberServer(server.profile, server.classes, server.tasks, true)).tasks;
         tasks.drain(timeout);
         tasks.close();
     }
 
     /** Replaces a drained server by a new one with its settings. */
     static void resume(HazelcastInstance member) {
-        update(member, DEFAULT_SLOTS, server -> server.isDrained ? server.replace(member, server.slots, server.classes) : server);
+        update(member, DEFAULT_PROFILE, server -> server.isDrained ? server.replace(member, server.profile, server.classes) : server);
     }
 
-    /** Changes the server of a member atomically. A member without a server first gets one with {@code slots}. */
-    private static MemberServer update(HazelcastInstance member, int slots, UnaryOperator<MemberServer> change) {
+    /** Changes the server of a member atomically. A member without a server first gets one with {@code profile}. */
+    private static MemberServer update(HazelcastInstance member, MemberProfile profile, UnaryOperator<MemberServer> change) {
         return (MemberServer) member.getUserContext()
-                .compute(KEY, (_, known) -> change.apply(known instanceof MemberServer server ? server : startFirst(member, slots)));
+                .compute(KEY, (_, known) -> change.apply(known instanceof MemberServer server ? server : startFirst(member, profile)));
     }
 
-    private MemberServer replace(HazelcastInstance member, int newSlots, @Nullable ClassLoader newClasses) {
+    private MemberServer replace(HazelcastInstance member, MemberProfile newProfile, @Nullable ClassLoader newClasses) {
         tasks.close();
-        return start(member, newSlots, newClasses);
+        return start(member, newProfile, newClasses);
     }
 
     /** Starts the first server of a member, with one listener for it and all that replace it. */
-    private static MemberServer startFirst(HazelcastInstance member, int slots) {
+    private static MemberServer startFirst(HazelcastInstance member, MemberProfile profile) {
         warnOfShutdownHook(member);
         Map<String, Object> context = member.getUserContext();
         member.getLifecycleService().addLifecycleListener(event -> {
@@ -69,7 +72,7 @@ record MemberServer(int slots, @Nullable ClassLoader classes, TaskServer tasks, 
                 server.tasks.close();
             }
         });
-        return start(member, slots, classes(member));
+        return start(member, profile, classes(member));
     }
 
     private static void warnOfShutdownHook(HazelcastInstance member) {
@@ -85,8 +88,8 @@ record MemberServer(int slots, @Nullable ClassLoader classes, TaskServer tasks, 
         return configured == null ? Thread.currentThread().getContextClassLoader() : configured;
     }
 
-    private static MemberServer start(HazelcastInstance member, int slots, @Nullable ClassLoader classes) {
+    private static MemberServer start(HazelcastInstance member, MemberProfile profile, @Nullable ClassLoader classes) {
         JavaSerializationFilterConfig filter = member.getConfig().getSerializationConfig().getJavaSerializationFilterConfig();
-        return new MemberServer(slots, classes, new TaskServer(slots, classes, filter == null ? null : new TaskClassFilter(filter)), false);
+        return new MemberServer(profile, classes, new TaskServer(profile, classes, filter == null ? null : new TaskClassFilter(filter)), false);
     }
 }

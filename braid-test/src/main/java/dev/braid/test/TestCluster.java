@@ -1,15 +1,18 @@
 package dev.braid.test;
 
 import dev.braid.engine.Engine;
-import dev.braid.engine.TaskServer;
+import dev.braid.engine.MemberProfile;
 import dev.braid.internal.host.Host;
-import java.util.ArrayList;
+import dev.braid.internal.host.Timer;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A cluster in the test's own JVM, whose members die, hang and come back on command. Functions, elements and results are serialised as for
@@ -31,14 +34,21 @@ public final class TestCluster extends Engine {
 
     private static final int SLOTS = 4;
 
+    /** How long a member that is cut off is still listed. */
+    private static final long DETECTION_NANOS = 5_000_000_000L;
+
     private final Host host = Host.ofCaller();
     private final int slots;
 
-    /** The members that are there, in the order of their start. Guarded by this. */
-    private final Map<String, TestMember> members = new LinkedHashMap<>();
+    /** The members that are there, in the order of their start. All callers of a cluster share it, and it guards itself and {@link #links}. */
+    private final Map<String, TestMember> members;
 
-    private TestCluster(int slots) {
+    /** The faulty links of this caller, by member. */
+    private final Map<String, FaultyLink> links = new HashMap<>();
+
+    private TestCluster(int slots, Map<String, TestMember> members) {
         this.slots = slots;
+        this.members = members;
     }
 
     /** Returns a cluster of members with these names and 4 slots each. */
@@ -53,11 +63,16 @@ public final class TestCluster extends Engine {
      * @throws IllegalArgumentException if {@code slots} is less than 1
      */
     public static TestCluster ofSlots(int slots, String... members) {
-        var cluster = new TestCluster(slots);
+        var cluster = new TestCluster(slots, new LinkedHashMap<>());
         for (String member : members) {
             cluster.start(member);
         }
         return cluster;
+    }
+
+    /** Returns another caller of the same members, like one in another process. */
+    public TestCluster newCaller() {
+        return new TestCluster(slots, members);
     }
 
     // Commands
@@ -67,112 +82,157 @@ public final class TestCluster extends Engine {
      *
      * @throws IllegalArgumentException if there is one with that name
      */
-    public synchronized void start(String name) {
-        if (members.containsKey(name)) {
-            throw new IllegalArgumentException("TestCluster.start(\"" + name + "\"): this member is there; kill it first");
+    public void start(String name) {
+        start(name, MemberProfile.ofSlots(slots));
+    }
+
+    /** Like {@link #start(String)}, for a member with its own slots, tags or resources. */
+    public void start(String name, MemberProfile profile) {
+        synchronized (members) {
+            if (members.containsKey(name)) {
+                throw new IllegalArgumentException("TestCluster.start(\"" + name + "\"): this member is there; kill it first");
+            }
+            members.put(name, new TestMember(profile));
         }
-        members.put(name, new TestMember(new TaskServer(slots, Thread.currentThread().getContextClassLoader(), null)));
     }
 
     /** Lets a member die: nobody hears of it again. Its tasks are interrupted, because they share the JVM with the test. */
     public void kill(String name) {
         TestMember member;
-        synchronized (this) {
+        synchronized (members) {
             member = require(name, "kill");
             members.remove(name);
         }
         member.die();
     }
 
+    /**
+     * Lets a member leave in order: it takes no more tasks, and is gone when those that run have ended, or after {@code timeout}. Blocking.
+     *
+     * @throws InterruptedException if the calling thread is interrupted
+     */
+    public void drain(String name, Duration timeout) throws InterruptedException {
+        TestMember member = require(name, "drain");
+        member.drain(timeout);
+        synchronized (members) {
+            members.remove(name, member);
+        }
+        member.die();
+    }
+
     /** Lets a member hang, or its network: it is still listed, but no message arrives or leaves. Its tasks go on. */
-    public synchronized void hang(String name) {
+    public void hang(String name) {
         require(name, "hang").hang();
     }
 
-    /** Ends {@link #hang}: the messages that were held back arrive. */
+    /** Cuts this caller off from a member: their messages are lost, and after 5 seconds the member is not listed here. Other callers reach it. */
+    public void cut(String name) {
+        synchronized (members) {
+            require(name, "cut");
+            links.put(name, new CutLink(host.nanoTime()));
+        }
+    }
+
+    /**
+     * Lets the link between this caller and a member carry only {@code bytesPerSecond} in each direction. Messages on their way have timers,
+     * so in virtual time wait for them before the block ends.
+     *
+     * @throws IllegalArgumentException if {@code bytesPerSecond} is less than 1
+     */
+    public void slow(String name, long bytesPerSecond) {
+        if (bytesPerSecond < 1) {
+            throw new IllegalArgumentException("TestCluster.slow(\"" + name + "\", " + bytesPerSecond + "): the rate must be at least 1; use cut");
+        }
+        synchronized (members) {
+            require(name, "slow");
+            links.put(name, new SlowLink(new Throttle(host, bytesPerSecond), new Throttle(host, bytesPerSecond)));
+        }
+    }
+
+    /** Ends {@link #hang}, so that the messages that were held back arrive, and this caller's {@link #cut} and {@link #slow}. */
     public void resume(String name) {
         TestMember member;
-        synchronized (this) {
-            member = require(name, "resume");
+        synchronized (members) {
+            member = links.remove(name) == null ? require(name, "resume") : members.get(name);
         }
-        member.resume();
+        if (member != null) {
+            member.resume();
+        }
     }
 
     private TestMember require(String name, String method) {
-        TestMember member = members.get(name);
-        if (member == null) {
-            throw new IllegalArgumentException(
-                    "TestCluster." + method + "(\"" + name + "\"): there is no such member, but " + members.keySet());
+        synchronized (members) {
+            TestMember member = members.get(name);
+            if (member == null) {
+                throw new IllegalArgumentException(
+                        "TestCluster." + method + "(\"" + name + "\"): there is no such member, but " + members.keySet());
+            }
+            return member;
         }
-        return member;
     }
 
     // Engine
 
     @Override
-    protected synchronized List<String> members() {
-        return List.copyOf(members.keySet());
+    protected List<String> members() {
+        synchronized (members) {
+            return members.keySet().stream()
+                    .filter(name -> !(links.get(name) instanceof CutLink(long since) && host.nanoTime() - since >= DETECTION_NANOS))
+                    .toList();
+        }
     }
 
     @Override
     protected CompletionStage<byte[]> send(String name, byte[] request) {
         TestMember member;
-        synchronized (this) {
+        synchronized (members) {
             member = members.get(name);
         }
-        return member == null
-                ? CompletableFuture.failedFuture(new IllegalStateException("there is no member " + name))
-                : member.send(request);
+        if (member == null) {
+            return CompletableFuture.failedFuture(new IllegalStateException("there is no member " + name));
+        }
+        var response = new CompletableFuture<byte[]>();
+        Consumer<byte[]> respond = answer -> carry(name, SlowLink::in, answer, () -> member.deliver(host, () -> response.complete(answer)));
+        carry(name, SlowLink::out, request, () -> member.receive(request, respond));
+        return response;
     }
 
-    /** One member. Each message has a thread of its own, so messages may overtake each other. */
-    private final class TestMember {
+    private void carry(String name, Function<SlowLink, Throttle> direction, byte[] message, Runnable arrival) {
+        FaultyLink link;
+        synchronized (members) {
+            link = links.get(name);
+        }
+        switch (link) {
+            case null -> arrival.run();
+            case SlowLink slow -> direction.apply(slow).pass(message.length, arrival);
+            case CutLink _ -> {}
+        }
+    }
 
-        private final TaskServer server;
+    private sealed interface FaultyLink {}
 
-        // Both guarded by this.
-        private boolean dead;
-        private @Nullable List<Runnable> heldBack; // messages while the member hangs; null otherwise
+    private record CutLink(long since) implements FaultyLink {}
 
-        TestMember(TaskServer server) {
-            this.server = server;
+    private record SlowLink(Throttle out, Throttle in) implements FaultyLink {}
+
+    /** One direction of a slow link: messages pass one after the other. */
+    private static final class Throttle {
+
+        private final Host host;
+        private final long bytesPerSecond;
+        private long freeAt; // guarded by this
+
+        Throttle(Host host, long bytesPerSecond) {
+            this.host = host;
+            this.bytesPerSecond = bytesPerSecond;
+            this.freeAt = host.nanoTime();
         }
 
-        CompletionStage<byte[]> send(byte[] request) {
-            var response = new CompletableFuture<byte[]>();
-            deliver(() -> server.answer(request).whenComplete((answer, _) -> deliver(() -> response.complete(answer))));
-            return response;
-        }
-
-        private void deliver(Runnable message) {
-            synchronized (this) {
-                if (dead) {
-                    return;
-                }
-                if (heldBack != null) {
-                    heldBack.add(message);
-                    return;
-                }
-            }
-            host.threads("cluster").newThread(message).start();
-        }
-
-        synchronized void die() {
-            dead = true;
-            host.threads("cluster").newThread(server::close).start();
-        }
-
-        synchronized void hang() {
-            heldBack = heldBack == null ? new ArrayList<>() : heldBack;
-        }
-
-        void resume() {
-            List<Runnable> all;
-            synchronized (this) {
-                all = heldBack == null ? List.of() : heldBack;
-                heldBack = null;
-            }
-            all.forEach(this::deliver);
+        synchronized void pass(int bytes, Runnable arrival) {
+            long now = host.nanoTime();
+            long delay = Math.max(0, freeAt - now) + bytes * 1_000_000_000L / bytesPerSecond;
+            freeAt = now + delay;
+            Timer _ = host.schedule(delay, arrival);
         }
     }
 }

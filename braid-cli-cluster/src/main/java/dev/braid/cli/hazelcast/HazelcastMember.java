@@ -38,7 +38,7 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
                             : "cannot start: " + e.getMessage(),
                     e);
         }
-        HazelcastMember member = new HazelcastMember(HazelcastEngine.of(hazelcast, settings.slots()));
+        HazelcastMember member = new HazelcastMember(HazelcastEngine.of(hazelcast, settings.profile()));
         if (!settings.join().isEmpty() && member.memberCount() == 1) {
             printError.accept("nobody has answered at " + String.join(", ", settings.join()) + " yet, so this is the first member of a new cluster");
         }
@@ -77,7 +77,7 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
         filter.setWhitelist(classes.filter().addPrefixes("dev.braid."));
         config.getSerializationConfig().setJavaSerializationFilterConfig(filter);
         config.getMemberAttributeConfig()
-                .setAttribute(HazelcastCluster.SLOTS, String.valueOf(settings.slots()))
+                .setAttribute(HazelcastCluster.SLOTS, String.valueOf(settings.profile().slots()))
                 .setAttribute(HazelcastCluster.VERSION, settings.version());
         config.getMetricsConfig().setEnabled(false);
         config.setProperty("hazelcast.socket.bind.any", "false");

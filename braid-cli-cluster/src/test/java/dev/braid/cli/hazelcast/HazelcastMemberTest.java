@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.spi.properties.HazelcastProperties;
 import dev.braid.cli.cluster.MemberSettings;
+import dev.braid.engine.MemberProfile;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class HazelcastMemberTest {
 
     private final HazelcastProperties properties = new HazelcastProperties(
-            HazelcastMember.config(new MemberSettings("127.0.0.1", OptionalInt.empty(), List.of(), 1, "1.0", List.of()), "127.0.0.1"));
+            HazelcastMember.config(
+                    new MemberSettings("127.0.0.1", OptionalInt.empty(), List.of(), MemberProfile.ofSlots(1), "1.0", List.of()), "127.0.0.1"));
 
     @Test void a_silent_member_is_not_expelled_before_callers_give_it_up() {
         assertThat(properties.getSeconds(MAX_NO_HEARTBEAT_SECONDS)).isGreaterThan(12);

@@ -211,6 +211,9 @@ final class Help {
                                      127.0.0.1, and the first free port from 5701 on)
               --classpath PATH       jars and folders with the classes of programs that use
                                      the library, with colons between them
+              --tags TAG,…           also run the tasks that want one of these tags
+              --resources NAME=N,…   how much of each the tasks of the library may hold
+                                     here together, such as gpu=2
               -h, --help             print this text
 
             Whoever reaches the port can run anything here: there is no password and no

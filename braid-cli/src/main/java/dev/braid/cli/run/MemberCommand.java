@@ -7,6 +7,7 @@ import dev.braid.cli.cluster.ProcessHost;
 import dev.braid.cli.cluster.RunningMember;
 import dev.braid.cli.process.Processes;
 import dev.braid.cli.text.Bytes;
+import dev.braid.engine.MemberProfile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,15 +20,18 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Implements {@code braid member}: runs a member of a cluster until a signal ends it, or it fails. */
 public final class MemberCommand {
 
     /** The options, each with an example of its value. */
-    static final Map<String, String> OPTIONS =
-            Map.of("--join", "10.0.0.5:5701", "--slots", "8", "--bind", "10.0.0.6", "--classpath", "tasks.jar");
+    static final Map<String, String> OPTIONS = Map.of(
+            "--join", "10.0.0.5:5701", "--slots", "8", "--bind", "10.0.0.6", "--classpath", "tasks.jar", "--tags", "eu,ssd", "--resources", "gpu=2");
     private static final Pattern BIND = Pattern.compile("([^\\s:]+)(?::(\\d{1,5}))?");
     private static final Pattern SLOTS = Pattern.compile("[1-9]\\d{0,4}");
+    private static final Pattern TAG = Pattern.compile("[^\\s,]+");
+    private static final Pattern RESOURCE = Pattern.compile("([^\\s,=]+)=([1-9]\\d{0,17})");
     private static final int MAX_PORT = 65_535;
 
     /** How long processes may take to end when the member is killed. */
@@ -71,9 +75,31 @@ public final class MemberCommand {
                 address.group(1),
                 address.group(2) == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(address.group(2))),
                 options.get("--join").isEmpty() ? List.of() : MemberAddress.parseAll("--join ", options.get("--join").get()),
-                slots(options.get("--slots").orElse(String.valueOf(Runtime.getRuntime().availableProcessors()))),
+                profile(options),
                 Version.number(),
                 classPath(options.get("--classpath").orElse("")));
+    }
+
+    private MemberProfile profile(OptionValues options) throws UsageException {
+        String processors = String.valueOf(Runtime.getRuntime().availableProcessors());
+        MemberProfile profile = MemberProfile.ofSlots(slots(options.get("--slots").orElse(processors)));
+        for (Matcher tag : items(options, "--tags", TAG, "names")) {
+            profile = profile.withTag(tag.group());
+        }
+        for (Matcher resource : items(options, "--resources", RESOURCE, "names with whole numbers from 1 on")) {
+            profile = profile.withResource(resource.group(1), Long.parseLong(resource.group(2)));
+        }
+        return profile;
+    }
+
+    /** Returns the items of a list with commas, each matched by {@code item}. */
+    private static List<Matcher> items(OptionValues options, String option, Pattern item, String description) throws UsageException {
+        List<Matcher> items = options.get(option).stream().flatMap(list -> Stream.of(list.split(",", -1))).map(String::strip).map(item::matcher).toList();
+        if (!items.stream().allMatch(Matcher::matches)) {
+            throw new UsageException(option + " " + options.get(option).orElseThrow() + ": not a list of " + description
+                    + ", with commas between them; say for example " + option + " " + OPTIONS.get(option));
+        }
+        return items;
     }
 
     /** Returns the number of slots that was asked for, or fewer if the limit of open files is lower. */
@@ -101,11 +127,12 @@ public final class MemberCommand {
     }
 
     private int run(MemberSettings settings) {
-        try (ProcessHost host = ProcessHost.start(settings.slots(), console.temporaryFolder(), GRACE)) {
+        int slots = settings.profile().slots();
+        try (ProcessHost host = ProcessHost.start(slots, console.temporaryFolder(), GRACE)) {
             console.signals().onSignal(signal -> handleSignal(signal, host));
             try (RunningMember member = ClusterLoader.provider().start(settings, this::printError)) {
                 host.setAddress(member.address());
-                printError("ready at " + member.address() + ", with " + count(settings.slots(), "slot") + " in a cluster of "
+                printError("ready at " + member.address() + ", with " + count(slots, "slot") + " in a cluster of "
                         + count(member.memberCount(), "member"));
                 do {
                     requireAlive(member, host);

@@ -22,7 +22,7 @@ class BraidClusterAutoConfiguration {
     @ConditionalOnMissingBean(Engine.class)
     HazelcastEngine braidCluster(HazelcastInstance hazelcast, ClusterProperties properties) {
         return hazelcast.getLocalEndpoint() instanceof Member
-                ? HazelcastEngine.of(hazelcast, properties.slots())
+                ? HazelcastEngine.of(hazelcast, properties.profile())
                 : HazelcastEngine.of(hazelcast);
     }
 }

@@ -1,0 +1,67 @@
+package dev.braid.test;
+
+import dev.braid.engine.MemberProfile;
+import dev.braid.engine.TaskServer;
+import dev.braid.internal.host.Host;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A member of a {@link TestCluster}. Each message has a thread of its own, so messages may overtake each other. */
+final class TestMember {
+
+    private final Host host = Host.ofCaller();
+    private final TaskServer server;
+
+    // Both guarded by this.
+    private boolean dead;
+    private @Nullable List<Runnable> heldBack; // deliveries while the member hangs; null otherwise
+
+    TestMember(MemberProfile profile) {
+        this.server = new TaskServer(profile, Thread.currentThread().getContextClassLoader(), null);
+    }
+
+    void receive(byte[] request, Consumer<byte[]> respond) {
+        deliver(host, () -> server.answer(request).whenComplete((answer, _) -> respond.accept(answer)));
+    }
+
+    /** Delivers a message to or from this member in a thread of {@code receiver}. */
+    void deliver(Host receiver, Runnable message) {
+        synchronized (this) {
+            if (dead) {
+                return;
+            }
+            if (heldBack != null) {
+                heldBack.add(() -> deliver(receiver, message));
+                return;
+            }
+        }
+        receiver.threads("cluster").newThread(message).start();
+    }
+
+    void drain(Duration timeout) throws InterruptedException {
+        server.drain(timeout);
+    }
+
+    void die() {
+        synchronized (this) {
+            dead = true;
+        }
+        host.threads("cluster").newThread(server::close).start();
+    }
+
+    synchronized void hang() {
+        heldBack = heldBack == null ? new ArrayList<>() : heldBack;
+    }
+
+    void resume() {
+        List<Runnable> all;
+        synchronized (this) {
+            all = heldBack == null ? List.of() : heldBack;
+            heldBack = null;
+        }
+        all.forEach(Runnable::run);
+    }
+}
