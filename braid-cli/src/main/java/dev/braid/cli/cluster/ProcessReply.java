@@ -2,10 +2,9 @@ package dev.braid.cli.cluster;
 
 import dev.braid.cli.task.ProcessRunner.ProcessEnd;
 import dev.braid.cli.text.Bytes;
-import java.io.Serializable;
 
 /** What a member has done with a {@link ProcessRequest}. */
-sealed interface ProcessReply extends Serializable {
+sealed interface ProcessReply {
 
     /**
      * The process has ended.
@@ -33,7 +32,7 @@ sealed interface ProcessReply extends Serializable {
      *
      * @param size of the whole stream
      */
-    record StreamStart(Bytes bytes, long size) implements Serializable {
+    record StreamStart(Bytes bytes, long size) {
 
         boolean isComplete() {
             return bytes.latin1().length() == size;

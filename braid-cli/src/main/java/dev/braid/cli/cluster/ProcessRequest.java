@@ -1,7 +1,6 @@
 package dev.braid.cli.cluster;
 
 import dev.braid.cli.text.Bytes;
-import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,4 +11,4 @@ import java.util.Map;
  * @param variables changes to the environment of the member; an empty value removes the variable
  * @param grace how long processes may take to end before they are killed
  */
-record ProcessRequest(List<Bytes> command, Map<String, String> variables, Duration grace) implements Serializable {}
+record ProcessRequest(List<Bytes> command, Map<String, String> variables, Duration grace) {}

@@ -2,13 +2,13 @@ package dev.braid.cli.cluster;
 
 import dev.braid.engine.RemoteFunction;
 
-/** Runs a process at the member that this is called at. */
-final class RemoteProcess implements RemoteFunction<ProcessRequest, ProcessReply, RuntimeException> {
+/** Runs a process at the member that this is called at. Takes and returns the bytes of {@link ProcessCodec}. */
+final class RemoteProcess implements RemoteFunction<byte[], byte[], RuntimeException> {
 
     private static final long serialVersionUID = 1;
 
     @Override
-    public ProcessReply apply(ProcessRequest request) throws InterruptedException {
-        return ProcessHost.current().run(request);
+    public byte[] apply(byte[] request) throws InterruptedException {
+        return ProcessCodec.write(ProcessHost.current().run(ProcessCodec.readRequest(request)));
     }
 }

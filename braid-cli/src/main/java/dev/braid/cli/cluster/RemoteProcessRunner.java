@@ -14,7 +14,6 @@ import dev.braid.cli.task.ProcessRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -73,7 +72,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
 
     /** Sends an empty request to each member. The first calls take long, and must not use up the time-outs of lines. */
     private void warmUp() {
-        ProcessRequest request = new ProcessRequest(List.of(), Map.of(), grace);
+        byte[] request = ProcessCodec.write(new ProcessRequest(List.of(), Map.of(), grace));
         try {
             FanOut.unlimited().on(cluster.engine()).map(Collections.nCopies(cluster.members().size(), request), PROCESS);
         } catch (InterruptedException e) {
@@ -86,7 +85,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
         running.incrementAndGet();
         ProcessReply reply;
         try {
-            ProcessRequest request = new ProcessRequest(List.copyOf(process.command()), new HashMap<>(process.variables()), grace);
+            byte[] request = ProcessCodec.write(new ProcessRequest(process.command(), process.variables(), grace));
             for (reply = call(request); reply instanceof ProcessReply.Busy; reply = call(request)) {
                 if (Context.current().isCancelled()) {
                     throw new InterruptedException();
@@ -115,26 +114,27 @@ public final class RemoteProcessRunner implements ProcessRunner {
     }
 
     /** Returns the reply of the member that has run the process, also if the current context was cancelled meanwhile. */
-    private ProcessReply call(ProcessRequest request) throws InterruptedException, IOException {
-        AtomicReference<@Nullable ProcessReply> late = new AtomicReference<>();
+    private ProcessReply call(byte[] request) throws InterruptedException, IOException {
+        AtomicReference<byte @Nullable []> late = new AtomicReference<>();
         try {
-            return FanOut.limit(1)
+            byte[] reply = FanOut.limit(1)
                     .withGrace(NO_WARNING)
-                    .handlingDiscarded(ProcessReply.class, late::set)
+                    .handlingDiscarded(byte[].class, late::set)
                     .on(cluster.engine())
                     .map(List.of(request), PROCESS)
                     .getFirst();
+            return ProcessCodec.readReply(reply);
         } catch (EngineException e) {
             throw new IOException("it " + String.valueOf(e.getMessage()).replaceFirst("^\\S+ ", ""), e); // without the name of the task
         } catch (CancelledException | DeadlineExceededException | TaskTimeoutException | InterruptedException e) {
-            ProcessReply reply = late.get();
+            byte[] reply = late.get();
             if (reply == null) {
                 throw e instanceof InterruptedException interrupt ? interrupt : new InterruptedException();
             }
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt(); // the line's task still has to notice it
             }
-            return reply;
+            return ProcessCodec.readReply(reply);
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.braid.cli.process;
 
 import dev.braid.cli.os.Signal;
-import java.io.Serializable;
 
 /**
  * How a process ended: with an exit status or by a signal.
@@ -9,7 +8,7 @@ import java.io.Serializable;
  * @param exitStatus 0 if a signal ended the process
  * @param signal 0 if the process ended by itself
  */
-public record TerminationStatus(int exitStatus, int signal) implements Serializable {
+public record TerminationStatus(int exitStatus, int signal) {
 
     /** Decodes the status that {@code waitpid} returns. */
     static TerminationStatus ofWaitStatus(int waitStatus) {

@@ -6,7 +6,6 @@ import dev.braid.cli.process.SpawnException;
 import dev.braid.cli.process.TerminationStatus;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
-import java.io.Serializable;
 import java.time.Duration;
 
 /** Runs the processes of lines, here or on other machines. Safe for use by many threads. */
@@ -28,7 +27,7 @@ public interface ProcessRunner extends AutoCloseable {
      * @param wasStopped whether it was running when the current context was cancelled
      * @param leftBackgroundProcesses whether others ran on after it for longer than the grace period
      */
-    record ProcessEnd(TerminationStatus termination, boolean wasStopped, boolean leftBackgroundProcesses) implements Serializable {}
+    record ProcessEnd(TerminationStatus termination, boolean wasStopped, boolean leftBackgroundProcesses) {}
 
     /**
      * Runs a process until it has ended, by itself or because the current context was cancelled. Blocking.

@@ -1,6 +1,5 @@
 package dev.braid.cli.text;
 
-import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param latin1 one char per byte: compact, and usable with the methods of {@link String}
  */
-public record Bytes(String latin1) implements Serializable {
+public record Bytes(String latin1) {
 
     /** Returns a text encoded in UTF-8. */
     public static Bytes of(String text) {

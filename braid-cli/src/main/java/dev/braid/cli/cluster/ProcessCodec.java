@@ -1,0 +1,125 @@
+package dev.braid.cli.cluster;
+
+import dev.braid.cli.cluster.ProcessReply.StreamStart;
+import dev.braid.cli.process.TerminationStatus;
+import dev.braid.cli.task.ProcessRunner.ProcessEnd;
+import dev.braid.cli.text.Bytes;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Makes bytes of requests and replies, and reads them. Java's serialisation of these records would take longer than the start of a process.
+ * The format has no version, because callers refuse members with another version of Braid.
+ */
+final class ProcessCodec {
+
+    private static final int ENDED = 0;
+    private static final int BUSY = 1;
+    private static final int NOT_STARTED = 2;
+    private static final int NOT_STORED = 3;
+
+    private ProcessCodec() {}
+
+    static byte[] write(ProcessRequest request) {
+        Output out = new Output().putInt(request.command().size());
+        request.command().forEach(out::putBytes);
+        out.putInt(request.variables().size());
+        request.variables().forEach((name, value) -> out.putText(name).putText(value));
+        return out.putLong(request.grace().toSeconds()).putInt(request.grace().toNanosPart()).toArray();
+    }
+
+    static ProcessRequest readRequest(byte[] bytes) {
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        List<Bytes> command = new ArrayList<>();
+        for (int left = in.getInt(); left > 0; left--) {
+            command.add(getBytes(in));
+        }
+        Map<String, String> variables = new HashMap<>();
+        for (int left = in.getInt(); left > 0; left--) {
+            variables.put(getBytes(in).text(), getBytes(in).text());
+        }
+        return new ProcessRequest(command, variables, Duration.ofSeconds(in.getLong(), in.getInt()));
+    }
+
+    static byte[] write(ProcessReply reply) {
+        Output out = switch (reply) {
+            case ProcessReply.Ended ended -> new Output()
+                    .putInt(ENDED)
+                    .putText(ended.member())
+                    .putBytes(ended.file())
+                    .putInt(ended.pid())
+                    .putInt(ended.end().termination().exitStatus())
+                    .putInt(ended.end().termination().signal())
+                    .putInt(ended.end().wasStopped() ? 1 : 0)
+                    .putInt(ended.end().leftBackgroundProcesses() ? 1 : 0)
+                    .putLong(ended.output())
+                    .putBytes(ended.out().bytes())
+                    .putLong(ended.out().size())
+                    .putBytes(ended.err().bytes())
+                    .putLong(ended.err().size());
+            case ProcessReply.Busy() -> new Output().putInt(BUSY);
+            case ProcessReply.NotStarted(int exitStatus, String message) -> new Output().putInt(NOT_STARTED).putInt(exitStatus).putText(message);
+            case ProcessReply.NotStored(String message) -> new Output().putInt(NOT_STORED).putText(message);
+        };
+        return out.toArray();
+    }
+
+    static ProcessReply readReply(byte[] bytes) {
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        int kind = in.getInt();
+        return switch (kind) {
+            case ENDED -> new ProcessReply.Ended(
+                    getBytes(in).text(),
+                    getBytes(in),
+                    in.getInt(),
+                    new ProcessEnd(new TerminationStatus(in.getInt(), in.getInt()), in.getInt() != 0, in.getInt() != 0),
+                    in.getLong(),
+                    new StreamStart(getBytes(in), in.getLong()),
+                    new StreamStart(getBytes(in), in.getLong()));
+            case BUSY -> new ProcessReply.Busy();
+            case NOT_STARTED -> new ProcessReply.NotStarted(in.getInt(), getBytes(in).text());
+            case NOT_STORED -> new ProcessReply.NotStored(getBytes(in).text());
+            default -> throw new IllegalArgumentException("a member has sent a reply of the unknown kind " + kind);
+        };
+    }
+
+    private static Bytes getBytes(ByteBuffer in) {
+        byte[] bytes = new byte[in.getInt()];
+        in.get(bytes);
+        return Bytes.of(bytes, 0, bytes.length);
+    }
+
+    /** Writes values as a {@link ByteBuffer} reads them, and grows. */
+    private static final class Output {
+
+        private final ByteArrayOutputStream out = new ByteArrayOutputStream(256);
+
+        Output putInt(int number) {
+            out.writeBytes(new byte[] {(byte) (number >> 24), (byte) (number >> 16), (byte) (number >> 8), (byte) number});
+            return this;
+        }
+
+        Output putLong(long number) {
+            return putInt((int) (number >> Integer.SIZE)).putInt((int) number);
+        }
+
+        Output putBytes(Bytes bytes) {
+            putInt(bytes.latin1().length());
+            out.writeBytes(bytes.toArray());
+            return this;
+        }
+
+        Output putText(String text) {
+            return putBytes(Bytes.of(text));
+        }
+
+        byte[] toArray() {
+            return out.toByteArray();
+        }
+    }
+}
