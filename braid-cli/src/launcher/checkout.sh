@@ -1,5 +1,5 @@
 # Part of the launcher ../../../braid in a checkout: finds a JDK, and builds the command on first use or when a source has changed.
-# Sets `java`, `modules`, `trace`, `cluster`, `cache` and `cache_size`.
+# Sets `java`, `modules`, `trace`, `cluster`, `cache`, `cluster_cache` and `cache_size`.
 
 least=25
 app=$home/braid-cli/target/app
@@ -100,6 +100,7 @@ fi
 java=$jdk/bin/java
 # A cache is valid for one build of the JDK.
 cache=$home/braid-cli/target/cache/$runtime${jdk//\//_}.aot
+cluster_cache=${cache%/*}/cluster/${cache##*/}
 
 if [ "${1:-}" = --prepare ]; then # for Maven, once the jars are there: makes the cache
   rm -rf "${cache%/*}"
@@ -112,5 +113,8 @@ for jar in "$app"/*.jar; do
   if [ "$jar" -nt "$cache" ] && [ -e "$cache" ]; then # made for another build
     rm -f "$cache"
     cache_size=
+  fi
+  if [ -e "$cluster_cache" ] && [ "$jar" -nt "$cluster_cache" ]; then
+    rm -f "$cluster_cache"
   fi
 done

@@ -1,11 +1,14 @@
 package dev.braid.cli;
 
+import dev.braid.cli.cluster.ClusterTraining;
 import dev.braid.cli.os.CommandLine;
 import dev.braid.cli.os.Environment;
+import dev.braid.cli.process.SpawnException;
 import dev.braid.cli.run.Console;
 import dev.braid.cli.run.SystemSignals;
 import dev.braid.cli.text.Bytes;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +37,8 @@ public final class Training {
 
     private Training() {}
 
-    /** Runs all examples. */
-    public static void main(String[] args) {
+    /** Runs all examples; with the argument {@code cluster}, also one on a cluster. */
+    public static void main(String[] args) throws SpawnException, InterruptedException, IOException {
         Environment.restore();
         Main.run(Stream.of("run", "-j", "8", "true").map(Bytes::of).toList(), console("x\n".repeat(TASK_COUNT), false));
         for (String run : RUNS) {
@@ -43,6 +46,9 @@ public final class Training {
             Main.run(new ArrayList<>(words), console("a\nb c\n", true)); // the class of the real arguments
         }
         CommandLine.arguments(args);
+        if (args.length > 0 && args[0].equals("cluster")) {
+            ClusterTraining.run(Bytes.of("/tmp")); // its output is too small to be stored there
+        }
     }
 
     private static Console console(String lines, boolean isTerminal) {

@@ -97,6 +97,17 @@ class PackageIT {
     }
 
     @Test
+    void the_cache_for_clusters_is_used_in_another_folder_and_the_ordinary_one_where_the_jars_have_other_times() throws Exception {
+        String copy = "cp -r braid/. touched; chmod -R a-w touched; ";
+        String user = "user=; [ $(id -u) != 0 ] || user='setpriv --reuid=65534 --regid=65534 --clear-groups'; ";
+        // The launcher takes the option for its own, but it is the program's, so no member is needed.
+        String show = "/bin/braid run sh -c 'grep -om1 \"start-up.*aot\" /proc/$PPID/maps' _ --cluster localhost:5701 ::: a; ";
+
+        assertThat(run(copy + user + "$user braid" + show + "$user touched" + show + "chmod -R u+w touched"))
+                .isEqualTo(new Result(0, "start-up-cluster.aot\nstart-up.aot\n", ""));
+    }
+
+    @Test
     void it_sends_traces() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             assertThat(run(Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", receiver.endpoint()), "seq 10 | braid/bin/braid run true")).isEqualTo(new Result(0, "", ""));

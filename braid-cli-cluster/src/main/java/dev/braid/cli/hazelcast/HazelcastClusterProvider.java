@@ -5,6 +5,7 @@ import dev.braid.cli.cluster.ClusterProvider;
 import dev.braid.cli.cluster.MemberSettings;
 import dev.braid.cli.cluster.RunningMember;
 import dev.braid.hazelcast.HazelcastEngine;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -28,5 +29,11 @@ public final class HazelcastClusterProvider implements ClusterProvider {
     public RunningMember start(MemberSettings settings, Consumer<String> printError) {
         BraidLogHandler.install(printError);
         return HazelcastMember.start(settings, printError);
+    }
+
+    @Override
+    public void train() throws IOException {
+        BraidLogHandler.install(_ -> {});
+        ClientTraining.run();
     }
 }

@@ -1,6 +1,7 @@
 package dev.braid.cli.cluster;
 
 import dev.braid.EngineException;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -23,4 +24,7 @@ public interface ClusterProvider {
      * @throws EngineException if it cannot be started; the message says why
      */
     RunningMember start(MemberSettings settings, Consumer<String> printError);
+
+    /** Uses the classes that {@link #connect} needs, as far as that is possible without a cluster, for the start-up cache. Blocking. */
+    default void train() throws IOException {}
 }

@@ -145,7 +145,7 @@ public final class ProcessHost implements AutoCloseable {
     }
 
     /** Remembers the event of a process's start. */
-    private static final class StartedProcess implements ProcessRunner.Listener {
+    static final class StartedProcess implements ProcessRunner.Listener {
 
         private Bytes file = Bytes.of("");
         private int pid;

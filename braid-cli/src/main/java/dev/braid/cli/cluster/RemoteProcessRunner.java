@@ -59,7 +59,11 @@ public final class RemoteProcessRunner implements ProcessRunner {
      */
     public static RemoteProcessRunner connect(
             List<String> addresses, String version, Duration grace, Consumer<String> printError, Consumer<String> onMember) {
-        Cluster cluster = ClusterLoader.provider().connect(addresses, printError);
+        return of(ClusterLoader.provider().connect(addresses, printError), version, grace, onMember);
+    }
+
+    /** Returns a runner that owns {@code cluster}. */
+    static RemoteProcessRunner of(Cluster cluster, String version, Duration grace, Consumer<String> onMember) {
         try {
             RemoteProcessRunner runner = new RemoteProcessRunner(cluster, cluster.requireSlots(version), grace, onMember);
             runner.warmUp();

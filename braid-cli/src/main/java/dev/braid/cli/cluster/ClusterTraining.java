@@ -1,0 +1,74 @@
+package dev.braid.cli.cluster;
+
+import dev.braid.cli.process.ProcessSpec;
+import dev.braid.cli.process.Sink;
+import dev.braid.cli.process.SpawnException;
+import dev.braid.cli.task.ProcessRunner;
+import dev.braid.cli.text.Bytes;
+import dev.braid.engine.Engine;
+import dev.braid.engine.TaskServer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Exercises a run on a cluster, for the start-up cache. Its member is an object in this process: a real one would take seconds to start,
+ * and all users of this machine could run anything at its port.
+ */
+public final class ClusterTraining {
+
+    private static final Cluster.Member MEMBER = new Cluster.Member("training", 1, "");
+    private static final Duration GRACE = Duration.ofSeconds(1);
+
+    private ClusterTraining() {}
+
+    /** Runs a process by way of the library's protocol, and trains the provider. Blocking. */
+    public static void run(Bytes temporaryFolder) throws SpawnException, InterruptedException, IOException {
+        try (ProcessHost host = ProcessHost.start(MEMBER.slots(), temporaryFolder, GRACE);
+                ProcessRunner runner = RemoteProcessRunner.of(new LocalCluster(), MEMBER.version(), GRACE, _ -> {})) {
+            host.setAddress(MEMBER.address());
+            Sink nowhere = (_, _) -> {};
+            runner.run(new ProcessSpec(List.of(Bytes.of("echo")), Map.of("BRAID_SEQ", "1")), nowhere, nowhere, new ProcessHost.StartedProcess());
+        }
+        ClusterLoader.provider().train();
+    }
+
+    /** A cluster whose only member is this process. */
+    private static final class LocalCluster implements Cluster {
+
+        private final TaskServer server = new TaskServer(MEMBER.slots(), ClusterTraining.class.getClassLoader(), null);
+        private final Engine engine = new Engine() {
+            @Override
+            protected List<String> members() {
+                return List.of(MEMBER.address());
+            }
+
+            @Override
+            protected CompletionStage<byte[]> send(String member, byte[] request) {
+                return server.answer(request);
+            }
+        };
+
+        @Override
+        public List<Member> members() {
+            return List.of(MEMBER);
+        }
+
+        @Override
+        public Engine engine() {
+            return engine;
+        }
+
+        @Override
+        public byte[] ask(String member, OutputRequest request) throws IOException {
+            return request.answer();
+        }
+
+        @Override
+        public void close() {
+            server.close();
+        }
+    }
+}
