@@ -11,7 +11,7 @@
 
   <artifactId>braid-verification</artifactId>
   <name>Braid verification</name>
-  <description>Tests of the kernel by jcstress (bench/jcstress), a soak (bench/soak) and Lincheck (the unit tests); not deployed</description>
+  <description>Tests of the kernel by jcstress (bench/jcstress), a soak (bench/soak) and Lincheck (the unit tests), and of clusters by a chaos run (bench/chaos); not deployed</description>
 
   <properties>
     <errorprone.more>-XepExcludedPaths:.*/generated-sources/.*</errorprone.more>
@@ -27,6 +27,14 @@
     <dependency>
       <groupId>dev.braid</groupId>
       <artifactId>braid-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.braid</groupId>
+      <artifactId>braid-hazelcast</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.braid</groupId>
+      <artifactId>braid-test</artifactId>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jcstress</groupId>
@@ -73,7 +81,7 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
-      <!-- Together with the jar in jar.directory, this is the class path of bench/jcstress. -->
+      <!-- Together with the jar in jar.directory, this is the class path of bench/jcstress and bench/chaos. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -2,7 +2,6 @@ package dev.braid.internal.remote;
 
 import dev.braid.EngineException;
 import dev.braid.internal.context.CurrentContext;
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.SafeText;
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.Host;
@@ -209,8 +208,7 @@ public final class Cluster {
 
     private static void logUnconfirmed(RemoteRun run, Changes changes) {
         if (!run.unconfirmed.isEmpty()) {
-            String timeout = Durations.text(run.options.joinTimeoutNanos());
-            changes.warn("these tasks were cancelled, and may still run after the join time-out of " + timeout + ": " + brief(run.unconfirmed));
+            changes.warn("the join time-out has passed, and these cancelled tasks may still run: " + brief(run.unconfirmed));
             run.unconfirmed.clear();
         }
     }

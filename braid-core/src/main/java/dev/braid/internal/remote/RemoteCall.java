@@ -89,6 +89,10 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         } finally {
             worker.onWaited();
         }
+        if (worker.execution().context().isCancelled()) {
+            // The member may have had the cancel, and answered, before it reached this thread. What the task threw is then no failure (P6).
+            worker.execution().crew().cancel(worker, worker.epoch());
+        }
         TaskObservation observation = worker.observation();
         if (observation != null && answer instanceof Answer.Ended(_, MemberLink link)) {
             observation.ranAt(link.member);

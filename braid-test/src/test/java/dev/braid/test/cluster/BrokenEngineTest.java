@@ -125,6 +125,26 @@ class BrokenEngineTest {
         assertThat(engine.requestsToOther).isLessThanOrEqualTo(10);
     }
 
+    @VirtualTimeTest
+    void if_the_engine_says_that_no_member_can_run_tasks_the_call_fails_at_once_with_its_reason() {
+        Engine engine = new Engine() {
+            @Override
+            protected List<String> members() {
+                return List.of("a", "b");
+            }
+
+            @Override
+            protected CompletionStage<byte[]> send(String member, byte[] request) {
+                return CompletableFuture.failedFuture(new EngineException("does not have Braid"));
+            }
+        };
+
+        assertThatThrownBy(() -> CALLS.on(engine).map(numbers(1), number -> number))
+                .isInstanceOf(EngineException.class)
+                .hasMessage("calls/0 was not run: no member can run it: a does not have Braid; b does not have Braid");
+        assertThat(VirtualTime.elapsed()).isZero();
+    }
+
     /** Has two members. After {@link #repeatNext}, it first repeats the request when it receives a response of "a", and
      * waits until it has. */
     private static final class RepeatingEngine extends Engine {

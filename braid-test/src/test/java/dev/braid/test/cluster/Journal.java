@@ -1,5 +1,6 @@
 package dev.braid.test.cluster;
 
+import dev.braid.Context;
 import dev.braid.engine.RemoteTask;
 import dev.braid.test.VirtualTime;
 import java.time.Duration;
@@ -46,6 +47,14 @@ final class Journal implements BeforeEachCallback {
         } finally {
             end(position);
         }
+    }
+
+    /** Works for {@code time} in the calling task, and returns the name of its member. */
+    static String work(Duration time) throws Exception {
+        return record(() -> {
+            Context.sleep(time);
+            return Members.current();
+        });
     }
 
     private static synchronized int add(Entry entry) {

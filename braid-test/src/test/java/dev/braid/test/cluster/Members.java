@@ -1,5 +1,6 @@
 package dev.braid.test.cluster;
 
+import dev.braid.engine.MemberProfile;
 import dev.braid.test.TestCluster;
 
 /** Clusters whose tasks can find out which member runs them. */
@@ -17,11 +18,24 @@ final class Members {
 
     /** Starts a member with a class loader that has its name; its tasks' threads have that loader. */
     static void start(TestCluster cluster, String name) {
+        withLoader(loaderOf(name), () -> cluster.start(name));
+    }
+
+    static void start(TestCluster cluster, String name, MemberProfile profile) {
+        withLoader(loaderOf(name), () -> cluster.start(name, profile));
+    }
+
+    private static ClassLoader loaderOf(String name) {
+        return new ClassLoader(name, Thread.currentThread().getContextClassLoader()) {};
+    }
+
+    /** Members that {@code start} starts find their classes by {@code loader}. */
+    static void withLoader(ClassLoader loader, Runnable start) {
         Thread thread = Thread.currentThread();
         ClassLoader own = thread.getContextClassLoader();
-        thread.setContextClassLoader(new ClassLoader(name, own) {});
+        thread.setContextClassLoader(loader);
         try {
-            cluster.start(name);
+            start.run();
         } finally {
             thread.setContextClassLoader(own);
         }

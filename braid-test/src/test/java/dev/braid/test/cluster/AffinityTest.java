@@ -1,0 +1,70 @@
+package dev.braid.test.cluster;
+
+import static dev.braid.test.cluster.Calls.CALLS;
+import static dev.braid.test.cluster.Calls.numbers;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.EngineException;
+import dev.braid.test.TestCluster;
+import dev.braid.test.junit.VirtualTimeTest;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Tasks that run at the member with their data. */
+@ExtendWith(Journal.class)
+class AffinityTest {
+
+    private static String workASecond(Integer number) throws Exception {
+        return Journal.work(ofSeconds(1));
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void each_task_runs_at_the_owner_of_its_key_and_waits_for_a_slot_there() throws Exception {
+        TestCluster cluster = Members.ofSlots(2, "a", "b", "c");
+        Map<String, List<Integer>> groups = cluster.groupByOwner(numbers(30));
+
+        List<String> members = CALLS.on(cluster).withAffinity(number -> number).map(numbers(30), AffinityTest::workASecond);
+
+        assertThat(groups).containsOnlyKeys("a", "b", "c");
+        assertThat(groups.values().stream().flatMap(List::stream)).containsExactlyInAnyOrderElementsOf(numbers(30));
+        groups.forEach((owner, keys) -> assertThat(keys).isSorted().allMatch(key -> members.get(key).equals(owner)));
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void one_task_for_each_group_runs_at_its_owner_also_if_that_answers_late() throws Exception {
+        TestCluster cluster = Members.ofSlots(2, "a", "b", "c");
+        cluster.hang("b");
+        BackgroundThread.startAfter(ofSeconds(1), () -> cluster.resume("b"));
+
+        Map<String, String> members =
+                CALLS.on(cluster).<List<Integer>>withAffinity(List::getFirst).map(cluster.groupByOwner(numbers(30)), _ -> Members.current());
+
+        assertThat(members).isEqualTo(Map.of("a", "a", "b", "b", "c", "c"));
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void the_tasks_of_a_lost_owner_run_elsewhere() throws Exception {
+        TestCluster cluster = Members.ofSlots(2, "a", "b");
+        List<Integer> keys = cluster.groupByOwner(numbers(10)).get("a");
+        BackgroundThread.startAfter(ofMillis(500), () -> cluster.kill("a"));
+
+        assertThat(CALLS.on(cluster).withAffinity(key -> key).map(keys, AffinityTest::workASecond)).containsOnly("b");
+    }
+
+    @VirtualTimeTest(schedules = 10)
+    void tasks_without_a_key_run_anywhere() throws Exception {
+        assertThat(CALLS.on(Members.ofSlots(2, "a", "b")).withAffinity(_ -> null).map(numbers(4), AffinityTest::workASecond)).contains("a", "b");
+    }
+
+    @Test
+    void without_members_keys_have_no_owner() {
+        assertThatThrownBy(() -> TestCluster.of().groupByOwner(List.of("order-7")))
+                .isInstanceOf(EngineException.class)
+                .hasMessage("the key order-7 has no owner, because the cluster has no member");
+    }
+}

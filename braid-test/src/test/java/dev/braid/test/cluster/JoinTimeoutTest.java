@@ -1,0 +1,92 @@
+package dev.braid.test.cluster;
+
+import static dev.braid.test.cluster.Calls.CALLS;
+import static dev.braid.test.cluster.Calls.numbers;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.Context;
+import dev.braid.Hedge;
+import dev.braid.engine.RemoteFanOut;
+import dev.braid.test.TestCluster;
+import dev.braid.test.VirtualTime;
+import dev.braid.test.junit.VirtualTimeTest;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A call has its answer, and a member with one of its tasks hangs. */
+@ExtendWith(Journal.class)
+class JoinTimeoutTest {
+
+    /** The ways to have an answer after a second. */
+    enum Form {
+        FIRST_SUCCESS,
+        QUORUM,
+        HEDGE
+    }
+
+    private static String answerUnlessAtA(Integer number) throws Exception {
+        return Journal.work(Members.current().equals("a") ? ofMinutes(1) : ofSeconds(1));
+    }
+
+    private static String call(Form form, TestCluster cluster, Function<RemoteFanOut, RemoteFanOut> option) throws Exception {
+        CALLS.on(cluster).forEach(numbers(9), _ -> Context.sleep(ofMillis(1))); // both members have answered, so the first task goes to a
+        BackgroundThread.startAfter(ofMillis(500), () -> cluster.hang("a"));
+        RemoteFanOut calls = option.apply((form == Form.HEDGE ? CALLS.withHedge(Hedge.after(ofMillis(1))) : CALLS).on(cluster));
+        return switch (form) {
+            case FIRST_SUCCESS -> calls.firstSuccess(numbers(2), JoinTimeoutTest::answerUnlessAtA);
+            case QUORUM -> calls.quorum(1, numbers(2), JoinTimeoutTest::answerUnlessAtA).getFirst();
+            case HEDGE -> calls.map(numbers(1), JoinTimeoutTest::answerUnlessAtA).getFirst();
+        };
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void P1_by_default_the_call_waits_until_the_member_is_lost(Form form) throws Exception {
+        VirtualTime.explore(5, () -> {
+            List<String> log = LogLines.record(() -> assertThat(call(form, Members.ofSlots(2, "a", "b"), calls -> calls)).isEqualTo("b"));
+
+            assertThat(VirtualTime.elapsed()).isGreaterThan(ofSeconds(12));
+            assertThat(Journal.running()).isEmpty();
+            assertThat(log).anyMatch(line -> line.contains("has not confirmed the end of 1 cancelled ones: calls/"));
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void with_no_time_the_call_returns_at_once_and_the_log_names_the_task(Form form) throws Exception {
+        VirtualTime.explore(20, () -> {
+            TestCluster cluster = Members.ofSlots(2, "a", "b");
+
+            List<String> log = LogLines.record(() -> assertThat(call(form, cluster, calls -> calls.withJoinTimeout(Duration.ZERO))).isEqualTo("b"));
+
+            assertThat(VirtualTime.elapsed()).isLessThan(ofMillis(1_100));
+            assertThat(log).singleElement().asString().endsWith("may still run: calls/" + Journal.running().getFirst().index() + " at a");
+            cluster.resume("a");
+            Context.sleep(ofSeconds(1));
+            assertThat(Journal.running()).isEmpty();
+        });
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void P1_tasks_that_end_in_time_are_joined_and_not_logged() throws Exception {
+        RemoteFanOut calls = CALLS.on(Members.ofSlots(2, "a", "b")).withJoinTimeout(ofMillis(100));
+
+        assertThat(LogLines.record(() -> calls.firstSuccess(numbers(4), JoinTimeoutTest::answerUnlessAtA))).isEmpty();
+        assertThat(Journal.running()).isEmpty();
+    }
+
+    @Test
+    void a_negative_time_is_rejected() {
+        assertThatThrownBy(() -> CALLS.on(TestCluster.of()).withJoinTimeout(ofSeconds(-1)))
+                .hasMessage("RemoteFanOut.withJoinTimeout(PT-1S): the time must not be negative; zero returns at once");
+    }
+}

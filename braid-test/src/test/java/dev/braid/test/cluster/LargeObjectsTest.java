@@ -1,0 +1,173 @@
+package dev.braid.test.cluster;
+
+import static dev.braid.test.BraidAssertions.assertOutcomes;
+import static dev.braid.test.cluster.Calls.CALLS;
+import static dev.braid.test.cluster.Calls.numbers;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.Context;
+import dev.braid.EngineException;
+import dev.braid.Outcome;
+import dev.braid.engine.Engine;
+import dev.braid.engine.RemoteFanOut;
+import dev.braid.test.Schedule;
+import dev.braid.test.TestCluster;
+import dev.braid.test.VirtualTime;
+import dev.braid.test.junit.VirtualTimeTest;
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Elements, results and functions that take long to arrive, or do not fit into a heap. */
+class LargeObjectsTest {
+
+    private static final int MEGABYTE = 1 << 20;
+
+    /** Where the large object is. */
+    enum Place {
+        ELEMENT,
+        RESULT,
+        FUNCTION,
+        EXCEPTION
+    }
+
+    private static byte[] bytes(int size) {
+        byte[] bytes = new byte[size];
+        new Random(size).nextBytes(bytes);
+        return bytes;
+    }
+
+    private static final class LoadedException extends Exception {
+
+        private static final long serialVersionUID = 1;
+
+        private final byte[] load;
+
+        LoadedException(byte[] load) {
+            this.load = load;
+        }
+    }
+
+    /** Sends an object of {@code size} bytes one way, and returns their hash on the other side. */
+    private static int carry(Engine engine, Place place, int size) throws InterruptedException {
+        byte[] bytes = bytes(size);
+        RemoteFanOut calls = CALLS.on(engine);
+        return switch (place) {
+            case ELEMENT -> calls.map(List.of(bytes), element -> Arrays.hashCode(element)).getFirst();
+            case RESULT -> Arrays.hashCode(calls.map(List.of(size), LargeObjectsTest::bytes).getFirst());
+            case FUNCTION -> calls.map(List.of(0), _ -> Arrays.hashCode(bytes)).getFirst();
+            case EXCEPTION -> {
+                try {
+                    calls.forEach(List.of(size), element -> {
+                        throw new LoadedException(bytes(element));
+                    });
+                    yield 0;
+                } catch (LoadedException e) {
+                    yield Arrays.hashCode(e.load);
+                }
+            }
+        };
+    }
+
+    /** On a slow link the time shows how many bytes were sent. A result that took over a second was sent again and again. */
+    @ParameterizedTest
+    @EnumSource
+    void an_object_is_sent_once_however_long_it_takes(Place place) throws Exception {
+        for (int bytesPerSecond : List.of(MEGABYTE, MEGABYTE / 8)) {
+            VirtualTime.run(() -> {
+                TestCluster cluster = TestCluster.of("a");
+                cluster.slow("a", bytesPerSecond);
+
+                List<String> log = LogLines.record(
+                        () -> assertThat(carry(cluster, place, 20 * bytesPerSecond)).isEqualTo(Arrays.hashCode(bytes(20 * bytesPerSecond))));
+
+                assertThat(log).isEmpty();
+                assertThat(VirtualTime.elapsed()).isBetween(ofSeconds(20), ofSeconds(21));
+                Context.sleep(ofSeconds(1)); // for late messages
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_object_arrives_whole_though_its_parts_are_lost_or_repeated(Place place) throws Exception {
+        for (Schedule schedule : VirtualTime.schedules(10)) {
+            schedule.run(() -> {
+                int size = MEGABYTE + (int) (schedule.seed() % 3); // also a whole number of parts
+
+                assertThat(carry(new LossyEngine(schedule.seed(), 10), place, size)).isEqualTo(Arrays.hashCode(bytes(size)));
+                Context.sleep(ofSeconds(2)); // for late messages
+            });
+        }
+    }
+
+    /** Has 80 MB, for which there is room only in a stream that keeps nothing. */
+    private static final class HugeObject implements Serializable {
+
+        private static final long serialVersionUID = 1;
+
+        private transient boolean hasFailed;
+
+        private void writeObject(ObjectOutputStream out) throws IOException {
+            if (!hasFailed) {
+                hasFailed = true;
+                throw new OutOfMemoryError("Java heap space");
+            }
+            byte[] megabyte = new byte[MEGABYTE];
+            for (int i = 0; i < 80; i++) {
+                out.write(megabyte);
+            }
+        }
+    }
+
+    @VirtualTimeTest
+    void a_result_that_the_member_has_no_room_for_fails_its_task_with_its_size() throws Exception {
+        List<Outcome<Object>> outcomes = new ArrayList<>();
+
+        List<String> log = LogLines.record(
+                () -> outcomes.addAll(CALLS.on(TestCluster.of("a")).outcomes(numbers(3), number -> number == 1 ? new HugeObject() : "")));
+
+        String message = "the result of calls/1 cannot be sent to the caller: there is no room for its 80 MB in a heap of ";
+        assertOutcomes(outcomes).succeeded(2).failedAt(1, EngineException.class);
+        assertThat(((Outcome.Failure<?>) outcomes.get(1)).exception()).hasMessageStartingWith(message);
+        assertThat(log).singleElement().asString().startsWith(message);
+    }
+
+    @VirtualTimeTest
+    void an_element_that_the_caller_has_no_room_for_is_rejected_with_its_size() {
+        assertThatThrownBy(() -> CALLS.on(TestCluster.of("a")).map(List.of(new HugeObject()), _ -> 0))
+                .isInstanceOf(EngineException.class)
+                .hasMessageStartingWith("calls/0 cannot be sent to other machines: there is no room for its 80 MB");
+    }
+
+    private static final class UnreadableObject implements Serializable {
+
+        private static final long serialVersionUID = 1;
+
+        @SuppressWarnings("UnusedVariable") // it is sent
+        private final byte[] load = new byte[2 * MEGABYTE];
+
+        private void readObject(ObjectInputStream in) {
+            throw new OutOfMemoryError("Java heap space");
+        }
+    }
+
+    @VirtualTimeTest
+    void an_object_that_its_receiver_has_no_room_for_fails_its_task_with_its_size() {
+        RemoteFanOut calls = CALLS.on(TestCluster.of("a"));
+
+        assertThatThrownBy(() -> calls.map(List.of(new UnreadableObject()), _ -> 0))
+                .hasMessageStartingWith("a member could not read calls/0: there is no room for its 2 MB");
+        assertThatThrownBy(() -> calls.map(List.of(0), _ -> new UnreadableObject()))
+                .hasMessageStartingWith("the result of calls/0 cannot be read here: there is no room for its 2 MB");
+    }
+}

@@ -1,0 +1,157 @@
+package dev.braid.test.cluster;
+
+import static dev.braid.test.cluster.Calls.CALLS;
+import static dev.braid.test.cluster.Calls.numbers;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.Context;
+import dev.braid.DeadlineExceededException;
+import dev.braid.EngineException;
+import dev.braid.FanOut;
+import dev.braid.engine.MemberProfile;
+import dev.braid.engine.RemoteFanOut;
+import dev.braid.engine.RemoteFunction;
+import dev.braid.test.TestCluster;
+import dev.braid.test.VirtualTime;
+import dev.braid.test.junit.VirtualTimeTest;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Members with tags, and with resources that the tasks of all callers share. */
+@ExtendWith(Journal.class)
+class MemberResourcesTest {
+
+    private static final MemberProfile PLAIN = MemberProfile.ofSlots(8);
+
+    /** For tasks, which cannot capture it. */
+    private static TestCluster clusterOfTasks;
+
+    /** "a" has two cards, "b" one, and "c" none. */
+    private static TestCluster cluster() {
+        TestCluster cluster = TestCluster.of();
+        Members.start(cluster, "a", PLAIN.withTag("eu").withTag("ssd").withResource("gpu", 2).withResource("memory", 8L << 30));
+        Members.start(cluster, "b", PLAIN.withTag("eu").withResource("gpu", 1));
+        Members.start(cluster, "c", PLAIN);
+        return cluster;
+    }
+
+    private static String workASecond(Integer number) throws Exception {
+        return Journal.work(ofSeconds(1));
+    }
+
+    // Tags
+
+    @VirtualTimeTest(schedules = 10)
+    void tasks_run_only_at_members_with_all_their_tags() throws Exception {
+        RemoteFanOut calls = CALLS.on(cluster());
+
+        assertThat(calls.withTag("eu").map(numbers(40), MemberResourcesTest::workASecond)).containsOnly("a", "b");
+        assertThat(calls.withTag("eu").withTag("ssd").map(numbers(40), MemberResourcesTest::workASecond)).containsOnly("a");
+        assertThat(calls.map(numbers(40), MemberResourcesTest::workASecond)).containsOnly("a", "b", "c");
+    }
+
+    @VirtualTimeTest(schedules = 10)
+    void tasks_wait_for_a_tagged_member_that_restarts() throws Exception {
+        TestCluster cluster = cluster();
+        BackgroundThread.startAfter(ofMillis(500), () -> {
+            cluster.kill("a");
+            Context.sleep(ofSeconds(5));
+            Members.start(cluster, "a", PLAIN.withTag("ssd"));
+        });
+
+        assertThat(CALLS.on(cluster).withTag("ssd").map(numbers(4), MemberResourcesTest::workASecond)).containsOnly("a");
+    }
+
+    @VirtualTimeTest
+    void the_failure_says_what_each_member_lacks() {
+        assertThatThrownBy(() -> CALLS.on(cluster()).withTag("eu").withResource("gpu", 3).map(numbers(1), MemberResourcesTest::workASecond))
+                .isInstanceOf(EngineException.class)
+                .hasMessageEndingWith("a has 2 of the resource gpu, and a task needs 3; b has 1 of the resource gpu, and a task needs 3;"
+                        + " c does not have the tag eu");
+    }
+
+    // Resources
+
+    @VirtualTimeTest(schedules = 30)
+    void P8_the_tasks_of_all_callers_hold_no_more_than_a_member_has_and_leave_nothing_idle() throws Exception {
+        TestCluster cluster = cluster();
+
+        FanOut.unlimited().forEach(
+                numbers(3), _ -> CALLS.on(cluster.newCaller()).withResource("gpu", 1).map(numbers(10), MemberResourcesTest::workASecond));
+
+        assertThat(Journal.mostAtOncePer(Journal.Entry::member)).isEqualTo(Map.of("a", 2L, "b", 1L));
+        assertThat(VirtualTime.elapsed()).isLessThan(ofMillis(10_500));
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void a_task_that_needs_much_is_not_starved_by_those_that_need_little() throws Exception {
+        TestCluster cluster = cluster();
+        Thread small = BackgroundThread.start(() -> CALLS.on(cluster.newCaller())
+                .withResource("memory", 1L << 30)
+                .map(numbers(200), number -> Journal.work(ofMillis(500 + 10 * (number % 50)))));
+        Context.sleep(ofSeconds(2));
+
+        CALLS.on(cluster).withResource("memory", 8L << 30).map(numbers(1), _ -> Journal.running().size()).forEach(others -> assertThat(others).isZero());
+
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(4));
+        small.join();
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void the_resources_of_cancelled_tasks_and_of_a_lost_caller_come_back() throws Exception {
+        TestCluster cluster = cluster();
+        RemoteFunction<Integer, String, Exception> endless = _ -> Journal.work(ofMinutes(60));
+        assertThatThrownBy(() -> CALLS.withTimeout(ofSeconds(1)).on(cluster).withResource("gpu", 1).map(numbers(9), endless))
+                .isInstanceOf(DeadlineExceededException.class);
+        TestCluster lost = cluster.newCaller();
+        BackgroundThread.startAfter(ofSeconds(1), () -> List.of("a", "b").forEach(lost::cut));
+        assertThatThrownBy(() -> CALLS.on(lost).withResource("gpu", 1).map(numbers(9), endless)).isInstanceOf(EngineException.class);
+        Journal.clear();
+
+        CALLS.on(cluster).withResource("gpu", 1).map(numbers(3), MemberResourcesTest::workASecond);
+
+        assertThat(Journal.mostAtOnce()).isEqualTo(3);
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void P8_a_task_that_holds_a_resource_can_wait_for_a_call_that_needs_none() throws Exception {
+        clusterOfTasks = cluster();
+
+        List<Integer> sizes = CALLS.on(clusterOfTasks)
+                .withResource("gpu", 1)
+                .map(numbers(6), _ -> CALLS.on(clusterOfTasks).map(numbers(20), MemberResourcesTest::workASecond).size());
+
+        assertThat(sizes).containsOnly(20);
+    }
+
+    @VirtualTimeTest
+    void P8_a_call_that_could_wait_for_a_task_around_it_is_rejected_also_through_other_members() {
+        clusterOfTasks = cluster();
+        RemoteFunction<Integer, List<Integer>, Exception> inner =
+                _ -> CALLS.withName("inner").on(clusterOfTasks).withSharedLimit("api", 1).map(numbers(1), number -> number);
+
+        assertThatThrownBy(() -> CALLS.on(clusterOfTasks)
+                        .withResource("gpu", 1)
+                        .map(numbers(1), _ -> CALLS.withName("between").on(clusterOfTasks).map(numbers(1), inner)))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageStartingWith("inner needs the shared limit api, and a task of calls holds the resource gpu around this call;");
+    }
+
+    @Test
+    void blank_names_and_numbers_below_1_are_rejected() {
+        RemoteFanOut calls = CALLS.on(TestCluster.of());
+
+        assertThatThrownBy(() -> MemberProfile.ofSlots(0)).hasMessage("MemberProfile.ofSlots(0): a member must have at least 1 slot");
+        assertThatThrownBy(() -> PLAIN.withTag(" ")).hasMessage("MemberProfile.withTag(\" \"): a name must not be blank");
+        assertThatThrownBy(() -> PLAIN.withResource("gpu", 0)).hasMessage("MemberProfile.withResource(\"gpu\", 0): the number must be at least 1");
+        assertThatThrownBy(() -> calls.withTag("")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> calls.withResource("gpu", -1)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> calls.withSharedLimit("api", 0)).isInstanceOf(IllegalArgumentException.class);
+    }
+}

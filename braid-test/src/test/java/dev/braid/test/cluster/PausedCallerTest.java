@@ -1,0 +1,107 @@
+package dev.braid.test.cluster;
+
+import static dev.braid.test.cluster.Calls.CALLS;
+import static dev.braid.test.cluster.Calls.numbers;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.CancelledException;
+import dev.braid.Context;
+import dev.braid.EngineException;
+import dev.braid.engine.Engine;
+import dev.braid.engine.TaskServer;
+import dev.braid.test.TestCluster;
+import dev.braid.test.VirtualTime;
+import dev.braid.test.junit.VirtualTimeTest;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A caller stands still, as after Ctrl-Z. It took that for the silence of its members, and failed the call. */
+@ExtendWith(Journal.class)
+class PausedCallerTest {
+
+    @VirtualTimeTest(schedules = 30)
+    void the_call_goes_on_after_any_number_of_pauses_and_no_member_is_blamed() throws Exception {
+        TestCluster cluster = Members.ofSlots(2, "a", "b");
+        Thread pauses = BackgroundThread.start(() -> {
+            for (int i = 0; i < 5; i++) {
+                Context.sleep(ofMillis(700));
+                VirtualTime.spend(ofSeconds(20));
+            }
+        });
+
+        List<String> log = LogLines.record(() -> assertThat(CALLS.on(cluster).map(numbers(8), _ -> Journal.work(ofMinutes(1)))).hasSize(8));
+
+        assertThat(log).noneMatch(line -> line.contains("lost the member"));
+        pauses.join();
+    }
+
+    @VirtualTimeTest(schedules = 30)
+    void results_that_were_ready_when_the_lease_ended_are_not_computed_again() throws Exception {
+        TestCluster cluster = Members.ofSlots(4, "a");
+        BackgroundThread.startAfter(ofMillis(500), () -> cluster.hang("a"));
+        BackgroundThread.startAfter(ofSeconds(11), () -> cluster.resume("a"));
+
+        CALLS.on(cluster).map(List.of(1, 60), seconds -> Journal.work(ofSeconds(seconds)));
+
+        assertThat(Journal.entries()).extracting(entry -> entry.index() + "/" + entry.attempt()).containsExactlyInAnyOrder("0/1", "1/1", "1/2");
+    }
+
+    @VirtualTimeTest(schedules = 30)
+    void what_a_task_returns_after_the_end_of_the_lease_is_no_result() throws Exception {
+        TestCluster cluster = Members.ofSlots(4, "a");
+        BackgroundThread.startAfter(ofMillis(500), () -> cluster.hang("a"));
+        BackgroundThread.startAfter(ofSeconds(11), () -> cluster.resume("a"));
+
+        List<String> results = CALLS.on(cluster).map(List.of(1), _ -> {
+            try {
+                Context.sleep(ofMinutes(1));
+                return "all";
+            } catch (InterruptedException | CancelledException e) {
+                return "a part";
+            }
+        });
+
+        assertThat(results).containsExactly("all");
+    }
+
+    @VirtualTimeTest(schedules = 30)
+    void P3_a_task_that_reaches_its_member_after_the_call_has_given_up_never_begins() throws Exception {
+        TestCluster cluster = Members.ofSlots(4, "a");
+        CALLS.on(cluster).map(List.of(1), number -> number);
+        Context.sleep(ofSeconds(1));
+        cluster.hang("a");
+        assertThatThrownBy(() -> CALLS.on(cluster).map(List.of(1), _ -> Journal.work(ofSeconds(1)))).isInstanceOf(EngineException.class);
+
+        cluster.resume("a");
+        Context.sleep(ofSeconds(1));
+
+        assertThat(Journal.entries()).isEmpty();
+    }
+
+    @VirtualTimeTest(schedules = 10)
+    void P1_a_member_whose_responses_alone_are_lost_cancels_its_tasks_before_the_call_gives_up() {
+        var server = new TaskServer(1, getClass().getClassLoader(), null);
+        Engine engine = new Engine() {
+            @Override
+            protected List<String> members() {
+                return List.of("a");
+            }
+
+            @Override
+            protected CompletionStage<byte[]> send(String member, byte[] request) {
+                CompletionStage<byte[]> response = server.answer(request);
+                return VirtualTime.elapsed().toSeconds() < 1 ? response : new CompletableFuture<>();
+            }
+        };
+
+        assertThatThrownBy(() -> CALLS.on(engine).map(List.of(1), _ -> Journal.work(ofMinutes(1)))).isInstanceOf(EngineException.class);
+
+        assertThat(Journal.entries()).singleElement().satisfies(entry -> assertThat(entry.end()).isLessThan(ofMillis(11_100)));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.braid.test.cluster;
+
+import static dev.braid.test.cluster.Calls.CALLS;
+import static dev.braid.test.cluster.Calls.numbers;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.Context;
+import dev.braid.EngineException;
+import dev.braid.FanOut;
+import dev.braid.test.TestCluster;
+import dev.braid.test.VirtualTime;
+import dev.braid.test.junit.VirtualTimeTest;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One limit for several callers. */
+@ExtendWith(Journal.class)
+class SharedLimitTest {
+
+    private static final List<String> MEMBERS = List.of("a", "b", "c");
+
+    /** Three callers run 10 tasks each, 5 at once in all. */
+    private static void callTogether(TestCluster cluster, Duration work) throws Exception {
+        FanOut.unlimited().forEach(
+                numbers(3), _ -> CALLS.on(cluster.newCaller()).withSharedLimit("api", 5).map(numbers(10), _ -> Journal.work(work)));
+    }
+
+    @VirtualTimeTest(schedules = 30)
+    void P8_the_tasks_of_all_callers_keep_the_limit_and_use_it() throws Exception {
+        callTogether(Members.ofSlots(8, "a", "b", "c"), ofSeconds(1));
+
+        assertThat(Journal.mostAtOnce()).isEqualTo(5);
+        assertThat(VirtualTime.elapsed()).isLessThan(ofMillis(6_500));
+    }
+
+    @VirtualTimeTest(schedules = 10)
+    void limits_with_other_names_are_separate() throws Exception {
+        TestCluster cluster = Members.ofSlots(8, "a");
+
+        FanOut.unlimited().forEach(
+                List.of("api", "mail"), name -> CALLS.on(cluster).withSharedLimit(name, 2).map(numbers(4), _ -> Journal.work(ofSeconds(1))));
+
+        assertThat(Journal.mostAtOnce()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void P8_the_limit_holds_when_any_member_joins_or_leaves(int number) throws Exception {
+        String changing = MEMBERS.get(number);
+        VirtualTime.explore(10, () -> {
+            Journal.clear();
+            TestCluster cluster = Members.ofSlots(8, MEMBERS.stream().filter(member -> !member.equals(changing)).toArray(String[]::new));
+            Thread changes = BackgroundThread.startAfter(ofMillis(2_050), () -> {
+                Members.start(cluster, changing);
+                Context.sleep(ofSeconds(10));
+                cluster.drain(changing, ofMinutes(1));
+            });
+
+            callTogether(cluster, ofSeconds(5));
+
+            assertThat(Journal.mostAtOnce()).isEqualTo(5);
+            assertThat(Journal.entries()).hasSize(30);
+            changes.join();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void P4_the_calls_end_when_any_member_dies_or_hangs(int number) throws Exception {
+        VirtualTime.explore(5, () -> {
+            Journal.clear();
+            TestCluster cluster = Members.ofSlots(8, "a", "b", "c");
+            BackgroundThread.startAfter(ofMillis(1_500), () -> cluster.kill(MEMBERS.get(number)));
+            BackgroundThread.startAfter(ofMillis(4_500), () -> cluster.hang(MEMBERS.get((number + 1) % 3)));
+
+            callTogether(cluster, ofSeconds(1));
+
+            assertThat(Journal.running()).isEmpty();
+            assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(25));
+            Context.sleep(ofSeconds(10)); // the lease at the member that hangs
+        });
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void the_permits_of_a_lost_caller_come_back_with_the_cancel_of_its_tasks() throws Exception {
+        TestCluster cluster = Members.ofSlots(8, "a", "b", "c");
+        TestCluster lost = cluster.newCaller();
+        Thread failing = BackgroundThread.start(() -> assertThatThrownBy(
+                        () -> CALLS.on(lost).withSharedLimit("api", 2).map(numbers(4), _ -> Journal.work(ofMinutes(60))))
+                .isInstanceOf(EngineException.class));
+        Context.sleep(ofSeconds(1));
+        MEMBERS.forEach(lost::cut);
+
+        CALLS.on(cluster).withSharedLimit("api", 2).map(numbers(2), _ -> Journal.work(ofSeconds(1)));
+
+        assertThat(VirtualTime.elapsed()).isBetween(ofSeconds(11), ofMillis(12_500));
+        failing.join();
+    }
+}

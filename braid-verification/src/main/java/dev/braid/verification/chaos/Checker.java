@@ -1,0 +1,225 @@
+package dev.braid.verification.chaos;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the journal of one history against the promises, as {@code docs/architecture.md} states them for clusters. */
+final class Checker {
+
+    private static final long SECOND = 1_000_000_000;
+    private static final long LEASE = 10 * SECOND;
+    private static final long REACH = 12 * SECOND;
+
+    /** A task that ignores its cancel is interrupted again after this time. */
+    private static final long CLEAN_UP = SECOND;
+
+    /** A call or one run of a task. One whose node has died has that as its end; null if it has none. */
+    private record Span(Entry start, @Nullable Entry end) {
+
+        String node() {
+            return start.node();
+        }
+
+        String word(int number) {
+            return start.words().get(number);
+        }
+
+        long from() {
+            return start.time();
+        }
+
+        long until() {
+            return end == null ? Long.MAX_VALUE / 4 + start.time() : end.time();
+        }
+    }
+
+    private final long start;
+    private final long slack;
+    private final Troubles troubles;
+    private final List<Span> calls;
+    private final List<Span> runs;
+    private final List<String> findings = new ArrayList<>();
+
+    /** @param slack by how much a busy machine may be late */
+    Checker(History history, long start, List<Entry> journal, Duration slack) {
+        this.start = start;
+        this.slack = slack.toNanos();
+        this.troubles = new Troubles(history, start, journal);
+        this.calls = spans(journal, Entry.Type.CALL);
+        this.runs = spans(journal, Entry.Type.BEGUN);
+    }
+
+    private static List<Span> spans(List<Entry> journal, Entry.Type beginning) {
+        List<Span> spans = new ArrayList<>();
+        Map<String, Entry> open = new LinkedHashMap<>();
+        for (Entry entry : journal) {
+            if (entry.type() == beginning) {
+                open.put(entry.subject(), entry);
+            } else if (entry.type() == Entry.Type.DOWN) {
+                open.values().removeIf(begun -> begun.node().equals(entry.node()) && spans.add(new Span(begun, entry)));
+            } else if (open.containsKey(entry.subject())) {
+                spans.add(new Span(open.remove(entry.subject()), entry));
+            }
+        }
+        open.values().forEach(begun -> spans.add(new Span(begun, null)));
+        return spans;
+    }
+
+    static boolean hasRunningTask(List<Entry> journal) {
+        return spans(journal, Entry.Type.BEGUN).stream().anyMatch(run -> run.end == null);
+    }
+
+    /** Returns the broken promises. */
+    List<String> check() {
+        // With a full heap, a node may fail to write the end of a task.
+        List<Span> recorded = runs.stream().filter(run -> (run.end != null && !hasDied(run)) || !hadFullHeap(run)).toList();
+        Map<String, List<Span>> runsByCall = recorded.stream().collect(Collectors.groupingBy(run -> run.word(0)));
+        Map<PlannedCall.Kind, List<Span>> runsByKind = new EnumMap<>(PlannedCall.Kind.class);
+        for (Span call : calls) {
+            List<Span> own = runsByCall.getOrDefault(call.start.subject(), List.of());
+            checkEnd(call);
+            own.forEach(run -> checkJoin(call, run));
+            checkRepetitions(call, own);
+            checkLimits(call, own);
+            runsByKind.computeIfAbsent(kind(call), _ -> new ArrayList<>()).addAll(own);
+        }
+        List<Span> withResource = runsByKind.getOrDefault(PlannedCall.Kind.RESOURCE, List.of());
+        for (String member : Node.MEMBERS) {
+            beyond(Node.RESOURCE_TOTAL, at(member, withResource)).forEach(run -> report(run, "holds more of the resource than its member has"));
+        }
+        beyond(PlannedCall.SHARED_LIMIT, runsByKind.getOrDefault(PlannedCall.Kind.SHARED_LIMIT, List.of())).stream()
+                .filter(run -> troubles.isCalm(run.from(), run.from()))
+                .forEach(run -> report(run, "has begun beyond the shared limit"));
+        return findings;
+    }
+
+    private static PlannedCall.Kind kind(Span call) {
+        return PlannedCall.Kind.valueOf(call.word(0));
+    }
+
+    private static List<String> members(Span call) {
+        return call.start.words().subList(3, call.start.words().size());
+    }
+
+    private boolean hadFullHeap(Span span) {
+        return troubles.hasFullHeap(span.node(), span.from(), span.until());
+    }
+
+    /** Returns whether the call had contact with all members all the time. */
+    private boolean isUndisturbed(Span call) {
+        return Node.MEMBERS.stream().noneMatch(member -> troubles.separates(call.node(), member, call.from(), call.until())) && !hasDied(call);
+    }
+
+    private static boolean hasDied(Span span) {
+        return span.end != null && span.end.type() == Entry.Type.DOWN;
+    }
+
+    /** P4, P9, and nothing is lost: a call ends, in time, and fails only for a reason. */
+    private void checkEnd(Span call) {
+        Entry end = call.end;
+        if (hadFullHeap(call)) {
+            return; // any line of the caller may throw. A call that hangs keeps its node from settling
+        }
+        if (end == null) {
+            report(call, "P4: has not ended");
+        } else if (end.type() == Entry.Type.WRONG) {
+            report(call, end.text());
+        } else if (end.type() == Entry.Type.FAILED && !isExcused(call, end.text())) {
+            report(call, "has failed without a reason: " + end.text());
+        } else if (kind(call) == PlannedCall.Kind.DEADLINE && end.type() == Entry.Type.RETURNED) {
+            long late = call.until() - call.from() - Long.parseLong(call.word(2)) * 1_000_000;
+            long allowed = CLEAN_UP + slack + troubles.pauses(call.node()) + (troubles.isCalm(call.from(), call.until()) ? 0 : 2 * REACH);
+            if (late < 0 || late > allowed) {
+                report(call, "P9: has ended " + seconds(late) + " after its deadline");
+            }
+        }
+    }
+
+    private boolean isExcused(Span call, String failure) {
+        if (failure.contains("OutOfMemoryError") || failure.contains("in a heap of")) {
+            return Node.MEMBERS.stream().anyMatch(member -> troubles.hasFullHeap(member, call.from(), call.until()));
+        }
+        if (failure.contains("was given up")) {
+            return members(call).stream().anyMatch(member -> troubles.hides(call.node(), member, call.from(), call.until()));
+        }
+        return members(call).stream().allMatch(member -> troubles.hides(call.node(), member, call.from(), call.until()));
+    }
+
+    /** P1, P3, P5: no task outlasts its call, unless contact was lost; then none outlasts the lease. */
+    private void checkJoin(Span call, Span run) {
+        long late = run.until() - call.until();
+        boolean hadContact = !hasDied(call) && !hasDied(run) && !troubles.separates(call.node(), run.node(), call.from(), call.until());
+        if (call.end != null && late > (hadContact ? 0 : LEASE + CLEAN_UP + slack + troubles.pauses(run.node()))) {
+            report(run, (run.from() > call.until() ? "P3: has begun after its call, and " : "P1: ")
+                    + (run.end == null ? "has not ended" : "has ended " + seconds(late) + " after its call"));
+        }
+        if (!members(call).contains(run.node()) && kind(call) == PlannedCall.Kind.TAGGED) {
+            report(run, "has run at a member without its tag");
+        }
+    }
+
+    /** A task begins again only after a fault, and can tell. */
+    private void checkRepetitions(Span call, List<Span> own) {
+        if (kind(call) == PlannedCall.Kind.HEDGED) {
+            return;
+        }
+        boolean mayRepeat = kind(call) == PlannedCall.Kind.VERSIONS || !isUndisturbed(call);
+        Set<String> seen = new HashSet<>();
+        for (Span run : own) {
+            if (!seen.add(run.word(1) + " " + run.word(2))) {
+                report(run, "has begun twice as the same attempt");
+            } else if (!mayRepeat && !run.word(2).equals("1")) {
+                report(run, "has begun again without a fault");
+            }
+        }
+    }
+
+    /** P8. */
+    private void checkLimits(Span call, List<Span> own) {
+        if (isUndisturbed(call)) {
+            beyond(Integer.parseInt(call.word(1)), own).forEach(run -> report(run, "P8: has begun beyond the limit"));
+            Node.MEMBERS.forEach(member -> beyond(Node.SLOTS, at(member, own)).forEach(run -> report(run, "P8: has begun beyond the slots")));
+        }
+    }
+
+    private static List<Span> at(String member, List<Span> runs) {
+        return runs.stream().filter(run -> run.node().equals(member)).toList();
+    }
+
+    /** Returns the runs that began while {@code limit} others ran. */
+    private static List<Span> beyond(int limit, List<Span> runs) {
+        List<Span> beyond = new ArrayList<>();
+        var ends = new PriorityQueue<Long>();
+        for (Span run : runs.stream().sorted(Comparator.comparingLong(Span::from).thenComparingLong(Span::until)).toList()) {
+            ends.removeIf(end -> end <= run.from());
+            if (ends.size() >= limit) {
+                beyond.add(run);
+            }
+            ends.add(run.until());
+        }
+        return beyond;
+    }
+
+    private void report(Span span, String problem) {
+        String subject = span.start.type() == Entry.Type.CALL
+                ? "the call " + span.start.subject() + " (" + span.word(0) + ")"
+                : "the task " + span.word(0) + "/" + span.word(1) + " (attempt " + span.word(2) + ")";
+        findings.add(subject + " at " + span.node() + ", from " + seconds(span.from() - start)
+                + (span.end == null ? "" : " to " + seconds(span.until() - start)) + ": " + problem);
+    }
+
+    private static String seconds(long nanos) {
+        return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
+    }
+}

@@ -1,0 +1,98 @@
+package dev.braid.verification.chaos;
+
+import dev.braid.CancelledException;
+import dev.braid.Context;
+import dev.braid.engine.RemoteTask;
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+
+/**
+ * The element of a task.
+ *
+ * @param millis how long it works first
+ * @param luggage travels to the member, and back if the task returns
+ */
+record Job(String call, int index, Ending ending, int millis, Serializable luggage) implements Serializable {
+
+    /** What a task does after its work. */
+    enum Ending {
+        RETURN,
+
+        /** As {@link #RETURN}, with an object of the member's version of {@link Machine.Parcel}. */
+        RETURN_PARCEL,
+        RETURN_HUGE,
+        THROW,
+        AWAIT_CANCEL,
+
+        /** Ends only when it is interrupted a second time (P5). */
+        IGNORE_CANCEL,
+        CRASH
+    }
+
+    /**
+     * The result of a task.
+     *
+     * @param isWhole false if the task was cancelled during its work, and has returned all the same
+     * @param remainingMillis the time that remained of the deadline when the task began; negative if there was none
+     */
+    record Reply(String call, int index, boolean isWhole, long remainingMillis, Serializable luggage) implements Serializable {}
+
+    /** The exception of {@link Ending#THROW}. */
+    static final class PlannedException extends Exception {
+
+        private static final long serialVersionUID = 1;
+
+        PlannedException(String task) {
+            super(task);
+        }
+    }
+
+    String name() {
+        return call + "/" + index;
+    }
+
+    Reply run() throws Exception {
+        Machine machine = Machine.current();
+        machine.allocate();
+        String run = machine.newName();
+        machine.record(Entry.Type.BEGUN, run, call + " " + index + " " + RemoteTask.current().orElseThrow().attempt());
+        try {
+            long remaining = Context.current().remaining().map(Duration::toMillis).orElse(-1L);
+            try {
+                Context.sleep(Duration.ofMillis(millis));
+            } catch (InterruptedException | CancelledException e) {
+                return new Reply(call, index, false, remaining, "");
+            }
+            return new Reply(call, index, true, remaining, end(machine));
+        } finally {
+            machine.record(Entry.Type.ENDED, run, "");
+        }
+    }
+
+    private Serializable end(Machine machine) throws Exception {
+        return switch (ending) {
+            case RETURN -> luggage;
+            case RETURN_PARCEL -> (Serializable) machine.loadClass(Machine.Parcel.class.getName()).getConstructor().newInstance();
+            case RETURN_HUGE -> machine.hugeResult();
+            case THROW -> throw new PlannedException(name());
+            case AWAIT_CANCEL -> awaitInterrupt();
+            case IGNORE_CANCEL -> {
+                try {
+                    yield awaitInterrupt();
+                } catch (InterruptedException e) {
+                    yield awaitInterrupt();
+                }
+            }
+            case CRASH -> {
+                machine.crash();
+                yield awaitInterrupt();
+            }
+        };
+    }
+
+    private static Serializable awaitInterrupt() throws InterruptedException {
+        new CountDownLatch(1).await();
+        throw new AssertionError();
+    }
+}

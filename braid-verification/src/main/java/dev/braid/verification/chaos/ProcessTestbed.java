@@ -1,0 +1,118 @@
+package dev.braid.verification.chaos;
+
+import dev.braid.Context;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Plays histories on processes of {@link NodeProcess}, each in a network namespace. */
+final class ProcessTestbed extends Testbed {
+
+    private final Path logs;
+    private final Network network = new Network();
+    private final Map<String, Process> processes = new HashMap<>();
+
+    /** @param logs the folder for the standard error of each node */
+    ProcessTestbed(Path logs) throws InterruptedException {
+        this.logs = logs;
+    }
+
+    @Override
+    void start(String node, int start) {
+        List<String> command = new ArrayList<>(Network.at(node));
+        command.addAll(List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-Xmx" + NodeProcess.HEAP_MEGABYTES + "m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+DisplayVMOutputToStderr",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %5$s%6$s%n",
+                "-cp", System.getProperty("java.class.path"),
+                NodeProcess.class.getName(), node, String.valueOf(start)));
+        try {
+            Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(logs.resolve(node + ".log").toFile())).start();
+            processes.put(node, process);
+            Thread.ofPlatform().daemon().start(() -> read(node, process));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void read(String node, Process process) {
+        try (Stream<String> lines = process.inputReader(StandardCharsets.UTF_8).lines()) {
+            lines.map(Entry::ofLine).forEach(this::record);
+        } catch (UncheckedIOException e) {
+            // the process has ended
+        }
+        process.onExit().join();
+        record(Entry.now(Entry.Type.DOWN, node, "", ""));
+    }
+
+    @Override
+    void play(String node, long seed, long until, long poisonAt) {
+        order(node, "play " + seed + " " + until + " " + poisonAt);
+    }
+
+    private void order(String node, String line) {
+        try {
+            process(node).getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+            process(node).getOutputStream().flush();
+        } catch (IOException e) {
+            // the node has died, and starts again
+        }
+    }
+
+    private Process process(String node) {
+        return Objects.requireNonNull(processes.get(node));
+    }
+
+    @Override
+    void inject(Fault fault) throws InterruptedException {
+        switch (fault.kind()) {
+            case KILL -> signal(fault.node(), "KILL");
+            case RESTART -> signal(fault.node(), "TERM");
+            case PAUSE -> signal(fault.node(), "STOP");
+            case FULL_HEAP -> order(fault.node(), "fill " + (System.nanoTime() + (fault.until() - fault.from()) * 1_000_000));
+            default -> {}
+        }
+    }
+
+    @Override
+    void resume(String node) throws InterruptedException {
+        signal(node, "CONT");
+    }
+
+    private void signal(String node, String signal) throws InterruptedException {
+        try {
+            new ProcessBuilder("sh", "-c", "kill -s $0 $1", signal, String.valueOf(process(node).pid())).start().waitFor(); // fails if it has died
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    void setNetwork(Set<Fault.Route> broken, Set<String> slow) throws InterruptedException {
+        network.set(broken, slow);
+    }
+
+    @Override
+    Duration slack() {
+        return Duration.ofSeconds(5);
+    }
+
+    /** Has each node write the stacks of its threads into the folder of the logs. */
+    void dumpThreads() throws InterruptedException {
+        Node.ALL.forEach(node -> order(node, "dump " + logs.resolve(node + ".threads")));
+        Context.sleep(slack());
+    }
+}

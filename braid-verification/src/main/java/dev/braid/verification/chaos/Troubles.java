@@ -1,0 +1,102 @@
+package dev.braid.verification.chaos;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Knows when the faults of a history excuse what. A slow link excuses nothing. Times are those of the journal. */
+final class Troubles {
+
+    /** How long it takes until each side has given the other up. */
+    private static final long AFTERMATH_NANOS = 13_000_000_000L;
+
+    /** A fault is injected at the next step of the testbed, and a death is noticed after it has happened. */
+    private static final long BLUR_NANOS = 1_000_000_000;
+
+    private static final long NEVER = Long.MAX_VALUE / 2;
+
+    /**
+     * A time of trouble.
+     *
+     * @param caller the node whose calls have it; empty for all
+     * @param member the member that they have it with; empty for all
+     * @param kind null for a member that is down or not listed
+     */
+    private record Trouble(String caller, String member, Fault.@Nullable Kind kind, long from, long until) {
+
+        boolean affects(String node, String other) {
+            return (caller.isEmpty() || caller.equals(node)) && (member.isEmpty() || member.equals(other));
+        }
+
+        boolean overlaps(long start, long end) {
+            boolean breaksConnections = kind != null && kind != Fault.Kind.FULL_HEAP; // TCP pauses about as long again
+            return from - BLUR_NANOS <= end && start <= until + AFTERMATH_NANOS + (breaksConnections ? until - from : 0);
+        }
+    }
+
+    private final List<Trouble> troubles = new ArrayList<>();
+
+    Troubles(History history, long start, List<Entry> journal) {
+        for (Fault fault : history.faults()) {
+            add(fault, start + fault.from() * 1_000_000, start + fault.until() * 1_000_000);
+        }
+        for (String member : Node.MEMBERS) {
+            List<Entry> own = journal.stream().filter(entry -> entry.node().equals(member)).toList();
+            addAbsences("", member, own.stream().filter(entry -> entry.type() == Entry.Type.DOWN || entry.type() == Entry.Type.VIEW).toList());
+            for (String node : Node.ALL) {
+                addAbsences(node, member, journal.stream().filter(entry -> entry.node().equals(node) && entry.type() == Entry.Type.VIEW).toList());
+            }
+        }
+    }
+
+    private void add(Fault fault, long from, long until) {
+        switch (fault.kind()) {
+            case PAUSE, FULL_HEAP -> {
+                troubles.add(new Trouble(fault.node(), "", fault.kind(), from, until));
+                troubles.add(new Trouble("", fault.node(), fault.kind(), from, until));
+            }
+            case KILL, RESTART -> troubles.add(new Trouble("", fault.node(), fault.kind(), from, until));
+            default -> fault.brokenRoutes().forEach(route -> {
+                troubles.add(new Trouble(route.from(), route.to(), fault.kind(), from, until));
+                troubles.add(new Trouble(route.to(), route.from(), fault.kind(), from, until));
+            });
+        }
+    }
+
+    /** Adds the times from an entry that does not list the member to the next one that does. */
+    private void addAbsences(String caller, String member, List<Entry> entries) {
+        for (int i = 0; i < entries.size(); i++) {
+            if (!entries.get(i).words().contains(member)) {
+                troubles.add(new Trouble(caller, member, null, entries.get(i).time(), i + 1 < entries.size() ? entries.get(i + 1).time() : NEVER));
+            }
+        }
+    }
+
+    /** Returns whether the calls of {@code node} may have lost contact with {@code member} in this time. */
+    boolean separates(String node, String member, long from, long until) {
+        return troubles.stream().anyMatch(trouble -> trouble.affects(node, member) && trouble.overlaps(from, until));
+    }
+
+    /** Returns whether {@code node} may have missed {@code member} in this time. Its own pause is no reason to. */
+    boolean hides(String node, String member, long from, long until) {
+        return troubles.stream()
+                .filter(trouble -> !(trouble.kind == Fault.Kind.PAUSE && trouble.member.isEmpty()))
+                .anyMatch(trouble -> trouble.affects(node, member) && trouble.overlaps(from, until));
+    }
+
+    boolean isCalm(long from, long until) {
+        return troubles.stream().noneMatch(trouble -> trouble.overlaps(from, until));
+    }
+
+    boolean hasFullHeap(String node, long from, long until) {
+        return troubles.stream().anyMatch(trouble -> trouble.kind == Fault.Kind.FULL_HEAP && trouble.member.equals(node) && trouble.overlaps(from, until));
+    }
+
+    /** Returns for how long a node was paused, in all. */
+    long pauses(String node) {
+        return troubles.stream()
+                .filter(trouble -> trouble.kind == Fault.Kind.PAUSE && trouble.member.equals(node))
+                .mapToLong(trouble -> trouble.until - trouble.from)
+                .sum();
+    }
+}

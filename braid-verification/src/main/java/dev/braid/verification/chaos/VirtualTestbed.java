@@ -1,0 +1,200 @@
+package dev.braid.verification.chaos;
+
+import dev.braid.Context;
+import dev.braid.TaskRunnable;
+import dev.braid.test.TestCluster;
+import dev.braid.test.VirtualTime;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Plays a history on a {@link TestCluster} in virtual time. The seed also determines the order of threads, so a failure can be repeated. */
+final class VirtualTestbed extends Testbed {
+
+    private static final long SLOW_BYTES_PER_SECOND = 300_000;
+
+    private final TestCluster cluster = TestCluster.of();
+    private final Map<String, VirtualMachine> machines = new TreeMap<>(); // those that are up
+    private final List<VirtualMachine> all = new ArrayList<>();
+
+    private VirtualTestbed() {}
+
+    static Report run(History history) throws InterruptedException {
+        return VirtualTime.withSeed(history.seed()).call(() -> {
+            var testbed = new VirtualTestbed();
+            Report report = testbed.play(history);
+            testbed.close();
+            return report;
+        });
+    }
+
+    /** A dead machine is paused until the end, and records nothing. */
+    private final class VirtualMachine extends Machine {
+
+        private final PausableHost host = new PausableHost();
+        private final List<TestCluster> engines = new ArrayList<>();
+        private final List<Thread> threads = new ArrayList<>();
+        private final Map<String, Link> links = new HashMap<>();
+        private boolean isDead;
+        private long heapFullUntil = host.nanoTime();
+
+        VirtualMachine(String node, int start) {
+            super(node, start);
+        }
+
+        void start(TaskRunnable<RuntimeException> work) {
+            Thread thread = host.threads("node").newThread(() -> {
+                try {
+                    work.run();
+                } catch (InterruptedException e) {
+                    // the history is over
+                }
+            });
+            threads.add(thread);
+            thread.start();
+        }
+
+        @Override
+        void record(Entry entry) {
+            if (!isDead) {
+                VirtualTestbed.this.record(entry);
+            }
+        }
+
+        @Override
+        void crash() {
+            if (!isDead && Node.MEMBERS.contains(getName())) {
+                cluster.kill(getName());
+            }
+            die();
+        }
+
+        void die() {
+            record(Entry.Type.DOWN, "", "");
+            isDead = true;
+            host.pause();
+            machines.remove(getName(), this);
+        }
+
+        @Override
+        Serializable hugeResult() {
+            return new HugeResult();
+        }
+
+        @Override
+        void allocate() {
+            if (host.nanoTime() - heapFullUntil < 0) {
+                throw new OutOfMemoryError("Java heap space");
+            }
+        }
+    }
+
+    private static final class HugeResult implements Serializable {
+
+        private static final long serialVersionUID = 1;
+
+        private void writeObject(ObjectOutputStream out) {
+            throw new OutOfMemoryError("Java heap space");
+        }
+    }
+
+    private enum Link {
+        GOOD,
+        SLOW,
+        CUT
+    }
+
+    @Override
+    void start(String node, int start) {
+        var machine = new VirtualMachine(node, start);
+        machine.host.run(() -> {
+            IntStream.range(0, Node.callersOf(node)).forEach(_ -> machine.engines.add(cluster.newCaller()));
+            if (Node.MEMBERS.contains(node)) {
+                ClassLoader own = Thread.currentThread().getContextClassLoader();
+                Thread.currentThread().setContextClassLoader(machine);
+                cluster.start(node, Node.profileOf(node));
+                Thread.currentThread().setContextClassLoader(own);
+            }
+        });
+        machines.put(node, machine);
+        all.add(machine);
+        machine.record(Entry.Type.VIEW, "", String.join(" ", Node.MEMBERS)); // a member that is not listed is down or cut off
+    }
+
+    @Override
+    void play(String node, long seed, long until, long poisonAt) {
+        VirtualMachine machine = Objects.requireNonNull(machines.get(node));
+        machine.start(() -> new Node(machine, machine.engines).play(seed, until, poisonAt));
+    }
+
+    @Override
+    void inject(Fault fault) {
+        VirtualMachine machine = machines.get(fault.node());
+        if (machine == null) {
+            return;
+        }
+        switch (fault.kind()) {
+            case KILL -> machine.crash();
+            case RESTART -> machine.start(() -> {
+                cluster.drain(fault.node(), Duration.ofMillis(fault.until() - fault.from()).dividedBy(2));
+                machine.die();
+            });
+            case PAUSE -> machine.host.pause();
+            case FULL_HEAP -> machine.heapFullUntil = machine.host.nanoTime() + (fault.until() - fault.from()) * 1_000_000;
+            default -> {}
+        }
+    }
+
+    @Override
+    void resume(String node) {
+        if (machines.containsKey(node)) {
+            machines.get(node).host.resume();
+        }
+    }
+
+    @Override
+    void setNetwork(Set<Fault.Route> broken, Set<String> slow) {
+        machines.forEach((node, machine) -> {
+            for (String member : Node.MEMBERS) {
+                boolean isCut = broken.contains(new Fault.Route(node, member)) || broken.contains(new Fault.Route(member, node));
+                boolean isSlow = !member.equals(node) && (slow.contains(node) || slow.contains(member));
+                Link wanted = isCut ? Link.CUT : isSlow ? Link.SLOW : Link.GOOD;
+                if (wanted != machine.links.getOrDefault(member, Link.GOOD) && (wanted == Link.GOOD || machines.containsKey(member))) {
+                    machine.links.put(member, wanted);
+                    machine.engines.forEach(engine -> set(engine, member, wanted));
+                }
+            }
+        });
+    }
+
+    private static void set(TestCluster engine, String member, Link link) {
+        switch (link) {
+            case GOOD -> engine.resume(member);
+            case SLOW -> engine.slow(member, SLOW_BYTES_PER_SECOND);
+            case CUT -> engine.cut(member);
+        }
+    }
+
+    @Override
+    Duration slack() {
+        return Duration.ofSeconds(1);
+    }
+
+    /** Ends all machines, so that virtual time can check that no thread and no timer is left. */
+    private void close() throws InterruptedException {
+        List.copyOf(machines.values()).forEach(VirtualMachine::crash);
+        for (VirtualMachine machine : all) {
+            machine.threads.forEach(Thread::interrupt);
+            machine.host.resume();
+        }
+        Context.sleep(Duration.ofMinutes(1));
+    }
+}
