@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  * observers work at the caller. A {@linkplain FanOut#withHedge hedge} runs at another member. Scoped values must be named here: see
  * {@link #withScopedValue}. What a propagator captures must be serializable.
  *
- * <p><b>A task may run more than once</b>, because the tasks of a member that is lost run elsewhere. Each has one outcome all the same. See
- * {@link RemoteTask#attempt()}. A task that was at three lost members fails.
+ * <p><b>A task may run more than once</b>, because the tasks of a member that is lost run elsewhere, and so do those whose result has
+ * another version of its class. Each has one outcome all the same. See {@link RemoteTask#attempt()}. After three such members a task fails.
  *
  * <p><b>A cancel</b> reaches the tasks at the members, and the call returns when they have ended. If a member is out of reach, the call
  * waits for at most 12 seconds, or {@linkplain #withJoinTimeout less}; the member cancels tasks by itself after 10 seconds without contact
@@ -105,7 +105,9 @@ public final class RemoteFanOut {
      * one: a task begins when fewer than {@code limit} of them run, in the order of arrival. Calls inside of a task are restricted as by {@link
      * #withResource}.
      *
-     * <p>One member counts the tasks. If it is lost or the network splits, more may run until the callers agree on a member again.
+     * <p>A task counts from before it has a member, so also while it waits for resources or for the owner of its key. One member counts the
+     * tasks. If it hangs, none begins for 13 seconds. While members come or go, or the network is split, more may run until all callers agree on
+     * a member again.
      *
      * @throws IllegalArgumentException if the name is blank, or {@code limit} is less than 1
      */

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.core.HazelcastInstance;
 import dev.braid.FanOut;
+import dev.braid.Outcome;
+import dev.braid.engine.MemberProfile;
+import dev.braid.engine.RemoteFanOut;
 import dev.braid.hazelcast.Tasks.Place;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,10 +15,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -158,6 +163,48 @@ class HazelcastEngineTest {
 
     @Test void a_client_cannot_resume() {
         assertThatThrownBy(client::resume).isInstanceOf(IllegalStateException.class).hasMessageContaining("a client runs no tasks");
+    }
+
+    @Test void a_result_that_does_not_fit_twice_into_the_heap_of_a_member_fails_its_task_with_its_size() throws Exception {
+        RemoteFanOut atProcess = FanOut.limit(1).on(client).withAffinity(_ -> keyOwnedBy(ADDRESSES.getFirst()));
+
+        List<Outcome<byte[]>> outcomes = atProcess.outcomes(List.of(70, 20), Tasks::megabytes);
+
+        assertThat(outcomes.getFirst()).isInstanceOfSatisfying(
+                Outcome.Failure.class, failure -> assertThat(failure.exception()).hasMessageContaining("no room for its 70 MB in a heap of"));
+        assertThat(outcomes.getLast()).isInstanceOfSatisfying(Outcome.Success.class, success -> assertThat((byte[]) success.value()).hasSize(20 << 20));
+    }
+
+    /** Returns a key whose partition is at a member, once the partitions have settled. */
+    private static int keyOwnedBy(String address) {
+        int _ = member.getMap("orders").size(); // assigns the partitions
+        while (!member.getPartitionService().isClusterSafe() || !client.groupByOwner(tasks(100)).equals(HazelcastEngine.of(member).groupByOwner(tasks(100)))) {
+            LockSupport.parkNanos(50_000_000);
+        }
+        return Objects.requireNonNull(client.groupByOwner(tasks(100)).get(address)).getFirst();
+    }
+
+    @Test void the_owner_of_a_key_is_the_member_with_its_entry_in_a_map() throws Exception {
+        int key = keyOwnedBy(ADDRESSES.get(3));
+        tasks(100).forEach(order -> member.getMap("orders").set(order, "order"));
+
+        assertThat(client.<Object>groupByOwner(tasks(100)).get(ADDRESSES.get(3)))
+                .containsExactlyInAnyOrderElementsOf(member.getMap("orders").localKeySet());
+        assertThat(FanOut.unlimited().on(client).withAffinity(_ -> key).map(tasks(20), Tasks::place))
+                .extracting(Place::process)
+                .containsOnly(ProcessHandle.current().pid());
+    }
+
+    @Test void tasks_with_a_tag_and_a_resource_run_at_the_member_that_has_them() throws Exception {
+        try {
+            HazelcastEngine.of(member, MemberProfile.ofSlots(4).withTag("eu").withResource("gpu", 1));
+
+            assertThat(FanOut.unlimited().on(client).withTag("eu").withResource("gpu", 1).map(tasks(20), Tasks::place))
+                    .extracting(Place::process)
+                    .containsOnly(ProcessHandle.current().pid());
+        } finally {
+            HazelcastEngine.of(member, MemberServer.DEFAULT_SLOTS);
+        }
     }
 
     @Test void a_member_that_joins_gets_work() {

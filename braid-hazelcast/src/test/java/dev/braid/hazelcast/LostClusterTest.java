@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.EngineException;
 import dev.braid.FanOut;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.assertj.core.util.introspection.IntrospectionError;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,6 +50,17 @@ class LostClusterTest {
         assertThatThrownBy(() -> FanOut.unlimited().on(cluster).map(List.of(new IntrospectionError("element")), Throwable::toString))
                 .isInstanceOf(EngineException.class)
                 .hasMessageContaining(ADDRESS + " does not have the class " + IntrospectionError.class.getName());
+    }
+
+    @Test @Order(1) void the_error_says_that_no_member_has_Braid() {
+        String address = FreeAddresses.find(1).getFirst();
+        Predicate<String> isBraid = entry -> entry.contains("braid-core") || Path.of(entry).endsWith("classes");
+        try (MemberProcess _ = MemberProcess.start(NAME + "-plain", address, List.of(address), isBraid).awaitReady();
+                HazelcastEngine plain = HazelcastEngine.connectToCluster(NAME + "-plain", address)) {
+            assertThatThrownBy(() -> FanOut.unlimited().on(plain).map(List.of(1), Tasks::place))
+                    .isInstanceOf(EngineException.class)
+                    .hasMessageEndingWith("no member can run it: " + address + " does not have Braid on its class path; add braid-hazelcast there");
+        }
     }
 
     @Test @Order(2) void P4_calls_and_new_connections_fail_when_the_cluster_is_gone() {

@@ -29,6 +29,10 @@ final class Tasks {
         return new Place(task, ProcessHandle.current().pid(), RemoteTask.current().orElseThrow().attempt());
     }
 
+    static byte[] megabytes(int count) {
+        return new byte[count << 20];
+    }
+
     static Place placeAfterAWhile(int task) throws InterruptedException {
         Thread.sleep(10);
         return place(task);

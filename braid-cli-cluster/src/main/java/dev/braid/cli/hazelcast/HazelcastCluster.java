@@ -15,6 +15,7 @@ record HazelcastCluster(HazelcastEngine engine) implements Cluster {
 
     static final String SLOTS = "braid.slots";
     static final String VERSION = "braid.version";
+    static final String TAGS = "braid.tags";
 
     /** Not the executor of the library's tasks, so that those never keep outputs from being fetched. */
     private static final String EXECUTOR = "dev.braid.cli";
@@ -33,7 +34,12 @@ record HazelcastCluster(HazelcastEngine engine) implements Cluster {
     private static Member member(com.hazelcast.cluster.Member member) {
         String slots = member.getAttribute(SLOTS);
         String version = member.getAttribute(VERSION);
-        return new Member(address(member), slots == null ? 0 : Integer.parseInt(slots), version == null ? "" : version);
+        String tags = member.getAttribute(TAGS);
+        return new Member(
+                address(member),
+                slots == null ? 0 : Integer.parseInt(slots),
+                version == null ? "" : version,
+                tags == null || tags.isEmpty() ? List.of() : List.of(tags.split(",", -1)));
     }
 
     static String address(com.hazelcast.cluster.Member member) {

@@ -78,7 +78,8 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
         config.getSerializationConfig().setJavaSerializationFilterConfig(filter);
         config.getMemberAttributeConfig()
                 .setAttribute(HazelcastCluster.SLOTS, String.valueOf(settings.profile().slots()))
-                .setAttribute(HazelcastCluster.VERSION, settings.version());
+                .setAttribute(HazelcastCluster.VERSION, settings.version())
+                .setAttribute(HazelcastCluster.TAGS, String.join(",", settings.profile().tags()));
         config.getMetricsConfig().setEnabled(false);
         config.setProperty("hazelcast.socket.bind.any", "false");
         config.setProperty("hazelcast.shutdownhook.enabled", "false"); // it would end the member before its tasks

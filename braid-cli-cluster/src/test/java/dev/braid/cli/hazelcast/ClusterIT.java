@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -32,7 +31,10 @@ class ClusterIT {
 
     @BeforeAll static void startMembers() throws IOException, InterruptedException {
         List<String> addresses = FreeAddresses.find(4);
-        addresses.forEach(address -> MEMBERS.add(MemberProcess.start(folder, address, addresses)));
+        String[] offers = {"--tags", "ssd, eu", "--resources", "gpu=2"};
+        for (String address : addresses) {
+            MEMBERS.add(MemberProcess.start(folder, address, addresses, MEMBERS.size() == 1 ? offers : new String[0]));
+        }
         for (MemberProcess member : MEMBERS) {
             member.awaitPrinted("ready at " + member.address() + ", with 1 slot");
         }
@@ -134,7 +136,20 @@ class ClusterIT {
         Result result = run("braid members $member");
 
         assertThat(result.err()).isEmpty();
-        IntStream.range(0, 2).forEach(i -> assertThat(result.out()).containsPattern(MEMBERS.get(i).address() + "\t1 slot\tbraid \\d\\S+\n"));
+        assertThat(result.out()).containsPattern(MEMBERS.get(0).address() + "\t1 slot\tbraid \\d\\S+\n");
+        assertThat(result.out()).containsPattern(MEMBERS.get(1).address() + "\t1 slot\tbraid \\d\\S+\ttags eu,ssd\n");
+    }
+
+    @Test void lines_with_a_member_tag_run_only_at_members_that_have_it() throws Exception {
+        assertThat(run("seq 8 | braid run --cluster $member --member-tag ssd sh -c 'echo $PPID' | sort -u").out())
+                .isEqualTo(MEMBERS.get(1).process().pid() + "\n");
+        assertThat(run("braid run --cluster $member --member-tag hdd echo ::: a")).isEqualTo(new Result(1, "",
+                "braid run: --member-tag hdd: no member has this tag; braid members lists their tags, and braid member --tags sets them\n"));
+    }
+
+    @Test void a_wrong_list_of_tags_or_resources_is_named() throws Exception {
+        assertThat(run("braid member --tags eu,,ssd").err()).contains("--tags eu,,ssd: not a list of names, with commas between them");
+        assertThat(run("braid member --resources gpu=0").err()).contains("--resources gpu=0: not a list of names with whole numbers from 1 on");
     }
 
     @Test void a_port_where_nobody_listens_is_named() throws Exception {

@@ -4,6 +4,7 @@ import dev.braid.EngineException;
 import dev.braid.engine.Engine;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** A connection to a cluster. Safe for use by many threads. */
 public interface Cluster extends AutoCloseable {
@@ -15,7 +16,7 @@ public interface Cluster extends AutoCloseable {
      * @param slots how many processes it runs at a time; 0 if it was not started by {@code braid member}
      * @param version of Braid; empty if it was not started by {@code braid member}
      */
-    record Member(String address, int slots, String version) {}
+    record Member(String address, int slots, String version, List<String> tags) {}
 
     /** Returns the members that are there now. */
     List<Member> members();
@@ -24,11 +25,17 @@ public interface Cluster extends AutoCloseable {
      * Returns how many processes the members run at a time.
      *
      * @param version of Braid that they must have
+     * @param tag of the members that count; empty for all
      * @throws EngineException if a member cannot run processes; the message says why
      */
-    default int requireSlots(String version) {
+    default int requireSlots(String version, Optional<String> tag) {
+        List<Member> members = members().stream().filter(member -> tag.isEmpty() || member.tags().contains(tag.get())).toList();
+        if (members.isEmpty() && tag.isPresent()) {
+            throw new EngineException("--member-tag " + tag.get() + ": no member has this tag; braid members lists their tags, and"
+                    + " braid member --tags sets them");
+        }
         int slots = 0;
-        for (Member member : members()) {
+        for (Member member : members) {
             if (member.slots() == 0) {
                 throw new EngineException("the member " + member.address() + " runs no processes; start all members with braid member");
             }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -19,7 +20,7 @@ import java.util.concurrent.CompletionStage;
  */
 public final class ClusterTraining {
 
-    private static final Cluster.Member MEMBER = new Cluster.Member("training", 1, "");
+    private static final Cluster.Member MEMBER = new Cluster.Member("training", 1, "", List.of());
     private static final Duration GRACE = Duration.ofSeconds(1);
 
     private ClusterTraining() {}
@@ -27,7 +28,7 @@ public final class ClusterTraining {
     /** Runs a process by way of the library's protocol, and trains the provider. Blocking. */
     public static void run(Bytes temporaryFolder) throws SpawnException, InterruptedException, IOException {
         try (ProcessHost host = ProcessHost.start(MEMBER.slots(), temporaryFolder, GRACE);
-                ProcessRunner runner = RemoteProcessRunner.of(new LocalCluster(), MEMBER.version(), GRACE, _ -> {})) {
+                ProcessRunner runner = RemoteProcessRunner.of(new LocalCluster(), Optional.empty(), MEMBER.version(), GRACE, _ -> {})) {
             host.setAddress(MEMBER.address());
             Sink nowhere = (_, _) -> {};
             runner.run(new ProcessSpec(List.of(Bytes.of("echo")), Map.of("BRAID_SEQ", "1")), nowhere, nowhere, new ProcessHost.StartedProcess());

@@ -11,11 +11,13 @@ import dev.braid.cli.process.ProcessSpec;
 import dev.braid.cli.process.Sink;
 import dev.braid.cli.process.SpawnException;
 import dev.braid.cli.task.ProcessRunner;
+import dev.braid.engine.RemoteFanOut;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -34,14 +36,16 @@ public final class RemoteProcessRunner implements ProcessRunner {
     private static final RemoteProcess PROCESS = new RemoteProcess();
 
     private final Cluster cluster;
+    private final Optional<String> tag;
     private final int slots;
     private final Duration grace;
     private final Consumer<String> onMember;
     private final Semaphore fetches = new Semaphore(MAX_FETCHES);
     private final AtomicInteger running = new AtomicInteger();
 
-    private RemoteProcessRunner(Cluster cluster, int slots, Duration grace, Consumer<String> onMember) {
+    private RemoteProcessRunner(Cluster cluster, Optional<String> tag, int slots, Duration grace, Consumer<String> onMember) {
         this.cluster = cluster;
+        this.tag = tag;
         this.slots = slots;
         this.grace = grace;
         this.onMember = onMember;
@@ -50,7 +54,6 @@ public final class RemoteProcessRunner implements ProcessRunner {
     /**
      * Connects to a cluster.
      *
-     * @param addresses of members, as {@code host:port}
      * @param version of Braid that the members must have
      * @param grace how long processes may take to end before they are killed
      * @param printError prints a message for the user, such as the loss of a member
@@ -58,14 +61,14 @@ public final class RemoteProcessRunner implements ProcessRunner {
      * @throws EngineException if the cluster cannot run processes; the message says why
      */
     public static RemoteProcessRunner connect(
-            List<String> addresses, String version, Duration grace, Consumer<String> printError, Consumer<String> onMember) {
-        return of(ClusterLoader.provider().connect(addresses, printError), version, grace, onMember);
+            ClusterOptions options, String version, Duration grace, Consumer<String> printError, Consumer<String> onMember) {
+        return of(ClusterLoader.provider().connect(options.addresses(), printError), options.tag(), version, grace, onMember);
     }
 
     /** Returns a runner that owns {@code cluster}. */
-    static RemoteProcessRunner of(Cluster cluster, String version, Duration grace, Consumer<String> onMember) {
+    static RemoteProcessRunner of(Cluster cluster, Optional<String> tag, String version, Duration grace, Consumer<String> onMember) {
         try {
-            RemoteProcessRunner runner = new RemoteProcessRunner(cluster, cluster.requireSlots(version), grace, onMember);
+            RemoteProcessRunner runner = new RemoteProcessRunner(cluster, tag, cluster.requireSlots(version, tag), grace, onMember);
             runner.warmUp();
             return runner;
         } catch (EngineException e) {
@@ -78,10 +81,15 @@ public final class RemoteProcessRunner implements ProcessRunner {
     private void warmUp() {
         byte[] request = ProcessCodec.write(new ProcessRequest(List.of(), Map.of(), grace));
         try {
-            FanOut.unlimited().on(cluster.engine()).map(Collections.nCopies(cluster.members().size(), request), PROCESS);
+            onCluster(FanOut.unlimited()).map(Collections.nCopies(cluster.members().size(), request), PROCESS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private RemoteFanOut onCluster(FanOut policy) {
+        RemoteFanOut anywhere = policy.on(cluster.engine());
+        return tag.map(anywhere::withTag).orElse(anywhere);
     }
 
     @Override
@@ -121,13 +129,8 @@ public final class RemoteProcessRunner implements ProcessRunner {
     private ProcessReply call(byte[] request) throws InterruptedException, IOException {
         AtomicReference<byte @Nullable []> late = new AtomicReference<>();
         try {
-            byte[] reply = FanOut.limit(1)
-                    .withGrace(NO_WARNING)
-                    .handlingDiscarded(byte[].class, late::set)
-                    .on(cluster.engine())
-                    .map(List.of(request), PROCESS)
-                    .getFirst();
-            return ProcessCodec.readReply(reply);
+            FanOut policy = FanOut.limit(1).withGrace(NO_WARNING).handlingDiscarded(byte[].class, late::set);
+            return ProcessCodec.readReply(onCluster(policy).map(List.of(request), PROCESS).getFirst());
         } catch (EngineException e) {
             throw new IOException("it " + String.valueOf(e.getMessage()).replaceFirst("^\\S+ ", ""), e); // without the name of the task
         } catch (CancelledException | DeadlineExceededException | TaskTimeoutException | InterruptedException e) {

@@ -94,6 +94,7 @@ final class Help {
                                     of its members (see braid member --help). A process runs
                                     in the folder of its member. -j limits all members
                                     together (default: as many as they have slots)
+                  --member-tag TAG  with --cluster, use only the members with this tag
               -n, --dry-run         print the commands and run none. But -n 1, from
                                     xargs, changes nothing: one line for each process
 
@@ -211,7 +212,8 @@ final class Help {
                                      127.0.0.1, and the first free port from 5701 on)
               --classpath PATH       jars and folders with the classes of programs that use
                                      the library, with colons between them
-              --tags TAG,…           also run the tasks that want one of these tags
+              --tags TAG,…           for braid run --member-tag, and for tasks of the
+                                     library that want a tag
               --resources NAME=N,…   how much of each the tasks of the library may hold
                                      here together, such as gpu=2
               -h, --help             print this text
@@ -229,7 +231,8 @@ final class Help {
             braid members HOST:PORT[,HOST:PORT…]
 
             Lists the members of the cluster that has a member at one of these addresses,
-            each with the number of processes that it runs at a time, and its version.
+            each with the number of processes that it runs at a time, its version and its
+            tags.
             """;
 
     private Help() {}

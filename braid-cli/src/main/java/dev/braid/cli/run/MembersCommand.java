@@ -35,6 +35,6 @@ public final class MembersCommand {
         String state = member.slots() == 0
                 ? "runs no processes: not started by braid member"
                 : member.slots() + (member.slots() == 1 ? " slot" : " slots") + "\tbraid " + member.version();
-        return member.address() + "\t" + state + "\n";
+        return member.address() + "\t" + state + (member.tags().isEmpty() ? "" : "\ttags " + String.join(",", member.tags())) + "\n";
     }
 }

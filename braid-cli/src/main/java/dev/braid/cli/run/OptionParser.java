@@ -1,6 +1,7 @@
 package dev.braid.cli.run;
 
 import dev.braid.Rate;
+import dev.braid.cli.cluster.ClusterOptions;
 import dev.braid.cli.run.CommandArguments.GivenOption;
 import dev.braid.cli.run.RunOptions.OutputOptions;
 import dev.braid.cli.run.RunOptions.Pace;
@@ -144,10 +145,14 @@ final class OptionParser {
         throw given.invalid("not a load; say for example 4, or 100% for one running process for each processor");
     }
 
-    private List<String> cluster() throws UsageException {
+    private Optional<ClusterOptions> cluster() throws UsageException {
         Optional<GivenOption> given = args.last(RunOption.CLUSTER);
+        Optional<GivenOption> tag = args.last(RunOption.MEMBER_TAG);
+        if (given.isEmpty() && tag.isPresent()) {
+            throw tag.get().invalid("only members of a cluster have tags; add --cluster HOST:PORT");
+        }
         if (given.isEmpty()) {
-            return List.of();
+            return Optional.empty();
         }
         Optional<GivenOption> lines = args.last(RunOption.LINE_BUFFER).or(() -> args.last(RunOption.UNGROUP));
         if (lines.isPresent()) {
@@ -158,7 +163,7 @@ final class OptionParser {
         if (jobs.isPresent() && RELATIVE_JOBS.matcher(jobs.get().value()).matches()) {
             throw jobs.get().invalid("with --cluster it must be a number; without " + jobs.get().name() + ", members use all their slots");
         }
-        return MemberAddress.parseAll("--cluster ", given.get().value());
+        return Optional.of(new ClusterOptions(MemberAddress.parseAll("--cluster ", given.get().value()), tag.map(GivenOption::value)));
     }
 
     private static int number(GivenOption given, String problem) throws UsageException {

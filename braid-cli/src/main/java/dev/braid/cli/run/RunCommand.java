@@ -146,7 +146,8 @@ public final class RunCommand {
         Duration grace = options.limits().grace();
         return options.cluster().isEmpty()
                 ? new LocalProcessRunner(processes, grace)
-                : RemoteProcessRunner.connect(options.cluster(), Version.number(), grace, message -> screen.printError("braid run: " + message), views::ranAt);
+                : RemoteProcessRunner.connect(
+                        options.cluster().get(), Version.number(), grace, message -> screen.printError("braid run: " + message), views::ranAt);
     }
 
     private int runLines(Template template, Input input, ProcessRunner processRunner, Report report, RecordFiles files, RunCanceller canceller) {

@@ -42,6 +42,7 @@ enum RunOption {
     TAG("", "tag"),
     JSONL("", "jsonl"),
     CLUSTER("--cluster 10.0.0.5:5701", "cluster"),
+    MEMBER_TAG("--member-tag gpu", "member-tag"),
     JOBLOG("--joblog runs.log", "joblog", "jl"),
     RESUME("", "resume"),
     RESUME_FAILED("", "resume-failed"),

@@ -1,17 +1,17 @@
 package dev.braid.cli.run;
 
 import dev.braid.Rate;
+import dev.braid.cli.cluster.ClusterOptions;
 import dev.braid.cli.task.Template;
 import dev.braid.cli.text.Bytes;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
  * The parsed command line of {@code braid run}.
  *
- * @param cluster addresses of members of the cluster that runs the processes, as {@code host:port}; empty for this machine
+ * @param cluster runs the processes; empty for this machine
  */
 record RunOptions(
         Pace pace,
@@ -23,7 +23,7 @@ record RunOptions(
         boolean isDryRun,
         Sources sources,
         CommandOptions command,
-        List<String> cluster) {
+        Optional<ClusterOptions> cluster) {
 
     /** Returns a copy with another number of concurrent processes. */
     RunOptions withJobs(int jobs) {

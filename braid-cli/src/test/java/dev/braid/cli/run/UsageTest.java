@@ -28,6 +28,7 @@ class UsageTest {
             -P x echo                     | -P x: not a number of processes
             --cluster 10.0.0.5 echo       | --cluster 10.0.0.5: not the address of a member; say for example 10.0.0.5:5701, and put a comma between several
             --cluster a:1,b:0 echo        | --cluster b:0: not the address of a member
+            --member-tag gpu echo         | --member-tag gpu: only members of a cluster have tags; add --cluster HOST:PORT
             --cluster a:1 --lb echo       | --cluster and --lb: members send outputs when their processes have ended; leave out --lb, or say --unordered
             --cluster a:1 -j 50% echo     | -j 50%: with --cluster it must be a number; without -j, members use all their slots
             -j                            | -j: a value is missing; say for example -j 8

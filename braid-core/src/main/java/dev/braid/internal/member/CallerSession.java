@@ -147,12 +147,14 @@ final class CallerSession {
                 if (running != null) {
                     running.run().cancel(running);
                 }
+                responder.dropLargeResults(result -> result.task() == task);
             }
             case Command.End(int run) -> {
                 MemberRun ended = runs.remove(run);
                 if (ended != null) {
                     ended.end();
                 }
+                responder.dropLargeResults(result -> result.run() == run);
             }
             case Command.Reserve reserve -> reserve(reserve);
             case Command.Release(long reservation) -> release(takeReservation(reservation));

@@ -16,6 +16,7 @@ import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.wire.Command;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.ObjectCodec;
+import dev.braid.internal.wire.Outbox;
 import dev.braid.internal.wire.Payload;
 import dev.braid.internal.wire.RunSettings;
 import dev.braid.internal.wire.ThrownCodec;
@@ -233,10 +234,13 @@ final class MemberRun implements Source {
     }
 
     void onReturned(MemberTask task, Payload result) {
+        var event = new Event.Returned(task.id(), open.run(), task.nanos(), result);
         if (abandoned) { // the result may be a part, and the caller knows of no cancel
             notRun(task);
+        } else if (Outbox.isLarge(event) && (endedByCaller || task.isCancelled())) { // it would only delay the caller
+            notRun(task);
         } else {
-            session.onEnded(task, new Event.Returned(task.id(), task.nanos(), result));
+            session.onEnded(task, event);
         }
     }
 

@@ -2,10 +2,12 @@ package dev.braid.internal.member;
 
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.wire.Event;
+import dev.braid.internal.wire.Message;
 import dev.braid.internal.wire.Outbox;
 import dev.braid.internal.wire.Request;
 import dev.braid.internal.wire.Response;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Responder {
 
-    static final Runnable NOTHING = () -> {};
+    private static final Runnable NOTHING = () -> {};
 
     /** The longest time that a request is held. */
     static final long HOLD_NANOS = 100_000_000;
@@ -55,7 +57,7 @@ final class Responder {
     Responder(MemberNode member, long token) {
         this.member = member;
         this.token = token;
-        events.add(member.offer());
+        events.addExpress(member.offer());
     }
 
     /** Holds a request, after its commands were carried out, in place of an earlier one. */
@@ -85,13 +87,24 @@ final class Responder {
 
     /** Adds the end of a task, which may wait for others. Adds nothing if the heap is full. */
     synchronized void addEnd(Event event) {
-        events.add(event);
+        if (Outbox.isLarge(event)) {
+            events.add(event);
+        } else {
+            events.addExpress(event);
+        }
         hasAddedEnd = true;
+    }
+
+    /** The caller has cancelled tasks. It need not wait for their large results. */
+    synchronized void dropLargeResults(Predicate<Event.Returned> isCancelled) {
+        for (Message dropped : events.withdraw(event -> event instanceof Event.Returned returned && isCancelled.test(returned))) {
+            events.addExpress(new Event.Unfinished(((Event.Returned) dropped).task(), true));
+        }
     }
 
     /** Adds an event that waits for no other. */
     synchronized Runnable report(Event event) {
-        events.add(event);
+        events.addExpress(event);
         hasUrgent = true;
         return answerIfDue();
     }

@@ -94,13 +94,14 @@ final class RunFunction {
             }
         }
         try {
-            Object function = Objects.requireNonNull(read(bytes));
-            loaded = known = new Loaded(typed(function), readContext(settings.context()));
+            List<Payload> parts = bytes.split();
+            Object function = Objects.requireNonNull(read(parts.getFirst()));
+            loaded = known = new Loaded(typed(function), readContext(parts.getLast()));
             return known;
         } catch (IOException | RuntimeException e) {
             throw new RefusedException("cannot read the function: " + SafeText.of(e), e);
         } catch (OutOfMemoryError e) {
-            throw new RefusedException("cannot read the function: " + MemoryShortage.of(bytes), e);
+            throw new EngineException("a member could not read the function of " + settings.label() + ": " + MemoryShortage.of(bytes), e);
         }
     }
 

@@ -53,7 +53,8 @@ public final class Cluster {
     private final Set<RemoteRun> runs = new LinkedHashSet<>();
     private int nextRun;
     private long nextSession;
-    private @Nullable Timer tick;
+    private @Nullable Timer tick; // null without runs and debts
+    private long lastReview;
 
     /** Creates a cluster on the machine that the calling code runs on. */
     public Cluster(Transport transport) {
@@ -66,6 +67,10 @@ public final class Cluster {
         try {
             synchronized (this) {
                 change.accept(changes);
+                if (tick != null && runs.isEmpty() && links.values().stream().noneMatch(MemberLink::hasDebts)) {
+                    tick.cancel();
+                    tick = null;
+                }
             }
         } finally {
             apply(changes);
@@ -87,6 +92,7 @@ public final class Cluster {
 
     /** A run is about to take its first task. Has no effect if it has begun. */
     void begin(RemoteRun run) {
+        boolean isReviewDue;
         synchronized (this) {
             if (!runs.add(run)) {
                 return;
@@ -95,24 +101,26 @@ public final class Cluster {
             if (tick == null) {
                 tick = host.schedule(TICK_NANOS, this::tick);
             }
-            links.values().forEach(Cluster::askIfUnusable);
+            links.values().forEach(this::askIfLeftOut);
+            isReviewDue = clock.now() - lastReview >= TICK_NANOS; // a series of short runs has no tick
         }
+        updateCapacity(run); // members may have answered since it was opened
         findMembers();
+        if (isReviewDue) {
+            change(this::review);
+        }
     }
 
-    /** A member that has taken no tasks may have been restarted. */
-    private static void askIfUnusable(MemberLink link) {
-        if (!link.isUsable()) {
+    /** A member that gets no tasks may have been restarted, perhaps with other tags or classes, and would not say so unasked. */
+    private void askIfLeftOut(MemberLink link) {
+        if (!link.isUsable() || (link.connection.isQuiet() && !runs.stream().allMatch(link::serves))) {
             link.connection.ask();
         }
     }
 
     void close(RemoteRun run) {
         change(changes -> {
-            if (runs.remove(run) && runs.isEmpty() && tick != null) {
-                tick.cancel();
-                tick = null;
-            }
+            runs.remove(run);
             end(run, changes);
             links.values().forEach(link -> link.connection.confirmEvents());
             logUnconfirmed(run, changes);
@@ -121,7 +129,7 @@ public final class Cluster {
 
     private void end(RemoteRun run, Changes changes) {
         for (MemberLink link : links.values()) {
-            link.end(run);
+            link.end(run).forEach(unsent -> dispatcher.complete(unsent, new Answer.NotRun(null), changes));
             changes.touch(link);
         }
     }
@@ -135,19 +143,22 @@ public final class Cluster {
             tick = host.schedule(TICK_NANOS, this::tick); // first, so that no exception ends the ticks
         }
         findMembers();
-        change(changes -> {
-            for (MemberLink link : List.copyOf(links.values())) {
-                link.connection.tick();
-                askIfUnusable(link);
-                changes.touch(link);
-                if (clock.now() - link.connection.lastContact() > REACH_NANOS) {
-                    replace(link, changes).hasFailed = true;
-                    lose(link, changes);
-                }
+        change(this::review);
+    }
+
+    private void review(Changes changes) {
+        lastReview = clock.now();
+        for (MemberLink link : List.copyOf(links.values())) {
+            link.connection.tick();
+            askIfLeftOut(link);
+            changes.touch(link);
+            if (clock.now() - link.connection.lastContact() > REACH_NANOS) {
+                replace(link, changes).hasFailed = true;
+                lose(link, changes);
             }
-            dispatcher.review(changes);
-            runs.forEach(run -> logUnconfirmed(run, changes));
-        });
+        }
+        dispatcher.review(changes);
+        runs.forEach(run -> logUnconfirmed(run, changes));
     }
 
     // Tasks
@@ -180,7 +191,7 @@ public final class Cluster {
             dispatcher.cancel(task, changes);
             MemberLink link = task.link;
             if (link != null) {
-                link.cancel(task);
+                link.cancel(task).forEach(unsent -> dispatcher.complete(unsent, new Answer.NotRun(null), changes));
                 changes.touch(link);
             }
         });
@@ -288,33 +299,50 @@ public final class Cluster {
 
     // Requests
 
+    /** One thread at a time sends for a link, and for all others: with an engine that answers at once, the calls would nest without end. */
     private void sendDue(MemberLink link) {
-        while (true) {
-            Outgoing request;
-            synchronized (this) {
-                if (link.isAwaited()) {
-                    link.connection.ask();
-                }
-                request = isCurrent(link) && !(runs.isEmpty() && link.isUnknown()) ? link.connection.next() : null;
-            }
-            if (request == null) {
-                return;
-            }
-            CompletionStage<byte[]> response;
-            try {
-                response = Objects.requireNonNull(transport.send(link.member, request.request.toBytes()), "the engine's answer");
-            } catch (Throwable t) {
-                onFailed(link, request, t);
-                return;
-            }
-            response.whenComplete((bytes, thrown) -> {
-                if (thrown == null) {
-                    onResponse(link, request, bytes);
-                } else {
-                    onFailed(link, request, thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown);
-                }
-            });
+        Outgoing request;
+        synchronized (this) {
+            request = link.isSending ? null : nextRequest(link);
         }
+        try {
+            while (request != null) {
+                send(link, request);
+                request = nextRequest(link);
+            }
+        } finally {
+            if (request != null) {
+                synchronized (this) {
+                    link.isSending = false;
+                }
+            }
+        }
+    }
+
+    private synchronized @Nullable Outgoing nextRequest(MemberLink link) {
+        if (link.isAwaited()) {
+            link.connection.ask();
+        }
+        Outgoing request = isCurrent(link) && !(runs.isEmpty() && link.isUnknown()) ? link.connection.next() : null;
+        link.isSending = request != null;
+        return request;
+    }
+
+    private void send(MemberLink link, Outgoing request) {
+        CompletionStage<byte[]> response;
+        try {
+            response = Objects.requireNonNull(transport.send(link.member, request.request.toBytes()), "the engine's answer");
+        } catch (Throwable t) {
+            onFailed(link, request, t);
+            return;
+        }
+        response.whenComplete((bytes, thrown) -> {
+            if (thrown == null) {
+                onResponse(link, request, bytes);
+            } else {
+                onFailed(link, request, thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown);
+            }
+        });
     }
 
     private void onFailed(MemberLink link, Outgoing request, Throwable reason) {
@@ -322,6 +350,7 @@ public final class Cluster {
         change(changes -> {
             link.connection.fail(request);
             link.hasFailed = true;
+            link.failedAt = clock.now();
             if (defect == null) {
                 dispatcher.lastProblem = reason;
             } else if (link.defect == null) {
@@ -385,14 +414,9 @@ public final class Cluster {
 
     private void handle(MemberLink link, Event event, Changes changes) {
         switch (event) {
-            case Event.Returned(long id, long nanos, _) -> dispatcher.onEnded(link, link.remove(id), nanos, event, changes);
+            case Event.Returned(long id, _, long nanos, _) -> dispatcher.onEnded(link, link.remove(id), nanos, event, changes);
             case Event.Threw(long id, long nanos, _) -> dispatcher.onEnded(link, link.remove(id), nanos, event, changes);
-            case Event.Unfinished(long id, boolean begun) -> {
-                SentTask task = link.remove(id);
-                task.unfinished += begun ? 1 : 0;
-                task.run.stalled.add(link);
-                dispatcher.place(task, changes);
-            }
+            case Event.Unfinished unfinished -> dispatcher.onUnfinished(link, link.remove(unfinished.task()), unfinished, changes);
             case Event.TaskRefused(long id, String reason) -> dispatcher.onRefused(link, link.remove(id), reason, changes);
             case Event.RunRefused(int id, String reason) -> {
                 for (RemoteRun run : runs) {

@@ -10,6 +10,7 @@ import dev.braid.internal.wire.Request;
 import dev.braid.internal.wire.Response;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +71,8 @@ final class Connection {
     /** The same on the clock of the member; never later than the truth. */
     private long contactThere;
 
+    private long newestResponse; // its time, on the clock of the member
+    private int slots; // by that response
     private long clockOffset; // what the member's clock is ahead, at least
 
     Connection(long caller, long session, AwakeClock clock) {
@@ -82,6 +85,22 @@ final class Connection {
     void send(Command command) {
         commands.add(command);
         hasUrgent = true;
+    }
+
+    /** Adds a command that is sent at once, and before those that have not been sent yet. */
+    void sendFirst(Command command) {
+        commands.addExpress(command);
+        hasUrgent = true;
+    }
+
+    /** Removes and returns commands that have not been sent. */
+    List<Message> withdraw(Predicate<Message> isUnwanted) {
+        return commands.withdraw(isUnwanted);
+    }
+
+    /** Returns whether the member has carried out all commands. */
+    boolean isConfirmed() {
+        return commands.isEmpty();
     }
 
     /** Adds a command that goes with the next request. */
@@ -163,8 +182,9 @@ final class Connection {
             firstUnsentTask = Math.min(firstUnsentTask, request.firstTask); // the tasks that the request has carried have not begun
             return underWay.isEmpty() ? null : List.of(); // the other response tells about its tasks
         }
-        if (token == 0 || response.time() - contactThere > 0) {
-            contactThere = response.time();
+        if (token == 0 || response.time() - newestResponse >= 0) {
+            newestResponse = contactThere = response.time();
+            slots = response.slots();
             clockOffset = response.time() - clock.withGaps();
         }
         token = response.token();
@@ -173,11 +193,6 @@ final class Connection {
             commands.sendAgain();
         }
         return events.receive(response.events());
-    }
-
-    /** Returns whether {@code response} is one of this session. */
-    boolean owns(Response response) {
-        return token != 0 && response.token() == token;
     }
 
     /** The engine has lost a request or its response. */
@@ -192,14 +207,23 @@ final class Connection {
 
     /** Allows the next request after one that was lost or is overdue. */
     void tick() {
-        long quiet = clock.now() - lastActivity;
-        isFailing &= token == 0 && quiet < UNKNOWN_PAUSE_NANOS;
-        isOverdue = !underWay.isEmpty() && quiet >= OVERDUE_NANOS;
+        isFailing &= token == 0 && clock.now() - lastActivity < UNKNOWN_PAUSE_NANOS;
+        isOverdue = !underWay.isEmpty() && isQuiet();
         isMissingResponse |= isOverdue;
         confirmEvents();
     }
 
     // The state
+
+    /** Returns the slots of the member; 0 if it takes no new tasks, or has not answered. */
+    int slots() {
+        return slots;
+    }
+
+    /** Returns whether no request was sent, answered or lost for {@link #OVERDUE_NANOS}. */
+    boolean isQuiet() {
+        return clock.now() - lastActivity >= OVERDUE_NANOS;
+    }
 
     private boolean isWaiting() {
         return !underWay.isEmpty() || isMissingResponse;

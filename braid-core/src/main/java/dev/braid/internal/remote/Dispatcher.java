@@ -35,6 +35,12 @@ final class Dispatcher {
         OWNER,
         GOOD,
 
+        /** It has the other attempt of a hedged task. */
+        BESIDE,
+
+        /** It may be lost. */
+        SILENT,
+
         /** It could not read an element like this one, or the caller could not read its result. */
         DOUBTFUL,
         NONE
@@ -43,7 +49,8 @@ final class Dispatcher {
     private final Collection<MemberLink> links;
     private final AwakeClock clock;
     private final SharedPermits permits;
-    private Set<SentTask> waiting = new LinkedHashSet<>(); // tasks without a member
+    private final Set<SentTask> waiting = new LinkedHashSet<>(); // tasks without a member
+    private int kept; // how many of them are kept for members that have not answered yet
 
     /** What the engine threw since the last response, for messages. */
     @Nullable Throwable lastProblem;
@@ -62,29 +69,45 @@ final class Dispatcher {
             complete(task, new Answer.NotRun(null), changes);
             return;
         }
-        if (task.remainingNanos() == 0) {
-            waiting.add(task); // until its own deadline cancels it, in a moment
-            return;
+        MemberLink link = task.remainingNanos() == 0 ? null : findMember(task, changes); // or its own deadline cancels it, in a moment
+        if (link != null) {
+            link.begin(task);
+            waiting.remove(task);
+            changes.touch(link);
+        } else if (!task.isCompleted) {
+            waiting.add(task);
         }
+    }
+
+    /** Returns the member for a task; null if the task must wait, or has failed because there is none. */
+    private @Nullable MemberLink findMember(SentTask task, Changes changes) {
         task.member = null;
         Fit best = Fit.NONE;
+        int newMembers = 0;
         for (MemberLink link : links) {
+            if (isNew(link) && link.member.equals(task.owner)) {
+                return null;
+            }
+            newMembers += isNew(link) ? 1 : 0;
             Fit fit = fit(link, task);
             best = fit.compareTo(best) < 0 ? fit : best;
         }
-        String reason = best == Fit.NONE ? reasonAgainst(task) : null;
-        if (reason != null) {
-            task.refusals.keySet().forEach(link -> task.run.trust(link, task)); // this task is the odd one
-            complete(task, new Answer.NotRun(reason), changes);
-            return;
+        if (best == Fit.NONE) {
+            permits.release(task, changes);
+            failIfHopeless(task, changes);
+            return null;
         }
-        MemberLink link = best != Fit.NONE && permits.acquire(task, changes) ? choose(task, best, changes) : null;
-        if (link == null || (best != Fit.OWNER && isKeptForNewMember(task, link))) {
-            waiting.add(task);
-        } else {
-            link.begin(task);
-            changes.touch(link);
+        MemberLink link = permits.acquire(task, changes) ? choose(task, best, changes) : null;
+        // Members that are about to answer get as many tasks as this one has. Granted resources cannot wait for them.
+        if (link != null && kept < newMembers * link.taskCount() && best != Fit.OWNER && task.run.options.resources().isEmpty()) {
+            kept++;
+            return null;
         }
+        return link;
+    }
+
+    private boolean isNew(MemberLink link) {
+        return link.isUnknown() && !link.hasFailed && clock.now() - link.since < FIRST_ANSWER_NANOS;
     }
 
     private static Fit fit(MemberLink link, SentTask task) {
@@ -94,12 +117,13 @@ final class Dispatcher {
         if (task.run.doubts(link, task)) {
             return Fit.DOUBTFUL;
         }
-        return link.member.equals(task.owner) && !isBeside(link, task) && !link.connection.isMissingResponse() ? Fit.OWNER : Fit.GOOD;
-    }
-
-    private static boolean isBeside(MemberLink link, SentTask task) {
-        SentTask sibling = task.sibling;
-        return sibling != null && sibling.link == link;
+        if (link.connection.isMissingResponse()) {
+            return Fit.SILENT;
+        }
+        if (task.sibling != null && task.sibling.link == link) {
+            return Fit.BESIDE;
+        }
+        return link.member.equals(task.owner) ? Fit.OWNER : Fit.GOOD;
     }
 
     private @Nullable MemberLink choose(SentTask task, Fit fit, Changes changes) {
@@ -112,9 +136,15 @@ final class Dispatcher {
         return best;
     }
 
+    /** Each run has all slots of a member for itself, so a busy member may still have one free. */
+    private static double cost(MemberLink link, SentTask task) {
+        return link.loadWithOneMore() + (link.isFull(task.run) ? 1e9 : 0);
+    }
+
     /** A task that needs resources asks all members that suit it, and goes to the first that grants them. */
     private static boolean hasRoom(MemberLink link, SentTask task, Changes changes) {
-        if (link.isStalled(task.run) || (task.isSuspect() && link.hasSuspect())) {
+        boolean wouldComeBack = task.owner != null && task.run.hasStalled && link.isFull(task.run); // and be sent to its owner again
+        if (link.isStalled(task.run) || wouldComeBack || (task.isSuspect() && link.hasSuspect())) {
             return false;
         }
         if (task.run.options.resources().isEmpty()) {
@@ -124,23 +154,12 @@ final class Dispatcher {
         return link.hasResources(task.run);
     }
 
-    private static double cost(MemberLink link, SentTask task) {
-        // if there is a choice, the other attempt of a hedge goes elsewhere, and no task to a member that may be lost
-        return link.loadWithOneMore() + (isBeside(link, task) ? 1e9 : 0) + (link.connection.isMissingResponse() ? 1e12 : 0);
-    }
-
-    /** Members that are about to answer get as many tasks as {@code chosen} has, and those whose data they own. */
-    private boolean isKeptForNewMember(SentTask task, MemberLink chosen) {
-        int newMembers = 0;
-        for (MemberLink link : links) {
-            if (link.isUnknown() && !link.hasFailed && clock.now() - link.since < FIRST_ANSWER_NANOS) {
-                if (link.member.equals(task.owner) && task.run.options.resources().isEmpty()) {
-                    return true;
-                }
-                newMembers++;
-            }
+    private void failIfHopeless(SentTask task, Changes changes) {
+        String reason = reasonAgainst(task);
+        if (reason != null) {
+            task.refusals.keySet().forEach(link -> task.run.trust(link, task)); // this task is the odd one
+            complete(task, new Answer.NotRun(reason), changes);
         }
-        return waiting.size() < newMembers * chosen.taskCount() && task.run.options.resources().isEmpty(); // a grant must be used at once
     }
 
     /** Returns why no member will run the task, if none can now; null if one may. */
@@ -152,8 +171,10 @@ final class Dispatcher {
             if (reason != null) {
                 reasons.add(link.member + " " + reason);
             }
-            // A member with other tags or resources is no reason to hurry: the right one may be restarting.
-            isFinal &= task.refusals.containsKey(link) || task.run.refusals.containsKey(link) || link.defect != null;
+            boolean isDefective = link.defect != null && link.failedAt >= task.run.lastUsable; // not only in an earlier call
+            // A member with other tags or resources is no reason to hurry if no other has tried: the right one may be restarting.
+            boolean isUnfit = link.defect == null && reason != null && !task.refusals.isEmpty();
+            isFinal &= task.run.refusals.containsKey(link) || isDefective || isUnfit;
         }
         if (isFinal) {
             return "was not run: no member can run it: " + String.join("; ", reasons);
@@ -166,10 +187,9 @@ final class Dispatcher {
     }
 
     void placeWaiting(Changes changes) {
+        kept = 0;
         if (!waiting.isEmpty()) {
-            Set<SentTask> tasks = waiting;
-            waiting = new LinkedHashSet<>();
-            tasks.forEach(task -> place(task, changes));
+            List.copyOf(waiting).forEach(task -> place(task, changes));
         }
     }
 
@@ -182,17 +202,20 @@ final class Dispatcher {
     // Ends
 
     void complete(SentTask task, Answer answer, Changes changes) {
-        permits.release(task, changes);
+        if (task.link == null) { // otherwise it may still run
+            permits.release(task, changes);
+        }
         if (!task.isCompleted) {
-            task.isCompleted = true;
             changes.actions.add(() -> task.complete(answer));
+            task.isCompleted = true;
+            waiting.remove(task);
         }
     }
 
     /** Marks a task as cancelled, and ends it if no member has it. */
     void cancel(SentTask task, Changes changes) {
         task.cancelled = true;
-        if (waiting.remove(task)) {
+        if (waiting.contains(task)) {
             complete(task, new Answer.NotRun(null), changes);
         }
     }
@@ -203,6 +226,14 @@ final class Dispatcher {
         task.run.stalled.remove(link);
         changes.resize(task.run);
         complete(task, new Answer.Ended(event, link), changes);
+    }
+
+    /** A member has returned a task. */
+    void onUnfinished(MemberLink link, SentTask task, Event.Unfinished event, Changes changes) {
+        task.unfinished += event.begun() ? 1 : 0;
+        task.run.stalled.add(link);
+        task.run.hasStalled = true;
+        place(task, changes);
     }
 
     /** A task cannot run at a member, for a reason that continues a sentence about that member. */

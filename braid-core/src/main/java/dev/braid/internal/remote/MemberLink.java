@@ -3,6 +3,7 @@ package dev.braid.internal.remote;
 import dev.braid.internal.remote.Connection.Outgoing;
 import dev.braid.internal.wire.Command;
 import dev.braid.internal.wire.Event;
+import dev.braid.internal.wire.Message;
 import dev.braid.internal.wire.Need;
 import dev.braid.internal.wire.Response;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +30,15 @@ final class MemberLink {
     final long since;
 
     private Event.@Nullable Offer offer; // null until the member has answered
-    private int slots; // by its last response; 0 if it takes no new tasks
 
     /** Whether the member is not expected to answer soon, because a request failed, or the link before this one was silent. */
     boolean hasFailed;
+
+    /** Whether a thread is sending the requests that are due. */
+    boolean isSending;
+
+    /** When a request last failed, on the {@link AwakeClock}. */
+    long failedAt;
 
     /** Why the member can run no task at all, by its last response; continues a sentence that begins with the member. */
     @Nullable String defect;
@@ -43,6 +50,7 @@ final class MemberLink {
     private final Map<Long, Reservation> reservations = new HashMap<>(); // those that belong to no task at the member
     private final Map<RemoteRun, Reservation> resources = new LinkedHashMap<>(); // of these, the one for the next task of each run
     private long nextReservation = 1;
+    private boolean hasReleased; // since all commands were last confirmed
 
     MemberLink(String member, Connection connection, long since) {
         this.member = member;
@@ -53,7 +61,7 @@ final class MemberLink {
     // The member
 
     boolean isUsable() {
-        return offer != null && slots > 0;
+        return offer != null && slots() > 0;
     }
 
     /** Returns whether the member has not answered yet. */
@@ -62,7 +70,7 @@ final class MemberLink {
     }
 
     int slots() {
-        return slots;
+        return connection.slots();
     }
 
     /** Returns whether the member takes tasks, and has what those of {@code run} need. */
@@ -85,15 +93,18 @@ final class MemberLink {
         hasFailed = false;
         defect = null;
         List<Event> events = connection.receive(request, response);
-        if (connection.owns(response)) {
-            slots = response.slots();
-        }
+        hasReleased &= !connection.isConfirmed();
         return events;
     }
 
     /** Returns whether the caller waits for events. */
     boolean isAwaited() {
         return !tasks.isEmpty() || !reservations.isEmpty();
+    }
+
+    /** Returns whether lost requests must be repeated even without a run, because others may wait for what this caller holds. */
+    boolean hasDebts() {
+        return isAwaited() || hasReleased;
     }
 
     // Tasks
@@ -104,7 +115,7 @@ final class MemberLink {
 
     /** Returns how busy the member would be with one more task: 1 if each slot had one. */
     double loadWithOneMore() {
-        return (tasks.size() + 1.0) / slots;
+        return (tasks.size() + 1.0) / slots();
     }
 
     /** Returns whether a task is here that other members were lost with. */
@@ -115,6 +126,11 @@ final class MemberLink {
     /** Returns whether a further task of {@code run} would wait, because slow ones have all slots. */
     boolean isStalled(RemoteRun run) {
         return run.stalled.contains(this) && runs.getOrDefault(run, 0) > 0;
+    }
+
+    /** Returns whether {@code run} has a task here for each slot. */
+    boolean isFull(RemoteRun run) {
+        return runs.getOrDefault(run, 0) >= slots();
     }
 
     /** Sends a task, with the resources of {@link #hasResources} if it needs some. */
@@ -133,22 +149,50 @@ final class MemberLink {
         }
         var begin = new Command.Begin(
                 task.id, task.run.id, task.index, task.nextAttempt(), held == null ? 0 : held.id, task.argument, task.observed);
-        if (connection.unsent() >= (siblings - slots) / URGENT_PART) {
+        if (connection.unsent() >= (siblings - slots()) / URGENT_PART) {
             connection.send(begin);
         } else {
             connection.enqueue(begin);
         }
     }
 
-    void cancel(SentTask task) {
-        connection.send(new Command.Cancel(task.id));
+    /** Cancels a task. Returns it if it had not been sent, and so is no longer here. */
+    List<SentTask> cancel(SentTask task) {
+        List<SentTask> unsent = withdraw(command -> command instanceof Command.Begin begin && begin.task() == task.id);
+        if (unsent.isEmpty()) {
+            connection.sendFirst(new Command.Cancel(task.id));
+        }
+        return unsent;
     }
 
-    void end(RemoteRun run) {
-        release(resources.remove(run));
-        if (runs.remove(run) != null) {
-            connection.send(new Command.End(run.id));
+    /** Ends a run. Returns its tasks that had not been sent, and so are no longer here. */
+    List<SentTask> end(RemoteRun run) {
+        Reservation next = resources.remove(run);
+        if (next != null) {
+            release(next);
         }
+        if (runs.remove(run) == null) {
+            return List.of();
+        }
+        connection.sendFirst(new Command.End(run.id));
+        return withdraw(command -> switch (command) {
+            case Command.Open open -> open.run() == run.id;
+            case Command.Begin begin -> begin.run() == run.id;
+            default -> false;
+        });
+    }
+
+    private List<SentTask> withdraw(Predicate<Message> isUnwanted) {
+        List<SentTask> unsent = new ArrayList<>();
+        for (Message command : connection.withdraw(isUnwanted)) {
+            if (command instanceof Command.Begin begin) {
+                unsent.add(remove(begin.task()));
+                if (begin.reservation() != 0) {
+                    sendRelease(begin.reservation());
+                }
+            }
+        }
+        return unsent;
     }
 
     /** The member has a task no more. */
@@ -179,7 +223,7 @@ final class MemberLink {
      */
     boolean hasResources(RemoteRun run) {
         Reservation next = resources.get(run);
-        if (next == null && offer != null && runs.getOrDefault(run, 0) < slots) {
+        if (next == null && offer != null && !isFull(run)) {
             resources.put(run, reserve(new Command.Reserve(nextReservation++, run.options.needsIn(offer), false)));
         }
         return next != null && next.isGranted;
@@ -187,7 +231,13 @@ final class MemberLink {
 
     /** Releases the resources that were granted when no task waited for them any more. */
     void releaseUnusedResources() {
-        resources.values().removeIf(next -> next.isGranted && release(next));
+        for (var each = resources.values().iterator(); each.hasNext(); ) {
+            Reservation next = each.next();
+            if (next.isGranted) {
+                release(next);
+                each.remove();
+            }
+        }
     }
 
     /** Asks for the permit of a shared limit; a task that is at a member has it already. */
@@ -198,7 +248,7 @@ final class MemberLink {
     private Reservation reserve(Command.Reserve command) {
         var reservation = new Reservation(this, command.reservation());
         reservations.put(reservation.id, reservation);
-        connection.send(command);
+        connection.sendFirst(command);
         return reservation;
     }
 
@@ -214,13 +264,15 @@ final class MemberLink {
         }
     }
 
-    /** Ends a reservation. Returns whether the member had it. */
-    boolean release(@Nullable Reservation reservation) {
-        boolean had = reservation != null && reservations.remove(reservation.id) != null;
-        if (reservation != null && had) {
-            connection.send(new Command.Release(reservation.id));
+    void release(Reservation reservation) {
+        if (reservations.remove(reservation.id) != null) {
+            sendRelease(reservation.id);
         }
-        return had;
+    }
+
+    private void sendRelease(long reservation) {
+        connection.sendFirst(new Command.Release(reservation));
+        hasReleased = true;
     }
 
     /** The lease has ended. The member may have reservations that arrived after that, so all are released. */

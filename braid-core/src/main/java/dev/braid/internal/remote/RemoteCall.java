@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /** The function of a remote run at the caller: sends each task to a member, and returns or throws what the member has answered. */
 final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Object, R, RuntimeException> {
 
+    /** With how many unreadable results a task is given up: each has cost a whole run of it. */
+    private static final int MAX_UNREADABLE = 3;
+
     private final RemoteRun run;
     private final ObjectCodec codec = new ObjectCodec(ContextClassLoader.current(), null);
 
@@ -60,13 +63,17 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
     /** Waits for the result. One of another version of its class is asked of another member, which may have the caller's. */
     private @Nullable Object resultOf(TaskWorker worker, SentTask first, boolean hedged) throws InterruptedException {
         Throwable unreadable = null;
+        int tries = 0;
         for (SentTask task = first; ; ) {
             switch (await(worker, task, hedged)) {
-                case Answer.Ended(Event.Returned(_, _, Payload result), MemberLink link) -> {
+                case Answer.Ended(Event.Returned(_, _, _, Payload result), MemberLink link) -> {
                     try {
                         return read(task, result);
                     } catch (InvalidClassException | ClassNotFoundException | LinkageError e) {
                         unreadable = e;
+                        if (++tries == MAX_UNREADABLE) {
+                            throw cannotRead(task, e.toString(), e);
+                        }
                         worker.context().throwIfCancelled();
                         task = task.again();
                         run.cluster().sendElsewhere(task, link, "returns results that cannot be read here: " + e);

@@ -88,14 +88,13 @@ public record RemoteForms(Policy policy, Cluster cluster, RemoteOptions options)
                 policy.label(),
                 holder(),
                 Stream.of(bytes, context).flatMap(part -> part.classes().stream()).distinct().toList(),
-                context.bytes(),
                 taskTimeout == null ? 0 : Durations.nanos(taskTimeout),
                 Durations.nanos(policy.grace()),
                 Durations.nanos(policy.cleanUpTime()),
                 policy.interrupts(),
                 policy.computing(),
                 policy.hasThreadPerTask());
-        return cluster.open(policy, options, settings, bytes.bytes());
+        return cluster.open(policy, options, settings, Payload.pair(bytes.bytes(), context.bytes()));
     }
 
     /** Returns which run holds resources or a shared limit while these tasks run. At most one does, so none waits for another. */

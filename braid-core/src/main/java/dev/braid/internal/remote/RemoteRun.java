@@ -12,7 +12,6 @@ import dev.braid.internal.wire.RunSettings;
 import dev.braid.internal.wire.SentContext;
 import java.io.Serializable;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,8 +48,10 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     final CapacityEstimator capacity = new CapacityEstimator();
     final Map<MemberLink, String> refusals = new LinkedHashMap<>(); // why members cannot run it
     final Set<MemberLink> stalled = new HashSet<>(); // members that have returned tasks, and have not ended one since
+    boolean hasStalled; // whether any member has
     final List<String> unconfirmed = new ArrayList<>(); // cancelled tasks that are not awaited any more, for the log
-    private final Map<Pairing, Boolean> doubted = new HashMap<>(); // true while the doubt lasts
+    private final Set<Pairing> doubted = new HashSet<>();
+    private final Set<Pairing> logged = new HashSet<>(); // all that were ever doubted
 
     /** A member, and the class of elements that it could not run. */
     private record Pairing(MemberLink link, Class<?> type) {}
@@ -118,23 +119,25 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
 
     /** A member could not run {@code task}, so tasks like it prefer others. Returns whether that is news. */
     boolean doubt(MemberLink link, SentTask task) {
-        return doubted.put(new Pairing(link, task.type), true) == null;
+        doubted.add(new Pairing(link, task.type));
+        return logged.add(new Pairing(link, task.type));
     }
 
     /** Ends a {@link #doubt}. */
     void trust(MemberLink link, SentTask task) {
-        doubted.replace(new Pairing(link, task.type), false);
+        doubted.remove(new Pairing(link, task.type));
     }
 
     boolean doubts(MemberLink link, SentTask task) {
-        return !doubted.isEmpty() && doubted.getOrDefault(new Pairing(link, task.type), false);
+        return !doubted.isEmpty() && doubted.contains(new Pairing(link, task.type));
     }
 
     /** A member is lost. It may come back with other classes. */
     void forget(MemberLink link) {
         refusals.remove(link);
         stalled.remove(link);
-        doubted.keySet().removeIf(pairing -> pairing.link == link);
+        doubted.removeIf(pairing -> pairing.link == link);
+        logged.removeIf(pairing -> pairing.link == link);
     }
 
     /** Ends the run at all members. Does not block. */

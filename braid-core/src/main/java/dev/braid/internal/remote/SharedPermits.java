@@ -1,10 +1,13 @@
 package dev.braid.internal.remote;
 
 import dev.braid.internal.wire.Need;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The permits of limits that several callers share. One member keeps each limit, found by its name, and a task has a reservation there from
@@ -21,7 +24,10 @@ final class SharedPermits {
     private final AwakeClock clock;
     private final Map<SentTask, Reservation> permits = new LinkedHashMap<>();
     private List<MemberLink> keepers = List.of(); // the members that may keep a limit, when last looked at
-    private long handedOverAt;
+    private final Deque<FormerKeepers> former = new ArrayDeque<>();
+
+    /** The members that could keep a limit until a change, and the end of the handover from them. */
+    private record FormerKeepers(List<MemberLink> links, long until) {}
 
     SharedPermits(Collection<MemberLink> links, AwakeClock clock) {
         this.links = links;
@@ -34,7 +40,8 @@ final class SharedPermits {
         if (limit == null) {
             return true;
         }
-        MemberLink keeper = Rendezvous.choose(limit.name(), keepers(), link -> link.member).orElse(null);
+        updateKeepers();
+        MemberLink keeper = keeperOf(limit, keepers);
         if (keeper == null || !keeper.isUsable()) {
             return false;
         }
@@ -43,21 +50,26 @@ final class SharedPermits {
             return permit.isGranted;
         }
         release(task, changes);
-        if (task.link != null || clock.now() >= handedOverAt) {
+        if (task.link != null || former.stream().allMatch(earlier -> keeperOf(limit, earlier.links) == keeper)) {
             permits.put(task, keeper.reservePermit(limit, task));
             changes.touch(keeper);
         }
         return false;
     }
 
+    private static @Nullable MemberLink keeperOf(Need limit, List<MemberLink> candidates) {
+        return Rendezvous.choose(limit.name(), candidates, link -> link.member).orElse(null);
+    }
+
     /** A member that has not answered yet counts, because other callers use it. */
-    private List<MemberLink> keepers() {
-        List<MemberLink> now = links.stream().filter(link -> link.isUsable() || (link.isUnknown() && !link.hasFailed)).toList();
-        if (!keepers.isEmpty() && !keepers.equals(now)) {
-            handedOverAt = clock.now() + HANDOVER_NANOS;
+    private void updateKeepers() {
+        long now = clock.now();
+        former.removeIf(earlier -> earlier.until <= now);
+        List<MemberLink> current = links.stream().filter(link -> link.isUsable() || (link.isUnknown() && !link.hasFailed)).toList();
+        if (!keepers.isEmpty() && !keepers.equals(current)) {
+            former.add(new FormerKeepers(keepers, now + HANDOVER_NANOS));
         }
-        keepers = now;
-        return now;
+        keepers = current;
     }
 
     /** Moves the permits of running tasks to the keepers of now. */
@@ -67,7 +79,8 @@ final class SharedPermits {
 
     void release(SentTask task, Changes changes) {
         Reservation permit = permits.isEmpty() ? null : permits.remove(task);
-        if (permit != null && permit.link.release(permit)) {
+        if (permit != null) {
+            permit.link.release(permit);
             changes.touch(permit.link);
         }
     }

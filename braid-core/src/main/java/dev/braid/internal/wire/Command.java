@@ -11,7 +11,7 @@ public sealed interface Command extends Message {
     /**
      * Opens a run, before the first of its tasks.
      *
-     * @param function the function as bytes of {@link ObjectCodec}
+     * @param function the function and its {@link SentContext} as a {@linkplain Payload#pair pair}; the second is empty if nothing goes along
      * @param remainingNanos the time until the deadline; negative if there is none
      */
     record Open(int run, RunSettings settings, Payload function, long remainingNanos) implements Command {

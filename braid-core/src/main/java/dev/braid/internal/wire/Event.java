@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** What a member tells a caller. A caller receives the events of one member in order, each once. */
+/** What a member tells a caller. A caller receives the events of one member once each, in order but for large ones. */
 public sealed interface Event extends Message {
 
     /** The first event of each session: the tags of the member, and how much it has of each resource. */
@@ -19,11 +19,11 @@ public sealed interface Event extends Message {
      * @param nanos how long the function took
      * @param payload the result, as bytes of {@link ObjectCodec}
      */
-    record Returned(long task, long nanos, Payload payload) implements Event {
+    record Returned(long task, int run, long nanos, Payload payload) implements Event {
 
         @Override
         public Returned with(Payload result) {
-            return new Returned(task, nanos, result);
+            return new Returned(task, run, nanos, result);
         }
     }
 
@@ -70,9 +70,10 @@ public sealed interface Event extends Message {
     @Override
     default void write(DataOutput out) throws IOException {
         switch (this) {
-            case Returned(long task, long nanos, Payload result) -> {
+            case Returned(long task, int run, long nanos, Payload result) -> {
                 out.writeByte(0);
                 out.writeLong(task);
+                out.writeInt(run);
                 out.writeLong(nanos);
                 result.write(out);
             }
@@ -119,7 +120,7 @@ public sealed interface Event extends Message {
 
     static Event read(byte kind, DataInput in) throws IOException {
         return switch (kind) {
-            case 0 -> new Returned(in.readLong(), in.readLong(), Payload.read(in));
+            case 0 -> new Returned(in.readLong(), in.readInt(), in.readLong(), Payload.read(in));
             case 1 -> new Threw(in.readLong(), in.readLong(), Payload.read(in));
             case 2 -> new Unfinished(in.readLong(), in.readBoolean());
             case 3 -> new RunRefused(in.readInt(), Frames.readText(in));

@@ -14,7 +14,8 @@ public final class Inbox<M extends Message> {
     private long expected;
 
     // The large payload whose parts are arriving.
-    private int received; // how many bytes; 0 if there is none
+    private int total; // 0 if there is none
+    private int received;
     private byte @Nullable [] bytes; // null also if the heap has no room for it
 
     public Inbox(Class<M> type) {
@@ -53,18 +54,20 @@ public final class Inbox<M extends Message> {
         expected++;
         if (message instanceof Part part) {
             append(part);
-        } else if (received == 0) {
+        } else if (total == 0 || received < total) {
             due.add(type.cast(message));
         } else {
-            due.add(type.cast(message.with(bytes == null ? Payload.dropped(received) : new Payload(bytes))));
-            received = 0;
+            due.add(type.cast(message.with(bytes == null ? Payload.dropped(total) : new Payload(bytes))));
+            total = 0;
             bytes = null;
         }
     }
 
     private void append(Part part) {
-        if (received == 0) {
-            bytes = allocate(part.total());
+        if (part.isFirst()) {
+            total = part.total();
+            received = 0;
+            bytes = allocate(total);
         }
         if (bytes != null) {
             System.arraycopy(part.source().all(), part.offset(), bytes, received, part.length());

@@ -5,7 +5,9 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 
 /** One of users' objects as bytes, which nobody changes. */
 public final class Payload {
@@ -28,6 +30,17 @@ public final class Payload {
     /** Returns a stand-in for a payload that the heap had no room for. Reading it throws an {@link OutOfMemoryError}. */
     static Payload dropped(int size) {
         return new Payload(EMPTY.bytes, size);
+    }
+
+    /** Returns one payload of two. */
+    public static Payload pair(Payload first, Payload second) {
+        return new Payload(ByteBuffer.allocate(Integer.BYTES + first.size + second.size).putInt(first.size).put(first.bytes).put(second.bytes).array());
+    }
+
+    /** Returns the two payloads of a {@link #pair}. */
+    public List<Payload> split() {
+        int middle = Integer.BYTES + ByteBuffer.wrap(all()).getInt();
+        return List.of(new Payload(Arrays.copyOfRange(bytes, Integer.BYTES, middle)), new Payload(Arrays.copyOfRange(bytes, middle, size)));
     }
 
     public int size() {

@@ -11,14 +11,12 @@ import java.util.List;
  * @param label the name of the run
  * @param holder says which run holds resources or a shared limit while these tasks run, this one or one around it; empty if none does
  * @param classes the classes whose lambdas the function needs
- * @param context the {@link SentContext}, as bytes; empty if nothing goes along
  * @param taskTimeoutNanos the time-out of each attempt; 0 for none
  */
 public record RunSettings(
         String label,
         String holder,
         List<ClassVersion> classes,
-        Payload context,
         long taskTimeoutNanos,
         long graceNanos,
         long cleanUpNanos,
@@ -34,7 +32,6 @@ public record RunSettings(
             Frames.writeText(out, version.name());
             out.writeLong(version.hash());
         }
-        context.write(out);
         out.writeLong(taskTimeoutNanos);
         out.writeLong(graceNanos);
         out.writeLong(cleanUpNanos);
@@ -48,7 +45,6 @@ public record RunSettings(
                 Frames.readText(in),
                 Frames.readText(in),
                 Frames.readList(in, part -> new ClassVersion(Frames.readText(part), part.readLong())),
-                Payload.read(in),
                 in.readLong(),
                 in.readLong(),
                 in.readLong(),

@@ -66,11 +66,13 @@ class ClusterInSpringTest {
         LocaleContextHolder.setLocale(Locale.KOREA);
         SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("ada", "secret"));
 
-        application.withUserConfiguration(Shop.class).withPropertyValues("braid.cluster.slots=3").run(context -> {
+        String[] profile = {"braid.cluster.slots=3", "braid.cluster.tags=eu,ssd", "braid.cluster.resources.gpu=2"};
+
+        application.withUserConfiguration(Shop.class).withPropertyValues(profile).run(context -> {
             FanOut policy = context.getBean(FanOut.class);
             Engine cluster = context.getBean(Engine.class);
 
-            assertThat(policy.on(cluster).map(List.of(1, 2), ClusterInSpringTest::found))
+            assertThat(policy.on(cluster).withTag("ssd").withResource("gpu", 2).map(List.of(1, 2), ClusterInSpringTest::found))
                     .containsExactly("task 1, order 4711, ada, ko_KR", "task 2, order 4711, ada, ko_KR");
         });
     }

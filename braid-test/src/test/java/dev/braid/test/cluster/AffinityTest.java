@@ -7,9 +7,12 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.Context;
 import dev.braid.EngineException;
 import dev.braid.test.TestCluster;
+import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -54,6 +57,18 @@ class AffinityTest {
         BackgroundThread.startAfter(ofMillis(500), () -> cluster.kill("a"));
 
         assertThat(CALLS.on(cluster).withAffinity(key -> key).map(keys, AffinityTest::workASecond)).containsOnly("b");
+    }
+
+    /** On a slow link the time shows how many bytes were sent. */
+    @VirtualTimeTest(schedules = 5)
+    void tasks_that_wait_for_a_busy_owner_are_not_sent_again_and_again() throws Exception {
+        TestCluster cluster = Members.ofSlots(2, "a", "b", "c", "d", "e", "f", "g", "h");
+        cluster.slow(cluster.groupByOwner(List.of("hot")).keySet().iterator().next(), 1_000_000);
+
+        CALLS.on(cluster).withAffinity(_ -> "hot").map(Collections.nCopies(60, new byte[200_000]), _ -> Journal.work(ofSeconds(1)));
+
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(45));
+        Context.sleep(ofSeconds(1)); // for late messages
     }
 
     @VirtualTimeTest(schedules = 10)

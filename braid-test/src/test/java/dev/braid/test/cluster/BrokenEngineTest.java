@@ -13,6 +13,8 @@ import dev.braid.engine.Engine;
 import dev.braid.engine.TaskServer;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -93,6 +95,33 @@ class BrokenEngineTest {
         });
     }
 
+    @VirtualTimeTest
+    void a_member_is_asked_again_after_a_lost_request_though_no_call_lasts_long() throws Exception {
+        Map<String, TaskServer> servers = Map.of("a", RepeatingEngine.server(), "b", RepeatingEngine.server());
+        Engine engine = new Engine() {
+            @Override
+            protected List<String> members() {
+                return List.of("a", "b");
+            }
+
+            @Override
+            protected CompletionStage<byte[]> send(String member, byte[] request) {
+                boolean isLost = member.equals("b") && VirtualTime.elapsed().isZero();
+                return isLost ? CompletableFuture.failedFuture(new IllegalStateException("reset")) : servers.get(member).answer(request);
+            }
+        };
+        List<Duration> times = new ArrayList<>();
+
+        for (int i = 0; i < 50; i++) {
+            Duration start = VirtualTime.elapsed();
+            CALLS.on(engine).forEach(numbers(8), _ -> Context.sleep(ofMillis(20)));
+            times.add(VirtualTime.elapsed().minus(start));
+        }
+
+        assertThat(times.getFirst()).isGreaterThanOrEqualTo(ofMillis(40));
+        assertThat(times.getLast()).as("with the slots of both members").isLessThan(ofMillis(40));
+    }
+
     /** Has a member that answers, and one that speaks another version of the protocol. */
     private static final class MixedEngine extends Engine {
 
@@ -126,7 +155,8 @@ class BrokenEngineTest {
     }
 
     @VirtualTimeTest
-    void if_the_engine_says_that_no_member_can_run_tasks_the_call_fails_at_once_with_its_reason() {
+    void if_the_engine_says_that_no_member_can_run_tasks_the_call_fails_at_once_with_its_reason() throws Exception {
+        var server = new TaskServer(4, BrokenEngineTest.class.getClassLoader(), null);
         Engine engine = new Engine() {
             @Override
             protected List<String> members() {
@@ -135,7 +165,8 @@ class BrokenEngineTest {
 
             @Override
             protected CompletionStage<byte[]> send(String member, byte[] request) {
-                return CompletableFuture.failedFuture(new EngineException("does not have Braid"));
+                boolean isRepaired = member.equals("a") && !VirtualTime.elapsed().isZero();
+                return isRepaired ? server.answer(request) : CompletableFuture.failedFuture(new EngineException("does not have Braid"));
             }
         };
 
@@ -143,6 +174,8 @@ class BrokenEngineTest {
                 .isInstanceOf(EngineException.class)
                 .hasMessage("calls/0 was not run: no member can run it: a does not have Braid; b does not have Braid");
         assertThat(VirtualTime.elapsed()).isZero();
+        Context.sleep(ofSeconds(1));
+        assertThat(CALLS.on(engine).map(numbers(1), number -> number)).as("after the repair").containsExactly(0);
     }
 
     /** Has two members. After {@link #repeatNext}, it first repeats the request when it receives a response of "a", and

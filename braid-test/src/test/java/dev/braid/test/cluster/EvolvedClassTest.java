@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.EngineException;
 import dev.braid.Outcome;
+import dev.braid.engine.MemberProfile;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;
@@ -90,12 +91,23 @@ class EvolvedClassTest {
     }
 
     @VirtualTimeTest(schedules = 10)
-    void a_result_that_cannot_be_read_from_any_member_fails_its_task_at_once() {
-        assertThatThrownBy(() -> CALLS.on(clusterOf("new-1", "new-2")).map(numbers(1), EvolvedClassTest::newPage))
+    void a_result_that_cannot_be_read_from_any_member_fails_its_task_after_three() {
+        assertThatThrownBy(() -> CALLS.on(clusterOf("new-1", "new-2", "new-3", "new-4")).map(numbers(1), EvolvedClassTest::newPage))
                 .isInstanceOf(EngineException.class)
                 .hasMessageStartingWith("the result of calls/0 cannot be read here")
                 .hasCauseInstanceOf(InvalidClassException.class);
+        assertThat(Journal.entries()).hasSize(3);
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(1));
+    }
+
+    @VirtualTimeTest
+    void an_element_that_the_only_tagged_member_cannot_read_fails_at_once() {
+        TestCluster cluster = clusterOf("old");
+        Members.withLoader(new MemberLoader("new"), () -> cluster.start("new", MemberProfile.ofSlots(1).withTag("gpu")));
+
+        assertThatThrownBy(() -> CALLS.on(cluster).withTag("gpu").map(List.of(new Page()), _ -> 0))
+                .hasMessageContaining("no member can run it: old does not have the tag gpu; new does not accept a class");
+        assertThat(VirtualTime.elapsed()).isZero();
     }
 
     @VirtualTimeTest(schedules = 30)

@@ -8,10 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
+import dev.braid.DeadlineExceededException;
 import dev.braid.EngineException;
+import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.engine.Engine;
 import dev.braid.engine.RemoteFanOut;
+import dev.braid.engine.TaskServer;
 import dev.braid.test.Schedule;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
@@ -22,8 +25,10 @@ import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -32,11 +37,14 @@ class LargeObjectsTest {
 
     private static final int MEGABYTE = 1 << 20;
 
+    private static final ScopedValue<byte[]> LOAD = ScopedValue.newInstance();
+
     /** Where the large object is. */
     enum Place {
         ELEMENT,
         RESULT,
         FUNCTION,
+        SCOPED_VALUE,
         EXCEPTION
     }
 
@@ -65,6 +73,8 @@ class LargeObjectsTest {
             case ELEMENT -> calls.map(List.of(bytes), element -> Arrays.hashCode(element)).getFirst();
             case RESULT -> Arrays.hashCode(calls.map(List.of(size), LargeObjectsTest::bytes).getFirst());
             case FUNCTION -> calls.map(List.of(0), _ -> Arrays.hashCode(bytes)).getFirst();
+            case SCOPED_VALUE -> ScopedValue.where(LOAD, bytes)
+                    .call(() -> calls.withScopedValue(() -> LOAD).map(List.of(0), _ -> Arrays.hashCode(LOAD.get())).getFirst());
             case EXCEPTION -> {
                 try {
                     calls.forEach(List.of(size), element -> {
@@ -108,6 +118,45 @@ class LargeObjectsTest {
                 Context.sleep(ofSeconds(2)); // for late messages
             });
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ELEMENT", "RESULT", "FUNCTION"})
+    void P4_a_cancel_ends_a_transfer_and_the_next_one_arrives_whole(Place place) throws Exception {
+        VirtualTime.explore(3, () -> {
+            TestCluster cluster = TestCluster.of("a");
+            cluster.slow("a", MEGABYTE);
+
+            assertThatThrownBy(() -> FanOut.unlimited().withTimeout(ofSeconds(1)).forEach(numbers(3), _ -> carry(cluster, place, 5 * MEGABYTE)))
+                    .isInstanceOf(DeadlineExceededException.class);
+
+            assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(2));
+            assertThat(carry(cluster, place, MEGABYTE)).isEqualTo(Arrays.hashCode(bytes(MEGABYTE)));
+            assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(3));
+            Context.sleep(ofSeconds(1)); // for late messages
+        });
+    }
+
+    @VirtualTimeTest
+    void the_parts_of_an_object_do_not_nest_calls_of_an_engine_that_answers_at_once() throws Exception {
+        var server = new TaskServer(1, getClass().getClassLoader(), null);
+        var depths = new IntSummaryStatistics();
+        Engine engine = new Engine() {
+            @Override
+            protected List<String> members() {
+                return List.of("a");
+            }
+
+            @Override
+            protected CompletionStage<byte[]> send(String member, byte[] request) {
+                depths.accept(new Throwable().getStackTrace().length);
+                return server.answer(request);
+            }
+        };
+
+        carry(engine, Place.RESULT, 20 * MEGABYTE);
+
+        assertThat(depths.getMax()).isLessThan(200);
     }
 
     /** Has 80 MB, for which there is room only in a stream that keeps nothing. */

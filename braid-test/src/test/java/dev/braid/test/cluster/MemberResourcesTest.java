@@ -12,6 +12,7 @@ import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.EngineException;
 import dev.braid.FanOut;
+import dev.braid.Hedge;
 import dev.braid.engine.MemberProfile;
 import dev.braid.engine.RemoteFanOut;
 import dev.braid.engine.RemoteFunction;
@@ -68,6 +69,17 @@ class MemberResourcesTest {
         assertThat(CALLS.on(cluster).withTag("ssd").map(numbers(4), MemberResourcesTest::workASecond)).containsOnly("a");
     }
 
+    /** Seen in a chaos run: a member had answered before it was given its tags, and was never asked again. */
+    @VirtualTimeTest(schedules = 10)
+    void a_member_that_has_restarted_unseen_with_a_tag_gets_its_tasks() throws Exception {
+        TestCluster cluster = cluster();
+        CALLS.on(cluster).map(numbers(40), MemberResourcesTest::workASecond);
+        cluster.kill("c");
+        Members.start(cluster, "c", PLAIN.withTag("us"));
+
+        assertThat(CALLS.on(cluster).withTag("us").map(numbers(1), MemberResourcesTest::workASecond)).containsOnly("c");
+    }
+
     @VirtualTimeTest
     void the_failure_says_what_each_member_lacks() {
         assertThatThrownBy(() -> CALLS.on(cluster()).withTag("eu").withResource("gpu", 3).map(numbers(1), MemberResourcesTest::workASecond))
@@ -117,6 +129,23 @@ class MemberResourcesTest {
         CALLS.on(cluster).withResource("gpu", 1).map(numbers(3), MemberResourcesTest::workASecond);
 
         assertThat(Journal.mostAtOnce()).isEqualTo(3);
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void a_hedge_takes_its_resource_at_another_member() throws Exception {
+        CALLS.withHedge(Hedge.after(ofMillis(100))).on(cluster()).withResource("gpu", 1).map(numbers(1), MemberResourcesTest::workASecond);
+
+        assertThat(Journal.entries()).extracting(Journal.Entry::member).containsExactlyInAnyOrder("a", "b");
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void a_task_takes_its_resource_at_the_owner_of_its_key_also_if_that_answers_late() throws Exception {
+        TestCluster cluster = cluster();
+        List<Integer> keys = cluster.groupByOwner(numbers(10)).get("b");
+        cluster.hang("b");
+        BackgroundThread.startAfter(ofMillis(500), () -> cluster.resume("b"));
+
+        assertThat(CALLS.on(cluster).withResource("gpu", 1).withAffinity(key -> key).map(keys, MemberResourcesTest::workASecond)).containsOnly("b");
     }
 
     @VirtualTimeTest(schedules = 20)

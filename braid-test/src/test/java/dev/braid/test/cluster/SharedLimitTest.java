@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
+import dev.braid.DeadlineExceededException;
 import dev.braid.EngineException;
 import dev.braid.FanOut;
+import dev.braid.engine.RemoteFanOut;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;
@@ -38,6 +40,58 @@ class SharedLimitTest {
 
         assertThat(Journal.mostAtOnce()).isEqualTo(5);
         assertThat(VirtualTime.elapsed()).isLessThan(ofMillis(6_500));
+    }
+
+    @VirtualTimeTest(schedules = 20)
+    void P8_a_task_that_outlasts_the_join_time_out_keeps_its_permit() throws Exception {
+        RemoteFanOut calls = CALLS.withTimeout(ofMillis(500)).on(Members.ofSlots(8, "a", "b")).withSharedLimit("api", 1).withJoinTimeout(Duration.ZERO);
+
+        for (int i = 0; i < 10; i++) {
+            assertThatThrownBy(() -> calls.forEach(numbers(1), _ -> Context.shielded().call(() -> Journal.work(ofSeconds(3)))))
+                    .isInstanceOf(DeadlineExceededException.class);
+        }
+        Context.sleep(ofSeconds(4));
+
+        assertThat(Journal.entries()).hasSize(2);
+        assertThat(Journal.mostAtOnce()).isEqualTo(1);
+    }
+
+    @VirtualTimeTest(schedules = 10)
+    void a_cancel_that_is_lost_at_the_end_of_the_call_is_repeated() throws Exception {
+        TestCluster cluster = Members.ofSlots(8, "a");
+        TestCluster first = cluster.newCaller();
+        BackgroundThread.startAfter(ofMillis(500), () -> first.cut("a"));
+        assertThatThrownBy(() -> CALLS.withTimeout(ofSeconds(1)).on(first).withSharedLimit("api", 1)
+                        .withJoinTimeout(Duration.ZERO).map(numbers(1), _ -> Journal.work(ofMinutes(1))))
+                .isInstanceOf(DeadlineExceededException.class);
+        first.resume("a");
+
+        CALLS.on(cluster).withSharedLimit("api", 1).map(numbers(1), number -> number);
+
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(3));
+    }
+
+    @VirtualTimeTest(schedules = 5)
+    void members_that_join_without_becoming_the_keeper_delay_no_task() throws Exception {
+        TestCluster cluster = Members.ofSlots(8, "a");
+        List<String> others = numbers(50).stream().map(number -> "m" + number).filter(SharedLimitTest::leavesLimitAtA).limit(5).toList();
+        Thread joins = BackgroundThread.start(() -> {
+            for (String member : others) {
+                Context.sleep(ofMillis(300));
+                Members.start(cluster, member);
+            }
+        });
+
+        CALLS.on(cluster).withSharedLimit("api", 1).map(numbers(20), _ -> Journal.work(ofMillis(100)));
+
+        assertThat(others).hasSize(5);
+        assertThat(VirtualTime.elapsed()).isLessThan(ofMillis(2_500));
+        joins.join();
+    }
+
+    /** Limits have keepers as keys have owners. */
+    private static boolean leavesLimitAtA(String member) {
+        return TestCluster.of("a", member).groupByOwner(List.of("the shared limit api")).containsKey("a");
     }
 
     @VirtualTimeTest(schedules = 10)

@@ -47,6 +47,7 @@ final class Checker {
     private final long start;
     private final long slack;
     private final Troubles troubles;
+    private final List<Entry> deaths;
     private final List<Span> calls;
     private final List<Span> runs;
     private final List<String> findings = new ArrayList<>();
@@ -56,6 +57,7 @@ final class Checker {
         this.start = start;
         this.slack = slack.toNanos();
         this.troubles = new Troubles(history, start, journal);
+        this.deaths = journal.stream().filter(entry -> entry.type() == Entry.Type.DOWN).toList();
         this.calls = spans(journal, Entry.Type.CALL);
         this.runs = spans(journal, Entry.Type.BEGUN);
     }
@@ -101,6 +103,9 @@ final class Checker {
         beyond(PlannedCall.SHARED_LIMIT, runsByKind.getOrDefault(PlannedCall.Kind.SHARED_LIMIT, List.of())).stream()
                 .filter(run -> troubles.isCalm(run.from(), run.from()))
                 .forEach(run -> report(run, "has begun beyond the shared limit"));
+        deaths.stream()
+                .filter(death -> !troubles.kills(death.node(), death.time()))
+                .forEach(death -> findings.add(death.node() + " has died at " + seconds(death.time() - start) + " without a reason"));
         return findings;
     }
 

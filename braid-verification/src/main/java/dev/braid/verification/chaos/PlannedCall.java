@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -109,12 +110,20 @@ final class PlannedCall {
             default -> Job.Ending.RETURN;
         };
         Serializable luggage = switch (kind) {
-            case LARGE -> "x".repeat(random.nextInt(100_000, 1_500_000));
+            case LARGE -> noise(random.nextInt(100_000, 1_500_000));
             case VERSIONS -> index % 2 == 0 ? new Machine.Parcel() : "";
             case MISFITS -> index == 0 ? new Machine.Stranger() : "";
             default -> "";
         };
         return new Job(name, index, ending, random.nextInt(kind == Kind.LONG ? 15_000 : 200), luggage);
+    }
+
+    private byte[] noise(int size) {
+        byte[] bytes = new byte[size];
+        for (int i = 0; i < size; i += 1_000) {
+            bytes[i] = (byte) random.nextInt();
+        }
+        return bytes;
     }
 
     void run(Engine engine) throws InterruptedException {
@@ -202,7 +211,7 @@ final class PlannedCall {
         boolean knowsDeadline = kind == Kind.DEADLINE ? reply.remainingMillis() >= 0 && reply.remainingMillis() <= timeoutMillis : reply.remainingMillis() < 0;
         require(knowsDeadline, "P9: " + job.name() + " had " + reply.remainingMillis() + " ms");
         if (reply.isWhole()) {
-            boolean isIntact = kind == Kind.VERSIONS ? reply.luggage() instanceof Machine.Parcel : reply.luggage().equals(job.luggage());
+            boolean isIntact = kind == Kind.VERSIONS ? reply.luggage() instanceof Machine.Parcel : Objects.deepEquals(reply.luggage(), job.luggage());
             require(isIntact, job.name() + " has another result than it returned");
         } else {
             require(kind == Kind.DEADLINE, job.name() + " has the result of a run that the caller did not cancel");

@@ -2,6 +2,7 @@ package dev.braid.verification.chaos;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Knows when the faults of a history excuse what. A slow link excuses nothing. Times are those of the journal. */
@@ -35,6 +36,7 @@ final class Troubles {
     }
 
     private final List<Trouble> troubles = new ArrayList<>();
+    private final List<Trouble> deadly = new ArrayList<>(); // by the node that may die
 
     Troubles(History history, long start, List<Entry> journal) {
         for (Fault fault : history.faults()) {
@@ -50,6 +52,11 @@ final class Troubles {
     }
 
     private void add(Fault fault, long from, long until) {
+        if (Set.of(Fault.Kind.KILL, Fault.Kind.RESTART, Fault.Kind.FULL_HEAP).contains(fault.kind())) {
+            deadly.add(new Trouble("", fault.node(), fault.kind(), from, until));
+        } else if (fault.kind() == Fault.Kind.POISON) {
+            Node.MEMBERS.forEach(member -> deadly.add(new Trouble("", member, fault.kind(), from, until)));
+        }
         switch (fault.kind()) {
             case PAUSE, FULL_HEAP -> {
                 troubles.add(new Trouble(fault.node(), "", fault.kind(), from, until));
@@ -82,6 +89,11 @@ final class Troubles {
         return troubles.stream()
                 .filter(trouble -> !(trouble.kind == Fault.Kind.PAUSE && trouble.member.isEmpty()))
                 .anyMatch(trouble -> trouble.affects(node, member) && trouble.overlaps(from, until));
+    }
+
+    /** Returns whether a node may have died of a fault. */
+    boolean kills(String node, long time) {
+        return deadly.stream().anyMatch(trouble -> trouble.member.equals(node) && trouble.from - BLUR_NANOS <= time);
     }
 
     boolean isCalm(long from, long until) {

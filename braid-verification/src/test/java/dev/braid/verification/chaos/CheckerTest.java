@@ -1,0 +1,58 @@
+package dev.braid.verification.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The checker finds each kind of broken promise, and accepts it after a fault that excuses it. */
+class CheckerTest {
+
+    /** x reaches no member from second 1 to 5. */
+    private static final History SPLIT = new History(0, List.of(new Fault(Fault.Kind.SPLIT_CALLER, "x", "x", 1_000, 5_000)));
+
+    /** Reads entries such as {@code 2 BEGUN a t1 c 0 1}, with commas between them: second, type, node, subject and text. */
+    private static List<String> check(History history, String journal) {
+        List<Entry> entries = Stream.of(journal.split(", ", -1))
+                .map(line -> (line + " ").split(" ", 5))
+                .map(field -> new Entry(Long.parseLong(field[0]) * 1_000_000_000, Entry.Type.valueOf(field[1]), field[2], field[3], field[4].strip()))
+                .toList();
+        return new Checker(history, 0, entries, Duration.ZERO).check();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            P1: has ended 1.000 s after | true  | MAP 9 0 a      | 1 BEGUN a t c 0 1, 2 RETURNED x c, 3 ENDED a t
+            P1: has ended 18.000 s      | false | MAP 9 0 a      | 1 BEGUN a t c 0 1, 2 RETURNED x c, 20 ENDED a t
+            P3: has begun after         | true  | MAP 9 0 a      | 2 RETURNED x c, 3 BEGUN a t c 0 1, 4 ENDED a t
+            P4: has not ended           | false | MAP 9 0 a      | 1 BEGUN a t c 0 1, 2 ENDED a t
+            beyond the limit            | true  | MAP 1 0 a      | 1 BEGUN a t c 0 1, 1 BEGUN b u c 1 1, 2 ENDED a t, 2 ENDED b u, 2 RETURNED x c
+            P9: has ended 4.000 s after | true  | DEADLINE 9 1000 a | 5 RETURNED x c
+            has failed without a reason | true  | MAP 9 0 a      | 5 FAILED x c no member
+            P7: out of order            | false | MAP 9 0 a      | 5 WRONG x c P7: out of order
+            again without a fault       | true  | MAP 9 0 a      | 1 BEGUN a t c 0 2, 2 ENDED a t, 2 RETURNED x c
+            twice as the same attempt   | false | MAP 9 0 a      | 1 BEGUN a t c 0 1, 2 ENDED a t, 2 BEGUN b u c 0 1, 3 ENDED b u, 3 RETURNED x c
+            without its tag             | false | TAGGED 9 0 b   | 1 BEGUN a t c 0 1, 2 ENDED a t, 2 RETURNED x c
+            more of the resource        | false | RESOURCE 9 0 a | 1 BEGUN a t c 0 1, 1 BEGUN a u c 1 1, 1 BEGUN a v c 2 1, 2 ENDED a t, \
+            2 ENDED a u, 2 ENDED a v, 2 RETURNED x c
+            has died                    | false | MAP 9 0 a      | 1 RETURNED x c, 2 DOWN y -
+            """)
+    void a_broken_promise_is_found(String finding, boolean isExcusedBySplit, String call, String entries) {
+        String journal = "0 CALL x c " + call + ", " + entries;
+
+        assertThat(check(new History(0, List.of()), journal)).singleElement().asString().contains(finding);
+        assertThat(check(SPLIT, journal).isEmpty()).isEqualTo(isExcusedBySplit);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAUSE", "SLOW_LINK"})
+    void a_caller_that_was_paused_or_has_a_slow_link_must_not_fail(Fault.Kind kind) {
+        var history = new History(0, List.of(new Fault(kind, "x", "x", 1_000, 21_000)));
+
+        assertThat(check(history, "0 CALL x c MAP 9 0 a b c, 21 FAILED x c no member")).singleElement().asString().contains("without a reason");
+    }
+}
