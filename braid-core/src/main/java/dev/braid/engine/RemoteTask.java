@@ -8,9 +8,9 @@ import java.util.Optional;
  *
  * @param run the name of its run
  * @param index its index among the tasks of that run
- * @param attempt 1, or more if other members were lost while they had this task, or their result was unreadable. Such a member may have done all of the task's work, so a
- *     task that changes something can look here whether it was done before. A {@linkplain dev.braid.Retry retry} is another attempt at
- *     the caller, and begins at 1 again
+ * @param attempt 1, or more if other members were lost while they had this task, or their result was unreadable. Such a member may have
+ *     done all of the task's work, so a task that changes something can look here whether it was done before. A {@linkplain dev.braid.Retry
+ *     retry} is another attempt at the caller, and begins at 1 again
  */
 public record RemoteTask(String run, long index, int attempt) {
 

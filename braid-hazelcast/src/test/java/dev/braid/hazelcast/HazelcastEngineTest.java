@@ -172,13 +172,15 @@ class HazelcastEngineTest {
 
         assertThat(outcomes.getFirst()).isInstanceOfSatisfying(
                 Outcome.Failure.class, failure -> assertThat(failure.exception()).hasMessageContaining("no room for its 70 MB in a heap of"));
-        assertThat(outcomes.getLast()).isInstanceOfSatisfying(Outcome.Success.class, success -> assertThat((byte[]) success.value()).hasSize(20 << 20));
+        assertThat(outcomes.getLast()).isInstanceOfSatisfying(
+                Outcome.Success.class, success -> assertThat((byte[]) success.value()).hasSize(20 << 20));
     }
 
     /** Returns a key whose partition is at a member, once the partitions have settled. */
     private static int keyOwnedBy(String address) {
         int _ = member.getMap("orders").size(); // assigns the partitions
-        while (!member.getPartitionService().isClusterSafe() || !client.groupByOwner(tasks(100)).equals(HazelcastEngine.of(member).groupByOwner(tasks(100)))) {
+        while (!member.getPartitionService().isClusterSafe()
+                || !client.groupByOwner(tasks(100)).equals(HazelcastEngine.of(member).groupByOwner(tasks(100)))) {
             LockSupport.parkNanos(50_000_000);
         }
         return Objects.requireNonNull(client.groupByOwner(tasks(100)).get(address)).getFirst();

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster in the test's own JVM, whose members die, hang and come back on command. Functions, elements and results are serialised as for
@@ -40,10 +41,10 @@ public final class TestCluster extends Engine {
     private final Host host = Host.ofCaller();
     private final int slots;
 
-    /** The members that are there, in the order of their start. All callers of a cluster share it, and it guards itself and {@link #links}. */
+    /** The members that are there, in the order of their start. All callers of a cluster share it, and it guards itself. */
     private final Map<String, TestMember> members;
 
-    /** The faulty links of this caller, by member. */
+    /** The faulty links of this caller, by member. Guarded by this. */
     private final Map<String, FaultyLink> links = new HashMap<>();
 
     private TestCluster(int slots, Map<String, TestMember> members) {
@@ -82,7 +83,7 @@ public final class TestCluster extends Engine {
      *
      * @throws IllegalArgumentException if there is one with that name
      */
-    public void start(String name) {
+    public synchronized void start(String name) {
         start(name, MemberProfile.ofSlots(slots));
     }
 
@@ -121,16 +122,14 @@ public final class TestCluster extends Engine {
     }
 
     /** Lets a member hang, or its network: it is still listed, but no message arrives or leaves. Its tasks go on. */
-    public void hang(String name) {
+    public synchronized void hang(String name) {
         require(name, "hang").hang();
     }
 
     /** Cuts this caller off from a member: their messages are lost, and after 5 seconds the member is not listed here. Other callers reach it. */
-    public void cut(String name) {
-        synchronized (members) {
-            require(name, "cut");
-            links.put(name, new CutLink(host.nanoTime()));
-        }
+    public synchronized void cut(String name) {
+        require(name, "cut");
+        links.put(name, new CutLink(host.nanoTime()));
     }
 
     /**
@@ -139,30 +138,34 @@ public final class TestCluster extends Engine {
      *
      * @throws IllegalArgumentException if {@code bytesPerSecond} is less than 1
      */
-    public void slow(String name, long bytesPerSecond) {
+    public synchronized void slow(String name, long bytesPerSecond) {
         if (bytesPerSecond < 1) {
             throw new IllegalArgumentException("TestCluster.slow(\"" + name + "\", " + bytesPerSecond + "): the rate must be at least 1; use cut");
         }
-        synchronized (members) {
-            require(name, "slow");
-            links.put(name, new SlowLink(new Throttle(host, bytesPerSecond), new Throttle(host, bytesPerSecond)));
-        }
+        require(name, "slow");
+        links.put(name, new SlowLink(new Throttle(host, bytesPerSecond), new Throttle(host, bytesPerSecond)));
     }
 
     /** Ends {@link #hang}, so that the messages that were held back arrive, and this caller's {@link #cut} and {@link #slow}. */
     public void resume(String name) {
         TestMember member;
-        synchronized (members) {
-            member = links.remove(name) == null ? require(name, "resume") : members.get(name);
+        synchronized (this) {
+            member = links.remove(name) == null ? require(name, "resume") : find(name);
         }
         if (member != null) {
             member.resume();
         }
     }
 
+    private @Nullable TestMember find(String name) {
+        synchronized (members) {
+            return members.get(name);
+        }
+    }
+
     private TestMember require(String name, String method) {
         synchronized (members) {
-            TestMember member = members.get(name);
+            TestMember member = find(name);
             if (member == null) {
                 throw new IllegalArgumentException(
                         "TestCluster." + method + "(\"" + name + "\"): there is no such member, but " + members.keySet());
@@ -174,7 +177,7 @@ public final class TestCluster extends Engine {
     // Engine
 
     @Override
-    protected List<String> members() {
+    protected synchronized List<String> members() {
         synchronized (members) {
             return members.keySet().stream()
                     .filter(name -> !(links.get(name) instanceof CutLink(long since) && host.nanoTime() - since >= DETECTION_NANOS))
@@ -184,10 +187,7 @@ public final class TestCluster extends Engine {
 
     @Override
     protected CompletionStage<byte[]> send(String name, byte[] request) {
-        TestMember member;
-        synchronized (members) {
-            member = members.get(name);
-        }
+        TestMember member = find(name);
         if (member == null) {
             return CompletableFuture.failedFuture(new IllegalStateException("there is no member " + name));
         }
@@ -199,7 +199,7 @@ public final class TestCluster extends Engine {
 
     private void carry(String name, Function<SlowLink, Throttle> direction, byte[] message, Runnable arrival) {
         FaultyLink link;
-        synchronized (members) {
+        synchronized (this) {
             link = links.get(name);
         }
         switch (link) {

@@ -94,7 +94,10 @@ public final class MemberCommand {
 
     /** Returns the items of a list with commas, each matched by {@code item}. */
     private static List<Matcher> items(OptionValues options, String option, Pattern item, String description) throws UsageException {
-        List<Matcher> items = options.get(option).stream().flatMap(list -> Stream.of(list.split(",", -1))).map(String::strip).map(item::matcher).toList();
+        List<Matcher> items = options.get(option).stream()
+                .flatMap(list -> Stream.of(list.split(",", -1)))
+                .map(text -> item.matcher(text.strip()))
+                .toList();
         if (!items.stream().allMatch(Matcher::matches)) {
             throw new UsageException(option + " " + options.get(option).orElseThrow() + ": not a list of " + description
                     + ", with commas between them; say for example " + option + " " + OPTIONS.get(option));

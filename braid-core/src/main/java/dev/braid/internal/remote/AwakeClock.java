@@ -3,8 +3,9 @@ package dev.braid.internal.remote;
 import dev.braid.internal.host.Host;
 
 /**
- * Measures the silence of members. It leaves out the times in which this process is paused or has no run, because nobody listens then: it is
- * read several times a second otherwise, so a longer step between two readings is such a gap, and counts as a short one. Used under the lock of the cluster.
+ * Measures the silence of members. It leaves out the times in which this process is paused or has no run, because nobody listens then. It is
+ * read several times a second otherwise, so a longer step between two readings is such a gap, and counts as a short one. Used under the lock
+ * of the cluster.
  */
 final class AwakeClock {
 

@@ -34,7 +34,8 @@ public final class Payload {
 
     /** Returns one payload of two. */
     public static Payload pair(Payload first, Payload second) {
-        return new Payload(ByteBuffer.allocate(Integer.BYTES + first.size + second.size).putInt(first.size).put(first.bytes).put(second.bytes).array());
+        ByteBuffer both = ByteBuffer.allocate(Integer.BYTES + first.size + second.size);
+        return new Payload(both.putInt(first.size).put(first.bytes).put(second.bytes).array());
     }
 
     /** Returns the two payloads of a {@link #pair}. */

@@ -98,18 +98,10 @@ class BrokenEngineTest {
     @VirtualTimeTest
     void a_member_is_asked_again_after_a_lost_request_though_no_call_lasts_long() throws Exception {
         Map<String, TaskServer> servers = Map.of("a", RepeatingEngine.server(), "b", RepeatingEngine.server());
-        Engine engine = new Engine() {
-            @Override
-            protected List<String> members() {
-                return List.of("a", "b");
-            }
-
-            @Override
-            protected CompletionStage<byte[]> send(String member, byte[] request) {
-                boolean isLost = member.equals("b") && VirtualTime.elapsed().isZero();
-                return isLost ? CompletableFuture.failedFuture(new IllegalStateException("reset")) : servers.get(member).answer(request);
-            }
-        };
+        Engine engine = new ScriptedEngine(List.of("a", "b"), (member, request) -> {
+            boolean isLost = member.equals("b") && VirtualTime.elapsed().isZero();
+            return isLost ? CompletableFuture.failedFuture(new IllegalStateException("reset")) : servers.get(member).answer(request);
+        });
         List<Duration> times = new ArrayList<>();
 
         for (int i = 0; i < 50; i++) {
@@ -157,18 +149,10 @@ class BrokenEngineTest {
     @VirtualTimeTest
     void if_the_engine_says_that_no_member_can_run_tasks_the_call_fails_at_once_with_its_reason() throws Exception {
         var server = new TaskServer(4, BrokenEngineTest.class.getClassLoader(), null);
-        Engine engine = new Engine() {
-            @Override
-            protected List<String> members() {
-                return List.of("a", "b");
-            }
-
-            @Override
-            protected CompletionStage<byte[]> send(String member, byte[] request) {
-                boolean isRepaired = member.equals("a") && !VirtualTime.elapsed().isZero();
-                return isRepaired ? server.answer(request) : CompletableFuture.failedFuture(new EngineException("does not have Braid"));
-            }
-        };
+        Engine engine = new ScriptedEngine(List.of("a", "b"), (member, request) -> {
+            boolean isRepaired = member.equals("a") && !VirtualTime.elapsed().isZero();
+            return isRepaired ? server.answer(request) : CompletableFuture.failedFuture(new EngineException("does not have Braid"));
+        });
 
         assertThatThrownBy(() -> CALLS.on(engine).map(numbers(1), number -> number))
                 .isInstanceOf(EngineException.class)

@@ -6,6 +6,7 @@ import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.Outcome;
+import dev.braid.engine.RemoteFanOut;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
 import java.util.List;
@@ -21,7 +22,9 @@ class CancelOvertakesInterruptTest {
     @Test
     void P6_a_task_that_the_deadline_has_ended_at_its_member_is_cancelled() throws Exception {
         VirtualTime.explore(300, () -> {
-            List<Outcome<Integer>> outcomes = CALLS.withTimeout(ofMillis(10)).withPartialOnDeadline().on(TestCluster.of("a")).outcomes(numbers(1), _ -> {
+            RemoteFanOut calls = CALLS.withTimeout(ofMillis(10)).withPartialOnDeadline().on(TestCluster.of("a"));
+
+            List<Outcome<Integer>> outcomes = calls.outcomes(numbers(1), _ -> {
                 new CountDownLatch(1).await();
                 return 0;
             });

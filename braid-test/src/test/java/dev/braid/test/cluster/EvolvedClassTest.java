@@ -59,7 +59,8 @@ class EvolvedClassTest {
             byte[] file = ClassFile.of().build(ClassDesc.of(name), page -> page
                     .withFlags(ClassFile.ACC_PUBLIC)
                     .withInterfaceSymbols(ClassDesc.of(Serializable.class.getName()))
-                    .withMethodBody(INIT_NAME, MTD_void, ClassFile.ACC_PUBLIC, code -> code.aload(0).invokespecial(CD_Object, INIT_NAME, MTD_void).return_()));
+                    .withMethodBody(INIT_NAME, MTD_void, ClassFile.ACC_PUBLIC, code ->
+                            code.aload(0).invokespecial(CD_Object, INIT_NAME, MTD_void).return_()));
             return defineClass(name, file, 0, file.length);
         }
     }
@@ -130,7 +131,8 @@ class EvolvedClassTest {
 
         assertOutcomes(outcomes).succeeded(19).failedAt(5, EngineException.class);
         String lack = " does not have the class " + Stranger.class.getName();
-        assertThat(((Outcome.Failure<?>) outcomes.get(5)).exception()).hasMessage("calls/5 was not run: no member can run it: a" + lack + "; b" + lack);
+        assertThat(((Outcome.Failure<?>) outcomes.get(5)).exception())
+                .hasMessage("calls/5 was not run: no member can run it: a" + lack + "; b" + lack);
         assertThat(Journal.entries()).hasSize(19);
         assertThat(VirtualTime.elapsed()).isLessThan(ofMillis(1_500));
     }

@@ -28,7 +28,6 @@ import java.util.Arrays;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -141,18 +140,10 @@ class LargeObjectsTest {
     void the_parts_of_an_object_do_not_nest_calls_of_an_engine_that_answers_at_once() throws Exception {
         var server = new TaskServer(1, getClass().getClassLoader(), null);
         var depths = new IntSummaryStatistics();
-        Engine engine = new Engine() {
-            @Override
-            protected List<String> members() {
-                return List.of("a");
-            }
-
-            @Override
-            protected CompletionStage<byte[]> send(String member, byte[] request) {
-                depths.accept(new Throwable().getStackTrace().length);
-                return server.answer(request);
-            }
-        };
+        Engine engine = new ScriptedEngine(List.of("a"), (_, request) -> {
+            depths.accept(new Throwable().getStackTrace().length);
+            return server.answer(request);
+        });
 
         carry(engine, Place.RESULT, 20 * MEGABYTE);
 

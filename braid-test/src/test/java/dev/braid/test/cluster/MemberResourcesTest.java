@@ -109,8 +109,9 @@ class MemberResourcesTest {
                 .map(numbers(200), number -> Journal.work(ofMillis(500 + 10 * (number % 50)))));
         Context.sleep(ofSeconds(2));
 
-        CALLS.on(cluster).withResource("memory", 8L << 30).map(numbers(1), _ -> Journal.running().size()).forEach(others -> assertThat(others).isZero());
+        List<Integer> othersRunning = CALLS.on(cluster).withResource("memory", 8L << 30).map(numbers(1), _ -> Journal.running().size());
 
+        assertThat(othersRunning).containsExactly(0);
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(4));
         small.join();
     }

@@ -87,18 +87,10 @@ class PausedCallerTest {
     @VirtualTimeTest(schedules = 10)
     void P1_a_member_whose_responses_alone_are_lost_cancels_its_tasks_before_the_call_gives_up() {
         var server = new TaskServer(1, getClass().getClassLoader(), null);
-        Engine engine = new Engine() {
-            @Override
-            protected List<String> members() {
-                return List.of("a");
-            }
-
-            @Override
-            protected CompletionStage<byte[]> send(String member, byte[] request) {
-                CompletionStage<byte[]> response = server.answer(request);
-                return VirtualTime.elapsed().toSeconds() < 1 ? response : new CompletableFuture<>();
-            }
-        };
+        Engine engine = new ScriptedEngine(List.of("a"), (_, request) -> {
+            CompletionStage<byte[]> response = server.answer(request);
+            return VirtualTime.elapsed().toSeconds() < 1 ? response : new CompletableFuture<>();
+        });
 
         assertThatThrownBy(() -> CALLS.on(engine).map(List.of(1), _ -> Journal.work(ofMinutes(1)))).isInstanceOf(EngineException.class);
 

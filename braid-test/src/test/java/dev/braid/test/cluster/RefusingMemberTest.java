@@ -18,7 +18,6 @@ import java.io.ObjectInputFilter;
 import java.io.Serializable;
 import java.util.BitSet;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Members that do not have the classes of the tasks. */
@@ -72,17 +71,7 @@ class RefusingMemberTest {
     @VirtualTimeTest
     void a_class_that_the_filter_of_a_member_rejects_is_named() {
         var server = new TaskServer(1, getClass().getClassLoader(), ObjectInputFilter.Config.createFilter("!java.util.BitSet"));
-        Engine engine = new Engine() {
-            @Override
-            protected List<String> members() {
-                return List.of("a");
-            }
-
-            @Override
-            protected CompletionStage<byte[]> send(String member, byte[] request) {
-                return server.answer(request);
-            }
-        };
+        Engine engine = new ScriptedEngine(List.of("a"), (_, request) -> server.answer(request));
 
         assertThatThrownBy(() -> CALLS.on(engine).map(List.of(new BitSet()), BitSet::size))
                 .isInstanceOf(EngineException.class)

@@ -44,7 +44,8 @@ class SharedLimitTest {
 
     @VirtualTimeTest(schedules = 20)
     void P8_a_task_that_outlasts_the_join_time_out_keeps_its_permit() throws Exception {
-        RemoteFanOut calls = CALLS.withTimeout(ofMillis(500)).on(Members.ofSlots(8, "a", "b")).withSharedLimit("api", 1).withJoinTimeout(Duration.ZERO);
+        RemoteFanOut calls =
+                CALLS.withTimeout(ofMillis(500)).on(Members.ofSlots(8, "a", "b")).withSharedLimit("api", 1).withJoinTimeout(Duration.ZERO);
 
         for (int i = 0; i < 10; i++) {
             assertThatThrownBy(() -> calls.forEach(numbers(1), _ -> Context.shielded().call(() -> Journal.work(ofSeconds(3)))))

@@ -39,6 +39,11 @@ record Fault(Kind kind, String node, String other, long from, long until) {
     /** A direction between two nodes. */
     record Route(String from, String to) {}
 
+    /** Returns whether both faults strike one node at the same time. */
+    boolean collidesWith(Fault second) {
+        return node.equals(second.node) && from <= second.until && second.from <= until;
+    }
+
     /** Returns the routes on which packets are lost. */
     List<Route> brokenRoutes() {
         return switch (kind) {
@@ -53,6 +58,7 @@ record Fault(Kind kind, String node, String other, long from, long until) {
 
     @Override
     public String toString() {
-        return String.format(Locale.ROOT, "%5.1f s to %4.1f s  %s %s", from / 1e3, until / 1e3, kind, other.equals(node) ? node : node + " to " + other);
+        String place = other.equals(node) ? node : node + " to " + other;
+        return String.format(Locale.ROOT, "%5.1f s to %4.1f s  %s %s", from / 1e3, until / 1e3, kind, place);
     }
 }

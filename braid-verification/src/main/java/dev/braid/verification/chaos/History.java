@@ -33,7 +33,7 @@ record History(long seed, List<Fault> faults) {
         List<Fault> faults = new ArrayList<>();
         for (int left = random.nextInt(1, MAX_FAULTS + 1); left > 0; left--) {
             Fault next = draw(random);
-            if (faults.stream().noneMatch(fault -> fault.node().equals(next.node()) && fault.from() <= next.until() && next.from() <= fault.until())) {
+            if (faults.stream().noneMatch(next::collidesWith)) {
                 faults.add(next);
             }
         }

@@ -208,10 +208,12 @@ final class PlannedCall {
     private void requireReply(Job job, Job.Reply reply) throws WrongAnswer {
         require(reply.call().equals(name) && reply.index() == job.index(), "P7: " + job.name() + " has the result of " + reply.index());
         require(ends.containsKey((long) job.index()), job.name() + " has a result, and no outcome for observers");
-        boolean knowsDeadline = kind == Kind.DEADLINE ? reply.remainingMillis() >= 0 && reply.remainingMillis() <= timeoutMillis : reply.remainingMillis() < 0;
-        require(knowsDeadline, "P9: " + job.name() + " had " + reply.remainingMillis() + " ms");
+        long remaining = reply.remainingMillis();
+        boolean knowsDeadline = kind == Kind.DEADLINE ? remaining >= 0 && remaining <= timeoutMillis : remaining < 0;
+        require(knowsDeadline, "P9: " + job.name() + " had " + remaining + " ms");
         if (reply.isWhole()) {
-            boolean isIntact = kind == Kind.VERSIONS ? reply.luggage() instanceof Machine.Parcel : Objects.deepEquals(reply.luggage(), job.luggage());
+            boolean isIntact =
+                    kind == Kind.VERSIONS ? reply.luggage() instanceof Machine.Parcel : Objects.deepEquals(reply.luggage(), job.luggage());
             require(isIntact, job.name() + " has another result than it returned");
         } else {
             require(kind == Kind.DEADLINE, job.name() + " has the result of a run that the caller did not cancel");

@@ -40,7 +40,8 @@ final class ProcessTestbed extends Testbed {
                 "-cp", System.getProperty("java.class.path"),
                 NodeProcess.class.getName(), node, String.valueOf(start)));
         try {
-            Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(logs.resolve(node + ".log").toFile())).start();
+            var log = ProcessBuilder.Redirect.appendTo(logs.resolve(node + ".log").toFile());
+            Process process = new ProcessBuilder(command).redirectError(log).start();
             processes.put(node, process);
             Thread.ofPlatform().daemon().start(() -> read(node, process));
         } catch (IOException e) {

@@ -113,7 +113,8 @@ abstract class Testbed {
                 active.add(coming.removeFirst());
                 inject(active.getLast());
             }
-            setNetwork(active.stream().flatMap(fault -> fault.brokenRoutes().stream()).collect(Collectors.toSet()), nodesWith(Fault.Kind.SLOW_LINK, active));
+            Set<Fault.Route> broken = active.stream().flatMap(fault -> fault.brokenRoutes().stream()).collect(Collectors.toSet());
+            setNetwork(broken, nodesWith(Fault.Kind.SLOW_LINK, active));
             Context.sleep(STEP);
         }
     }

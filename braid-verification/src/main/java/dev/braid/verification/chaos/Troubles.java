@@ -101,7 +101,8 @@ final class Troubles {
     }
 
     boolean hasFullHeap(String node, long from, long until) {
-        return troubles.stream().anyMatch(trouble -> trouble.kind == Fault.Kind.FULL_HEAP && trouble.member.equals(node) && trouble.overlaps(from, until));
+        return troubles.stream()
+                .anyMatch(trouble -> trouble.kind == Fault.Kind.FULL_HEAP && trouble.member.equals(node) && trouble.overlaps(from, until));
     }
 
     /** Returns for how long a node was paused, in all. */

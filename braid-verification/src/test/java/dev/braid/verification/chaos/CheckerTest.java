@@ -19,7 +19,8 @@ class CheckerTest {
     private static List<String> check(History history, String journal) {
         List<Entry> entries = Stream.of(journal.split(", ", -1))
                 .map(line -> (line + " ").split(" ", 5))
-                .map(field -> new Entry(Long.parseLong(field[0]) * 1_000_000_000, Entry.Type.valueOf(field[1]), field[2], field[3], field[4].strip()))
+                .map(field -> new Entry(
+                        Long.parseLong(field[0]) * 1_000_000_000, Entry.Type.valueOf(field[1]), field[2], field[3], field[4].strip()))
                 .toList();
         return new Checker(history, 0, entries, Duration.ZERO).check();
     }
