@@ -20,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -166,7 +165,8 @@ class HazelcastEngineTest {
     }
 
     @Test void a_result_that_does_not_fit_twice_into_the_heap_of_a_member_fails_its_task_with_its_size() throws Exception {
-        RemoteFanOut atProcess = FanOut.limit(1).on(client).withAffinity(_ -> keyOwnedBy(ADDRESSES.getFirst()));
+        int key = keyOwnedBy(ADDRESSES.getFirst());
+        RemoteFanOut atProcess = FanOut.limit(1).on(client).withAffinity(_ -> key);
 
         List<Outcome<byte[]>> outcomes = atProcess.outcomes(List.of(70, 20), Tasks::megabytes);
 
@@ -177,11 +177,11 @@ class HazelcastEngineTest {
     }
 
     /** Returns a key whose partition is at a member, once the partitions have settled. */
-    private static int keyOwnedBy(String address) {
+    private static int keyOwnedBy(String address) throws InterruptedException {
         int _ = member.getMap("orders").size(); // assigns the partitions
         while (!member.getPartitionService().isClusterSafe()
                 || !client.groupByOwner(tasks(100)).equals(HazelcastEngine.of(member).groupByOwner(tasks(100)))) {
-            LockSupport.parkNanos(50_000_000);
+            TimeUnit.MILLISECONDS.sleep(50);
         }
         return Objects.requireNonNull(client.groupByOwner(tasks(100)).get(address)).getFirst();
     }
