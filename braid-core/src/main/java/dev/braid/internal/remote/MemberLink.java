@@ -47,8 +47,8 @@ final class MemberLink {
     private final Map<RemoteRun, Integer> runs = new HashMap<>(); // those that the member knows, with how many of their tasks it has
     private long nextTask;
 
-    private final Map<Long, Reservation> reservations = new HashMap<>(); // those that belong to no task at the member
-    private final Map<RemoteRun, Reservation> resources = new LinkedHashMap<>(); // of these, the one for the next task of each run
+    private final Map<Long, SentReservation> reservations = new HashMap<>(); // those that belong to no task at the member
+    private final Map<RemoteRun, SentReservation> resources = new LinkedHashMap<>(); // of these, the one for the next task of each run
     private long nextReservation = 1;
     private boolean hasReleased; // since all commands were last confirmed
 
@@ -143,7 +143,7 @@ final class MemberLink {
         task.member = member;
         task.id = nextTask++;
         tasks.put(task.id, task);
-        Reservation held = resources.remove(task.run);
+        SentReservation held = resources.remove(task.run);
         if (held != null) {
             reservations.remove(held.id);
         }
@@ -167,7 +167,7 @@ final class MemberLink {
 
     /** Ends a run. Returns its tasks that had not been sent, and so are no longer here. */
     List<SentTask> end(RemoteRun run) {
-        Reservation next = resources.remove(run);
+        SentReservation next = resources.remove(run);
         if (next != null) {
             release(next);
         }
@@ -222,7 +222,7 @@ final class MemberLink {
      * has one reservation at a time here, so runs take turns.
      */
     boolean hasResources(RemoteRun run) {
-        Reservation next = resources.get(run);
+        SentReservation next = resources.get(run);
         if (next == null && offer != null && !isFull(run)) {
             resources.put(run, reserve(new Command.Reserve(nextReservation++, run.options.needsIn(offer), false)));
         }
@@ -232,7 +232,7 @@ final class MemberLink {
     /** Releases the resources that were granted when no task waited for them any more. */
     void releaseUnusedResources() {
         for (var each = resources.values().iterator(); each.hasNext(); ) {
-            Reservation next = each.next();
+            SentReservation next = each.next();
             if (next.isGranted) {
                 release(next);
                 each.remove();
@@ -241,30 +241,30 @@ final class MemberLink {
     }
 
     /** Asks for the permit of a shared limit; a task that is at a member has it already. */
-    Reservation reservePermit(Need permit, SentTask task) {
+    SentReservation reservePermit(Need permit, SentTask task) {
         return reserve(new Command.Reserve(nextReservation++, List.of(permit), task.link != null));
     }
 
-    private Reservation reserve(Command.Reserve command) {
-        var reservation = new Reservation(this, command.reservation());
+    private SentReservation reserve(Command.Reserve command) {
+        var reservation = new SentReservation(this, command.reservation());
         reservations.put(reservation.id, reservation);
         connection.sendFirst(command);
         return reservation;
     }
 
     /** Returns whether the member still has the reservation. */
-    boolean has(Reservation reservation) {
+    boolean has(SentReservation reservation) {
         return reservation.link == this && reservations.containsKey(reservation.id);
     }
 
     void onGranted(long id) {
-        Reservation reservation = reservations.get(id);
+        SentReservation reservation = reservations.get(id);
         if (reservation != null) { // or it was released meanwhile
             reservation.isGranted = true;
         }
     }
 
-    void release(Reservation reservation) {
+    void release(SentReservation reservation) {
         if (reservations.remove(reservation.id) != null) {
             sendRelease(reservation.id);
         }

@@ -22,7 +22,7 @@ final class SharedPermits {
 
     private final Collection<MemberLink> links;
     private final AwakeClock clock;
-    private final Map<SentTask, Reservation> permits = new LinkedHashMap<>();
+    private final Map<SentTask, SentReservation> permits = new LinkedHashMap<>();
     private List<MemberLink> keepers = List.of(); // the members that may keep a limit, when last looked at
     private final Deque<FormerKeepers> former = new ArrayDeque<>();
 
@@ -45,7 +45,7 @@ final class SharedPermits {
         if (keeper == null || !keeper.isUsable()) {
             return false;
         }
-        Reservation permit = permits.get(task);
+        SentReservation permit = permits.get(task);
         if (permit != null && keeper.has(permit)) {
             return permit.isGranted;
         }
@@ -78,7 +78,7 @@ final class SharedPermits {
     }
 
     void release(SentTask task, Changes changes) {
-        Reservation permit = permits.isEmpty() ? null : permits.remove(task);
+        SentReservation permit = permits.isEmpty() ? null : permits.remove(task);
         if (permit != null) {
             permit.link.release(permit);
             changes.touch(permit.link);

@@ -1,13 +1,13 @@
 package dev.braid.internal.remote;
 
 /** A place in the queue for resources or for a shared limit at a member. Guarded by the {@link Cluster}. */
-final class Reservation {
+final class SentReservation {
 
     final MemberLink link;
     final long id;
     boolean isGranted;
 
-    Reservation(MemberLink link, long id) {
+    SentReservation(MemberLink link, long id) {
         this.link = link;
         this.id = id;
     }
