@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.FanOut;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
+import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -31,19 +33,17 @@ import org.springframework.web.client.RestClient;
         properties = {"braid.fan-out.prices.limit=4", "braid.permits.backend=8", "management.tracing.sampling.probability=1.0"})
 class ObservedServiceTest {
 
+    /** No bean: Spring Boot would give it each span once more, in a batch some seconds later. */
+    private static final InMemorySpanExporter SPANS = InMemorySpanExporter.create();
+
     @SpringBootConfiguration
     @EnableAutoConfiguration
     @Import(Shop.class)
     static class Application {
 
         @Bean
-        InMemorySpanExporter spans() {
-            return InMemorySpanExporter.create();
-        }
-
-        @Bean
-        SpanProcessor processor(InMemorySpanExporter spans) {
-            return SimpleSpanProcessor.create(spans);
+        SpanProcessor processor() {
+            return SimpleSpanProcessor.create(SPANS);
         }
     }
 
@@ -79,14 +79,14 @@ class ObservedServiceTest {
     private int port;
 
     @Autowired
-    private InMemorySpanExporter exporter;
+    private SdkTracerProvider tracing;
 
     @Autowired
     private MeterRegistry registry;
 
     @BeforeEach
     void reset() {
-        exporter.reset();
+        SPANS.reset();
     }
 
     @Test
@@ -94,7 +94,8 @@ class ObservedServiceTest {
         String total = RestClient.create().get().uri("http://localhost:{port}/total/{port}", port, port).retrieve().body(String.class);
 
         assertThat(total).isEqualTo("30");
-        List<SpanData> spans = exporter.getFinishedSpanItems();
+        assertThat(tracing.forceFlush().join(1, TimeUnit.MINUTES).isSuccess()).isTrue();
+        List<SpanData> spans = SPANS.getFinishedSpanItems();
         List<SpanData> calls = spans.stream().filter(span -> span.getName().equals("http get")).toList();
         assertThat(calls).hasSize(2).allSatisfy(call -> assertThat(spans)
                 .filteredOn(span -> span.getSpanId().equals(call.getParentSpanId()))
