@@ -2,13 +2,17 @@ package dev.braid.cli.hazelcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.FanOut;
 import dev.braid.cli.launcher.Shell;
 import dev.braid.cli.launcher.Shell.Result;
+import dev.braid.engine.RemoteFunction;
 import dev.braid.hazelcast.FreeAddresses;
+import dev.braid.hazelcast.HazelcastEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -29,9 +33,9 @@ class ClusterIT {
 
     private static final List<MemberProcess> MEMBERS = new ArrayList<>();
 
-    @BeforeAll static void startMembers() throws IOException, InterruptedException {
+    @BeforeAll static void startMembers() throws Exception {
         List<String> addresses = FreeAddresses.find(4);
-        String[] offers = {"--tags", "ssd, eu", "--resources", "gpu=2"};
+        String[] offers = {"--tags", "ssd, eu", "--resources", "gpu=2", "--classpath", MemberProcess.testClasses()};
         for (String address : addresses) {
             MEMBERS.add(MemberProcess.start(folder, address, addresses, MEMBERS.size() == 1 ? offers : new String[0]));
         }
@@ -145,6 +149,23 @@ class ClusterIT {
                 .isEqualTo(MEMBERS.get(1).process().pid() + "\n");
         assertThat(run("braid run --cluster $member --member-tag hdd echo ::: a")).isEqualTo(new Result(1, "",
                 "braid run: --member-tag hdd: no member has this tag; braid members lists their tags, and braid member --tags sets them\n"));
+    }
+
+    /** Returns the process id of its member. */
+    private record MemberPid() implements RemoteFunction<Integer, Long, RuntimeException> {
+
+        @Override
+        public Long apply(Integer task) {
+            return ProcessHandle.current().pid();
+        }
+    }
+
+    @Test void tasks_of_the_library_get_the_resources_of_a_member() throws Exception {
+        try (HazelcastEngine cluster = HazelcastEngine.connect(MEMBERS.getFirst().address())) {
+            List<Long> members = FanOut.unlimited().on(cluster).withResource("gpu", 2).map(List.of(1, 2, 3), new MemberPid());
+
+            assertThat(members).containsExactlyElementsOf(Collections.nCopies(3, MEMBERS.get(1).process().pid()));
+        }
     }
 
     @Test void a_wrong_list_of_tags_or_resources_is_named() throws Exception {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Hazelcast may shut a member down by itself. The process of {@code braid member} used to stay, without a port. */
+/** Hazelcast may shut a member down by itself. The process of {@code braid member} must not stay then, without a port. */
 class FailedMemberIT {
 
     /** Does at the member what Hazelcast's own threads do. */
@@ -37,8 +37,7 @@ class FailedMemberIT {
     @CsvSource({"OUT_OF_MEMORY, out of memory", "FAILED_JOIN, Hazelcast has shut this member down"})
     void a_member_that_fails_says_so_and_exits_with_1(Failure failure, String message, @TempDir Path folder) throws Exception {
         List<String> addresses = FreeAddresses.find(1);
-        Path classes = Path.of(Failure.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        MemberProcess member = MemberProcess.start(folder, addresses.getFirst(), addresses, "--classpath", classes.toString());
+        MemberProcess member = MemberProcess.start(folder, addresses.getFirst(), addresses, "--classpath", MemberProcess.testClasses());
         try {
             member.awaitPrinted("ready at");
             try (HazelcastEngine cluster = HazelcastEngine.connect(member.address())) {

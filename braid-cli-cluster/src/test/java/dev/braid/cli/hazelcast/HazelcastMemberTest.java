@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** The times of a member as Hazelcast reads them; it ignores a misspelt property. A real pause would take over half a minute. */
+/** The times of a member as Hazelcast reads them; it ignores a misspelt property. */
 class HazelcastMemberTest {
 
     private final HazelcastProperties properties = new HazelcastProperties(

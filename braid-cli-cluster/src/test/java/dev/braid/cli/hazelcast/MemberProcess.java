@@ -3,6 +3,7 @@ package dev.braid.cli.hazelcast;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,11 @@ record MemberProcess(String address, Process process) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the folder with the classes of these tests, for {@code --classpath}. */
+    static String testClasses() throws URISyntaxException {
+        return Path.of(MemberProcess.class.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
     }
 
     /** Waits until the member has printed a text, and returns the line with it. */
