@@ -25,8 +25,8 @@ class FailedMemberIT {
         @Override
         public void run() {
             switch (this) {
-                // With this message the error counts even though the heap is not full.
-                case OUT_OF_MEMORY -> OutOfMemoryErrorDispatcher.onOutOfMemory(new OutOfMemoryError("GC overhead limit exceeded"));
+                // The heap has room again, as after a task that filled it has failed.
+                case OUT_OF_MEMORY -> OutOfMemoryErrorDispatcher.onOutOfMemory(new OutOfMemoryError("Java heap space"));
                 case FAILED_JOIN -> Hazelcast.getAllHazelcastInstances()
                         .forEach(member -> ((HazelcastInstanceProxy) member).getOriginal().node.shutdown(true));
             }

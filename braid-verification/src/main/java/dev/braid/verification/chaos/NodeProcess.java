@@ -1,11 +1,12 @@
 package dev.braid.verification.chaos;
 
+import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.NetworkConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
-import com.hazelcast.instance.impl.DefaultOutOfMemoryHandler;
+import com.hazelcast.core.OutOfMemoryHandler;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.braid.EngineException;
 import dev.braid.TaskRunnable;
@@ -59,6 +60,7 @@ final class NodeProcess extends Machine {
 
     private void serve() throws IOException {
         Logger.getGlobal().info("start of " + newName() + " at " + System.nanoTime());
+        crashWhenHazelcastLacksMemory();
         HazelcastInstance hazelcast = Node.MEMBERS.contains(getName()) ? startMember() : connect();
         start(() -> watch(hazelcast));
         var node = new Node(this, IntStream.range(0, Node.callersOf(getName())).mapToObj(_ -> HazelcastEngine.of(hazelcast)).toList());
@@ -92,6 +94,18 @@ final class NodeProcess extends Machine {
         });
     }
 
+    /** As {@code braid member} does and the guide advises: a thread of Hazelcast may have died of the error. */
+    private void crashWhenHazelcastLacksMemory() {
+        var handler = new OutOfMemoryHandler() {
+            @Override
+            public void onOutOfMemory(OutOfMemoryError error, HazelcastInstance[] instances) {
+                crash();
+            }
+        };
+        Hazelcast.setOutOfMemoryHandler(handler);
+        HazelcastClient.setOutOfMemoryHandler(handler);
+    }
+
     /** With the times of {@code braid member}. */
     private HazelcastInstance startMember() {
         var config = new Config().setClassLoader(this);
@@ -108,12 +122,6 @@ final class NodeProcess extends Machine {
         config.setProperty("hazelcast.max.no.heartbeat.seconds", "20");
         config.setProperty("hazelcast.merge.first.run.delay.seconds", "15");
         config.setProperty("hazelcast.merge.next.run.delay.seconds", "10");
-        Hazelcast.setOutOfMemoryHandler(new DefaultOutOfMemoryHandler() {
-            @Override
-            public void onOutOfMemory(OutOfMemoryError error, HazelcastInstance[] members) {
-                crash(); // in place of a shutdown of the member
-            }
-        });
         HazelcastInstance member = Hazelcast.newHazelcastInstance(config);
         HazelcastEngine engine = HazelcastEngine.of(member, Node.profileOf(getName()));
         runtime.addShutdownHook(new Thread(() -> leave(engine)));
