@@ -123,9 +123,9 @@ final class MemberLink {
         return tasks.values().stream().anyMatch(SentTask::isSuspect);
     }
 
-    /** Returns whether a further task of {@code run} would wait, because slow ones have all slots. */
+    /** Returns whether a further task of {@code run} would wait, because slow ones have all slots. Members also return tasks with slots free. */
     boolean isStalled(RemoteRun run) {
-        return run.stalled.contains(this) && runs.getOrDefault(run, 0) > 0;
+        return run.stalled.contains(this) && isFull(run);
     }
 
     /** Returns whether {@code run} has a task here for each slot. */

@@ -53,6 +53,17 @@ class PausedCallerTest {
     }
 
     @VirtualTimeTest(schedules = 30)
+    void P7_tasks_that_come_back_after_the_end_of_the_lease_begin_again_in_all_slots() throws Exception {
+        TestCluster cluster = Members.ofSlots(4, "a");
+        BackgroundThread.startAfter(ofMillis(500), () -> cluster.hang("a"));
+        BackgroundThread.startAfter(ofSeconds(11), () -> cluster.resume("a"));
+
+        CALLS.on(cluster).map(numbers(4), _ -> Journal.work(ofMinutes(1)));
+
+        assertThat(VirtualTime.elapsed()).isBetween(ofSeconds(71), ofSeconds(73));
+    }
+
+    @VirtualTimeTest(schedules = 30)
     void what_a_task_returns_after_the_end_of_the_lease_is_no_result() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a");
         BackgroundThread.startAfter(ofMillis(500), () -> cluster.hang("a"));
