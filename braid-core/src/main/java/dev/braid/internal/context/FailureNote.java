@@ -7,6 +7,9 @@ import java.util.stream.Stream;
 /**
  * Says in a failure which task or element it was, and where its run was called: the exception itself knows neither, and its stack is that of
  * the task's thread. It is suppressed there.
+ *
+ * <p>Several tasks and runs may throw the same instance. Notes are therefore added and changed under its monitor, which {@link Failures}
+ * and {@link Throwable#addSuppressed} take too.
  */
 public final class FailureNote extends Throwable {
 
@@ -29,13 +32,14 @@ public final class FailureNote extends Throwable {
      */
     public static void addTo(Throwable thrown, Supplier<String> text) {
         try {
-            Throwable[] suppressed = thrown.getSuppressed();
-            if (suppressed.length >= Failures.MAX_SUPPRESSED) {
+            if (!hasRoom(thrown)) {
                 return; // an instance that is thrown again and again
             }
-            String note = text.get();
-            if (!note.isEmpty() && notes(suppressed).noneMatch(known -> known.text.equals(note))) {
-                thrown.addSuppressed(new FailureNote(note));
+            String note = text.get(); // calls user code, so it must not hold the lock
+            synchronized (thrown) {
+                if (!note.isEmpty() && hasRoom(thrown) && notes(thrown).noneMatch(known -> known.text.equals(note))) {
+                    thrown.addSuppressed(new FailureNote(note));
+                }
             }
         } catch (Throwable t) {
             // the text of an element may throw, too
@@ -48,24 +52,29 @@ public final class FailureNote extends Throwable {
      * @param run the name of the run, with which notes about its tasks begin
      */
     public static void addPlace(Throwable thrown, String run, String call, StackTraceElement[] stack) {
-        Throwable[] suppressed = thrown.getSuppressed();
-        FailureNote ofTask = notes(suppressed).filter(note -> note.isOpen(run)).reduce((_, last) -> last).orElse(null);
-        FailureNote note = ofTask == null ? new FailureNote(run + ": " + call) : ofTask;
-        note.placed = true;
-        note.setStackTrace(stack);
-        if (ofTask != null) {
-            note.text += "; " + call;
-        } else if (suppressed.length < Failures.MAX_SUPPRESSED) {
-            thrown.addSuppressed(note);
+        synchronized (thrown) {
+            FailureNote ofTask = notes(thrown).filter(note -> note.isOpen(run)).reduce((_, last) -> last).orElse(null);
+            FailureNote note = ofTask == null ? new FailureNote(run + ": " + call) : ofTask;
+            note.placed = true;
+            note.setStackTrace(stack);
+            if (ofTask != null) {
+                note.text += "; " + call;
+            } else if (hasRoom(thrown)) {
+                thrown.addSuppressed(note);
+            }
         }
+    }
+
+    private static boolean hasRoom(Throwable thrown) {
+        return thrown.getSuppressed().length < Failures.MAX_SUPPRESSED;
     }
 
     private boolean isOpen(String run) {
         return !placed && text.startsWith(run + ": ");
     }
 
-    private static Stream<FailureNote> notes(Throwable[] suppressed) {
-        return Arrays.stream(suppressed).filter(FailureNote.class::isInstance).map(FailureNote.class::cast);
+    private static Stream<FailureNote> notes(Throwable thrown) {
+        return Arrays.stream(thrown.getSuppressed()).filter(FailureNote.class::isInstance).map(FailureNote.class::cast);
     }
 
     @Override
