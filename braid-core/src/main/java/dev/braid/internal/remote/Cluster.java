@@ -102,6 +102,7 @@ public final class Cluster {
                 tick = host.schedule(TICK_NANOS, this::tick);
             }
             links.values().forEach(this::askIfLeftOut);
+            dispatcher.probeOwners(run);
             isReviewDue = clock.now() - lastReview >= TICK_NANOS; // a series of short runs has no tick
         }
         updateCapacity(run); // members may have answered since it was opened

@@ -36,11 +36,13 @@ final class Connection {
     static final class Outgoing {
 
         final Request request;
+        private final long number;
         private final long time;
         private final long firstTask; // the first task that no earlier request has carried
 
-        private Outgoing(Request request, long time, long firstTask) {
+        private Outgoing(Request request, long number, long time, long firstTask) {
             this.request = request;
+            this.number = number;
             this.time = time;
             this.firstTask = firstTask;
         }
@@ -58,12 +60,15 @@ final class Connection {
     private long confirmedEvents; // how many the last request has confirmed
 
     private final List<Outgoing> underWay = new ArrayList<>();
+    private long lastSent; // the number of the newest request, from 1
+    private long lastSettled; // the number of the newest request that was answered, lost or overdue
     private boolean isGathering; // whether a thread is about to send the next request
     private boolean isAsked; // whether a request is due even without commands
     private boolean isOverdue; // whether a request is due beside those under way
     private boolean isMissingResponse; // since the last response, a request was lost or overdue
     private boolean isFailing; // whether the next request must wait for a tick, because the last one was lost
     private long lastActivity; // when a request was last sent, answered or lost
+    private long lastLoss; // when a request was last lost, on the clock that also runs while the caller is idle
 
     /** When the member last answered or, if nothing was under way then, when the next request was sent. */
     private long lastContact;
@@ -118,6 +123,13 @@ final class Connection {
         isAsked |= underWay.isEmpty();
     }
 
+    /** Makes a new request due, even after one that is under way. Returns its number, for {@link #isSettled}. */
+    long probe() {
+        isAsked = true;
+        isFailing = false;
+        return lastSent + 1;
+    }
+
     /** Makes a request due if the member still keeps events that have arrived. A member that drains waits for that. */
     void confirmEvents() {
         isAsked |= confirmedEvents < events.expected() && events.expected() > 1; // the first is the offer
@@ -163,7 +175,7 @@ final class Connection {
         }
         confirmedEvents = events.expected();
         var request = new Request(caller, session, token, contactThere, underWay.isEmpty(), confirmedEvents, batch);
-        var outgoing = new Outgoing(request, lastActivity, firstTask);
+        var outgoing = new Outgoing(request, ++lastSent, lastActivity, firstTask);
         underWay.add(outgoing);
         hasUrgent = commands.unsent() > 0;
         isAsked = false;
@@ -177,6 +189,7 @@ final class Connection {
         isMissingResponse = false;
         isOverdue = false;
         underWay.remove(request);
+        lastSettled = Math.max(lastSettled, request.number);
         boolean hasOvertaken = underWay.removeIf(earlier -> request.time - earlier.time >= OVERDUE_NANOS);
         if (response.token() == 0 || (token != 0 && response.token() != token)) {
             firstUnsentTask = Math.min(firstUnsentTask, request.firstTask); // the tasks that the request has carried have not begun
@@ -199,6 +212,8 @@ final class Connection {
     void fail(Outgoing request) {
         if (underWay.remove(request)) {
             lastActivity = clock.now();
+            lastLoss = clock.withGaps();
+            lastSettled = Math.max(lastSettled, request.number);
             isMissingResponse = true;
             isFailing = true;
             commands.sendAgain();
@@ -210,6 +225,7 @@ final class Connection {
         isFailing &= token == 0 && clock.now() - lastActivity < UNKNOWN_PAUSE_NANOS;
         isOverdue = !underWay.isEmpty() && isQuiet();
         isMissingResponse |= isOverdue;
+        lastSettled = isOverdue ? lastSent : lastSettled;
         confirmEvents();
     }
 
@@ -232,6 +248,16 @@ final class Connection {
     /** Returns whether a request was lost or overdue since the last response. */
     boolean isMissingResponse() {
         return isMissingResponse;
+    }
+
+    /** Returns whether the member is known not to answer right now: a request has just been lost, or is still missing its response. */
+    boolean isUnreachable() {
+        return isMissingResponse && (!underWay.isEmpty() || clock.withGaps() - lastLoss < OVERDUE_NANOS);
+    }
+
+    /** Returns whether the request with this number has been answered, or is lost or overdue. */
+    boolean isSettled(long number) {
+        return lastSettled >= number;
     }
 
     /** Returns when the member was last known to be there: now, if no response is awaited. */

@@ -63,6 +63,21 @@ final class Dispatcher {
 
     // Placing
 
+    /**
+     * A run begins. A member that was drained, unreachable or unsuitable may have recovered since the last run, and nobody asked it meanwhile.
+     * So such members are asked again, and the tasks whose keys they own wait for the answer.
+     */
+    void probeOwners(RemoteRun run) {
+        if (run.options.affinity() == null) {
+            return;
+        }
+        for (MemberLink link : links) {
+            if ((!link.serves(run) || link.connection.isMissingResponse()) && !link.connection.isUnreachable()) {
+                run.probes.put(link, link.connection.probe());
+            }
+        }
+    }
+
     /** Gives the task to a member, or has it wait for one. */
     void place(SentTask task, Changes changes) {
         if (task.cancelled || task.run.over) {
@@ -85,7 +100,7 @@ final class Dispatcher {
         Fit best = Fit.NONE;
         int newMembers = 0;
         for (MemberLink link : links) {
-            if (isNew(link) && link.member.equals(task.owner)) {
+            if (link.member.equals(task.owner) && (isNew(link) || isBeingProbed(link, task.run))) {
                 return null;
             }
             newMembers += isNew(link) ? 1 : 0;
@@ -108,6 +123,10 @@ final class Dispatcher {
 
     private boolean isNew(MemberLink link) {
         return link.isUnknown() && !link.hasFailed && clock.now() - link.since < FIRST_ANSWER_NANOS;
+    }
+
+    private static boolean isBeingProbed(MemberLink link, RemoteRun run) {
+        return !link.connection.isSettled(run.probes.getOrDefault(link, 0L));
     }
 
     private static Fit fit(MemberLink link, SentTask task) {

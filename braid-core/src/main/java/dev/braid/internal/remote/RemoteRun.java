@@ -12,6 +12,7 @@ import dev.braid.internal.wire.RunSettings;
 import dev.braid.internal.wire.SentContext;
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +48,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     boolean over; // whether it was cancelled, so that no more tasks begin
     final CapacityEstimator capacity = new CapacityEstimator();
     final Map<MemberLink, String> refusals = new LinkedHashMap<>(); // why members cannot run it
+    final Map<MemberLink, Long> probes = new HashMap<>(); // by member, the request that tells whether it can take tasks again
     final Set<MemberLink> stalled = new HashSet<>(); // members that have returned tasks, and have not ended one since
     boolean hasStalled; // whether any member has
     final List<String> unconfirmed = new ArrayList<>(); // cancelled tasks that are not awaited any more, for the log
@@ -135,6 +137,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     /** A member is lost. It may come back with other classes. */
     void forget(MemberLink link) {
         refusals.remove(link);
+        probes.remove(link);
         stalled.remove(link);
         doubted.removeIf(pairing -> pairing.link == link);
         logged.removeIf(pairing -> pairing.link == link);
