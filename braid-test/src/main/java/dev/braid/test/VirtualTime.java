@@ -5,6 +5,7 @@ import dev.braid.TaskRunnable;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.test.internal.ForwardingHost;
+import dev.braid.test.internal.Seeds;
 import dev.braid.test.internal.VirtualTimeHost;
 import java.time.Clock;
 import java.time.Duration;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Seeds.</b> An exception that the block throws is thrown unchanged, with a note that names the seed
  * {@linkplain Throwable#getSuppressed() suppressed} in it. {@link #withSeed} repeats that order. So does the system property
  * {@code braid.seed}, which applies to all runs without a seed of their own. Without the property, each run has a new seed.
+ *
+ * <p>For repeatable builds, set the system property {@code braid.seed.base} to any number. All seeds are then derived from it, and
+ * {@link #explore} still runs all its schedules. Every call of {@link #run} then uses the same seed, so use {@link #explore} instead of a loop.
  *
  * <p><b>Leaks and deadlocks.</b> The run fails with an {@link AssertionError} if threads that Braid or {@link #threads()} started still
  * wait when the block has ended, or if a timer is still pending. It also fails if the block has not ended, but no thread can run and no
@@ -71,13 +75,13 @@ public final class VirtualTime {
      * @throws X what the block throws, unchanged
      */
     public static <X extends Exception> void run(TaskRunnable<X> block) throws X, InterruptedException {
-        Seeds.any().run(block);
+        withSeed(Seeds.ofSchedule("run")).run(block);
     }
 
     /** Runs {@code block} as {@link #run} does, and returns its result. */
     public static <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> block)
             throws X, InterruptedException {
-        return Seeds.any().<R, X>call(block);
+        return withSeed(Seeds.ofSchedule("run")).<R, X>call(block);
     }
 
     /** Returns the order of threads that {@code seed} determines. */
@@ -101,7 +105,10 @@ public final class VirtualTime {
 
     /** Returns the orders that {@link #explore} runs: {@code number} different ones, or only that of {@code braid.seed} if it is set. */
     public static List<Schedule> schedules(int number) {
-        return Seeds.schedules(number);
+        if (number < 1) {
+            throw new IllegalArgumentException("VirtualTime.schedules(" + number + "): at least 1 must be run");
+        }
+        return Seeds.ofSchedules("schedules", number).stream().map(Schedule::new).toList();
     }
 
     // In the block

@@ -9,6 +9,7 @@ import dev.braid.FanOut;
 import dev.braid.channel.Case;
 import dev.braid.channel.Channel;
 import dev.braid.channel.Select;
+import dev.braid.test.internal.Seeds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -158,7 +159,7 @@ class ScheduleTest {
     void exploring_finds_the_order_that_fails_and_its_seed_fails_again() {
         Throwable thrown = catchThrowable(() -> VirtualTime.explore(10_000, ScheduleTest::failsInSomeOrders));
 
-        long seed = Seeds.parse(thrown.getSuppressed()[0].toString().replaceAll(".*seed=(0x[0-9a-f]+),.*", "$1")).orElseThrow();
+        long seed = Seeds.parse("braid.seed", thrown.getSuppressed()[0].toString().replaceAll(".*seed=(0x[0-9a-f]+),.*", "$1")).orElseThrow();
         assertThat(thrown).isInstanceOf(AssertionError.class).hasMessage("2, 1, 0");
         assertThatThrownBy(() -> VirtualTime.withSeed(seed).run(ScheduleTest::failsInSomeOrders))
                 .isInstanceOf(AssertionError.class)
@@ -194,7 +195,7 @@ class ScheduleTest {
     void the_property_applies_to_runs_without_a_seed_of_their_own() throws InterruptedException {
         System.setProperty("braid.seed", "0x5eed");
         try {
-            assertThat(Seeds.any()).isEqualTo(new Schedule(0x5eed));
+            assertThat(Seeds.ofSchedule("any")).isEqualTo(0x5eed);
             assertThat(VirtualTime.schedules(100)).containsExactly(new Schedule(0x5eed));
             assertThat(VirtualTime.withSeed(1)).isEqualTo(new Schedule(1));
         } finally {
@@ -206,12 +207,12 @@ class ScheduleTest {
     @Test
     void a_seed_is_read_as_it_is_printed() {
         for (long seed : new long[] {0, 1, -1, Long.MIN_VALUE, Long.MAX_VALUE, 0x5eed}) {
-            assertThat(Seeds.parse(new Schedule(seed).toString())).contains(seed);
-            assertThat(Seeds.parse(" " + seed)).contains(seed);
+            assertThat(Seeds.parse("braid.seed", new Schedule(seed).toString())).contains(seed);
+            assertThat(Seeds.parse("braid.seed", " " + seed)).contains(seed);
         }
-        assertThat(Seeds.parse(null)).isEmpty();
-        assertThat(Seeds.parse(" ")).isEmpty();
-        assertThatThrownBy(() -> Seeds.parse("0xseed"))
+        assertThat(Seeds.parse("braid.seed", null)).isEmpty();
+        assertThat(Seeds.parse("braid.seed", " ")).isEmpty();
+        assertThatThrownBy(() -> Seeds.parse("braid.seed", "0xseed"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("-Dbraid.seed=0xseed: not a seed; give it as it was printed, like 0x5eed, or in decimal");
     }

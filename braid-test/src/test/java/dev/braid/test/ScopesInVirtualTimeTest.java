@@ -15,6 +15,7 @@ import dev.braid.FanOut;
 import dev.braid.Fork;
 import dev.braid.Retry;
 import dev.braid.Scope;
+import dev.braid.test.internal.Seeds;
 import dev.braid.test.junit.VirtualTimeTest;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -141,7 +142,7 @@ class ScopesInVirtualTimeTest {
         Throwable thrown = catchThrowable(() -> VirtualTime.explore(1_000, () -> assertThat(race()).isNotEqualTo("c wins after [b, c, a]")));
 
         assertThat(thrown).isInstanceOf(AssertionError.class);
-        long seed = Seeds.parse(thrown.getSuppressed()[0].toString().replaceAll(".*seed=(0x[0-9a-f]+),.*", "$1")).orElseThrow();
+        long seed = Seeds.parse("braid.seed", thrown.getSuppressed()[0].toString().replaceAll(".*seed=(0x[0-9a-f]+),.*", "$1")).orElseThrow();
         assertThat(catchThrowable(() -> assertThat(VirtualTime.withSeed(seed).call(ScopesInVirtualTimeTest::race))
                         .isEqualTo("c wins after [b, c, a]")))
                 .isNull();

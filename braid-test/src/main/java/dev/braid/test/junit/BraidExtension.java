@@ -1,6 +1,7 @@
 package dev.braid.test.junit;
 
 import dev.braid.test.VirtualTime;
+import dev.braid.test.internal.Seeds;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -17,7 +18,7 @@ public final class BraidExtension implements InvocationInterceptor {
     @Override
     public void interceptTestMethod(
             Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context) throws Throwable {
-        VirtualTime.run(() -> Invocations.proceed(invocation));
+        runInVirtualTime(invocation, context);
     }
 
     @Override
@@ -26,7 +27,12 @@ public final class BraidExtension implements InvocationInterceptor {
         if (AnnotationSupport.isAnnotated(context.getRequiredTestMethod(), VirtualTimeTest.class)) {
             invocation.proceed(); // it runs in virtual time already, with the seed of the invocation
         } else {
-            VirtualTime.run(() -> Invocations.proceed(invocation));
+            runInVirtualTime(invocation, context);
         }
+    }
+
+    /** Names the seed after the invocation, so that the repetitions of a test differ under a base seed too. */
+    private static void runInVirtualTime(Invocation<@Nullable Void> invocation, ExtensionContext context) throws Exception {
+        VirtualTime.withSeed(Seeds.ofSchedule(context.getUniqueId())).run(() -> Invocations.proceed(invocation));
     }
 }

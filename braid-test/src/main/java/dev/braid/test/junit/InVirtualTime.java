@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Runs a test method, or all test methods of a class, in {@linkplain dev.braid.test.VirtualTime virtual time}, including parameterized and
- * repeated ones. Each invocation has a new seed, which a failure names. {@code @BeforeEach} and {@code @AfterEach} methods run in real
+ * repeated ones. Each invocation has its own seed, which a failure names. {@code @BeforeEach} and {@code @AfterEach} methods run in real
  * time.
  */
 @Documented

@@ -1,0 +1,59 @@
+package dev.braid.test.internal;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses seeds. They are random, unless the system property {@code braid.seed.base} is set. Each seed then depends only on the base seed
+ * and a name, so the order in which tests run does not affect it. The system property {@code braid.seed} replays one schedule instead.
+ */
+public final class Seeds {
+
+    private static final String REPLAYED = "braid.seed";
+    private static final String BASE = "braid.seed.base";
+
+    private Seeds() {}
+
+    /** Returns a random seed or, if there is a base seed, the seed that it gives {@code name}. */
+    public static long derive(String name) {
+        return property(BASE).map(base -> scramble(scramble(base) + name.hashCode())).orElseGet(() -> new SplittableRandom().nextLong());
+    }
+
+    /** Returns the seed of one schedule. */
+    public static long ofSchedule(String name) {
+        return property(REPLAYED).orElseGet(() -> derive(name));
+    }
+
+    /** Returns the seeds of {@code count} different schedules, or only the replayed one. */
+    public static List<Long> ofSchedules(String name, int count) {
+        long first = derive(name);
+        return property(REPLAYED).map(List::of).orElseGet(() -> LongStream.range(0, count).mapToObj(number -> first + number).toList());
+    }
+
+    /** Without this, neighboring base seeds would share most of their schedules. */
+    private static long scramble(long seed) {
+        return new SplittableRandom(seed).nextLong();
+    }
+
+    private static Optional<Long> property(String name) {
+        return parse(name, System.getProperty(name));
+    }
+
+    /** Parses the value of a property: a seed in hexadecimal, as failures print it, or in decimal. */
+    public static Optional<Long> parse(String property, @Nullable String text) {
+        if (text == null || text.isBlank()) {
+            return Optional.empty();
+        }
+        String trimmed = text.strip();
+        try {
+            return Optional.of(
+                    trimmed.startsWith("0x") ? Long.parseUnsignedLong(trimmed.substring(2), 16) : Long.parseLong(trimmed));
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException(
+                    "-D" + property + "=" + text + ": not a seed; give it as it was printed, like 0x5eed, or in decimal", e);
+        }
+    }
+}
