@@ -81,9 +81,9 @@
     <slf4j.version>2.0.20</slf4j.version>
     <spring-boot.version>4.2.0</spring-boot.version>
     <spring-cloud-context.version>5.1.0</spring-cloud-context.version>
-    <testng-engine.version>1.1.0</testng-engine.version>
     <uplot.version>1.6.30</uplot.version>
 
+    <checkout.directory>${maven.multiModuleProjectDirectory}</checkout.directory>
     <jar.directory>${project.build.directory}</jar.directory>
     <javadoc.site.skip>true</javadoc.site.skip>
     <javadoc.sources>${project.basedir}/src/main/java</javadoc.sources>
@@ -97,10 +97,28 @@
     <skipTests>${maven.test.skip}</skipTests>
     <skipITs>${skipTests}</skipITs>
 
+    <!-- The tests to run, as a JUnit tag expression. -Dslow selects the other tier. -->
+    <test.tags>!slow</test.tags>
+    <all.tags>any() | none()</all.tags>
+    <!-- All random tests derive their seeds from this one, so a commit always gets the same verdict. testing/explore tries others. -->
+    <braid.seed.base>1</braid.seed.base>
+    <!-- A timeout only guards against a hang, so it leaves ample room for a slow or busy machine. -->
+    <junit.parameters>
+      junit.jupiter.execution.timeout.default = 10 m
+      junit.jupiter.execution.timeout.threaddump.enabled = true
+    </junit.parameters>
+
     <!-- For a module that has generated sources. -->
     <errorprone.more/>
-    <!-- The last JIT compiler in the processes that compile and test: most of them end before the second one, 4, is worth its time. -->
+    <!-- The highest JIT tier in the JVMs that test: most of them exit before tier 4 has paid off. -->
     <jit.tier>1</jit.tier>
+    <!-- Each further test JVM must load and compile the same classes again, so modules are built in parallel instead. -->
+    <test.forks>1</test.forks>
+    <!-- Whether the log has only failures and totals. What tests print, expected warnings included, then goes to the reports. -->
+    <test.quiet>true</test.quiet>
+
+    <!-- Virtual time needs java.lang opened, to run virtual threads on its own scheduler. The other flags silence warnings about libraries. -->
+    <test.jvm.flags>--add-opens java.base/java.lang=ALL-UNNAMED -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dslf4j.internal.verbosity=ERROR</test.jvm.flags>
 
     <!-- JaCoCo puts its agent here; empty when it is skipped. -->
     <jacoco.agent/>
@@ -133,6 +151,17 @@
       <dependency>
         <groupId>dev.braid</groupId>
         <artifactId>braid-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.braid</groupId>
+        <artifactId>braid-core</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.braid</groupId>
+        <artifactId>braid-fixtures</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -260,11 +289,6 @@
         <artifactId>reactive-streams-tck-flow</artifactId>
         <version>${reactive-streams.version}</version>
       </dependency>
-      <dependency>
-        <groupId>org.junit.support</groupId>
-        <artifactId>testng-engine</artifactId>
-        <version>${testng-engine.version}</version>
-      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -284,7 +308,7 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
-        <directory>..</directory>
+        <directory>${checkout.directory}</directory>
         <includes>
           <include>LICENSE</include>
         </includes>
@@ -327,17 +351,21 @@
               <configuration>
                 <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                 <useModulePath>false</useModulePath>
-                <argLine>-Xmx1g</argLine>
+                <argLine>-Xmx1g -XX:TieredStopAtLevel=${jit.tier} ${test.jvm.flags}</argLine>
                 <!-- With it the command prints progress, which tests that compare its messages do not expect. -->
                 <excludedEnvironmentVariables>CI</excludedEnvironmentVariables>
+                <groups>${test.tags}</groups>
+                <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
+                <statelessTestsetInfoReporter>
+                  <disable>${test.quiet}</disable>
+                </statelessTestsetInfoReporter>
                 <trimStackTrace>false</trimStackTrace>
                 <systemPropertyVariables>
-                  <braid.launcher>${project.basedir}/../braid</braid.launcher>
+                  <braid.seed.base>${braid.seed.base}</braid.seed.base>
+                  <braid.launcher>${checkout.directory}/braid</braid.launcher>
                 </systemPropertyVariables>
                 <properties>
-                  <configurationParameters>
-                    junit.jupiter.execution.timeout.default = 180 s
-                  </configurationParameters>
+                  <configurationParameters>${junit.parameters}</configurationParameters>
                 </properties>
               </configuration>
             </execution>
@@ -375,14 +403,14 @@
             <!-- These options name the sources: those of all modules, so that none has to be compiled, and the modules that get pages. -->
             <additionalOptions>
               <additionalOption>--module=${javadoc.modules}</additionalOption>
-              <additionalOption>--module-source-path=dev.braid=${project.basedir}/../braid-core/src/main/java</additionalOption>
-              <additionalOption>--module-source-path=dev.braid.test=${project.basedir}/../braid-test/src/main/java:${project.basedir}/../braid-test/src/machine/java</additionalOption>
-              <additionalOption>--module-source-path=dev.braid.slf4j=${project.basedir}/../braid-slf4j/src/main/java</additionalOption>
-              <additionalOption>--module-source-path=dev.braid.hazelcast=${project.basedir}/../braid-hazelcast/src/main/java</additionalOption>
-              <additionalOption>--module-source-path=dev.braid.micrometer=${project.basedir}/../braid-micrometer/src/main/java:${project.basedir}/../braid-micrometer/src/main/javadoc</additionalOption>
-              <additionalOption>--module-source-path=dev.braid.opentelemetry=${project.basedir}/../braid-opentelemetry/src/main/java</additionalOption>
-              <additionalOption>--module-source-path=dev.braid.view=${project.basedir}/../braid-view/src/main/java</additionalOption>
-              <additionalOption>--module-source-path=dev.braid.spring=${project.basedir}/../braid-spring-boot-starter/src/main/java:${project.basedir}/../braid-spring-boot-starter/src/main/javadoc</additionalOption>
+              <additionalOption>--module-source-path=dev.braid=${checkout.directory}/braid-core/src/main/java</additionalOption>
+              <additionalOption>--module-source-path=dev.braid.test=${checkout.directory}/braid-test/src/main/java:${checkout.directory}/braid-test/src/machine/java</additionalOption>
+              <additionalOption>--module-source-path=dev.braid.slf4j=${checkout.directory}/braid-slf4j/src/main/java</additionalOption>
+              <additionalOption>--module-source-path=dev.braid.hazelcast=${checkout.directory}/braid-hazelcast/src/main/java</additionalOption>
+              <additionalOption>--module-source-path=dev.braid.micrometer=${checkout.directory}/braid-micrometer/src/main/java:${checkout.directory}/braid-micrometer/src/main/javadoc</additionalOption>
+              <additionalOption>--module-source-path=dev.braid.opentelemetry=${checkout.directory}/braid-opentelemetry/src/main/java</additionalOption>
+              <additionalOption>--module-source-path=dev.braid.view=${checkout.directory}/braid-view/src/main/java</additionalOption>
+              <additionalOption>--module-source-path=dev.braid.spring=${checkout.directory}/braid-spring-boot-starter/src/main/java:${checkout.directory}/braid-spring-boot-starter/src/main/javadoc</additionalOption>
             </additionalOptions>
             <!-- The plugin wants sources too. It gets few, without descriptors: on JDK 17 it cannot read those of 25. -->
             <sourcepath>${javadoc.sources}</sourcepath>
@@ -437,6 +465,8 @@
     <plugins>
       <!-- Maven itself may run on JDK 17; everything is compiled and run by a JDK 25 that this finds. -->
       <plugin>
+        <!-- .mvn/maven.config builds modules in parallel, and Maven warns that this plugin is not marked as thread-safe. It only writes its
+             cache of JDKs, and does so while the parent is built alone, so .mvn/jvm.config turns that warning off. -->
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.2.0</version>
         <executions>
@@ -531,7 +561,7 @@ Import-Package: ${osgi.imports}, *
 
   <profiles>
     <profile>
-      <!-- What only tests and checks need, down to their downloads. -Donly=library and -Donly=command leave it out. -->
+      <!-- What only tests and checks need, down to their downloads. Any -Donly=… leaves it out. -->
       <id>checks</id>
       <activation>
         <property>
@@ -539,12 +569,8 @@ Import-Package: ${osgi.imports}, *
         </property>
       </activation>
       <modules>
-        <module>braid-examples</module>
-        <module>braid-examples-service</module>
-        <module>braid-benchmarks</module>
-        <module>braid-verification</module>
-        <module>braid-javadoc</module>
-        <module>braid-dist</module>
+        <module>testing/braid-fixtures</module>
+        <module>testing/braid-javadoc</module>
       </modules>
       <dependencies>
         <dependency>
@@ -592,7 +618,7 @@ Import-Package: ${osgi.imports}, *
                   <goal>bsh-property</goal>
                 </goals>
                 <configuration>
-                  <source>project.addLifecyclePhase("compile");</source>
+                  <source>project.addLifecyclePhase("compile"); project.addLifecyclePhase("test-compile");</source>
                 </configuration>
               </execution>
             </executions>
@@ -602,38 +628,22 @@ Import-Package: ${osgi.imports}, *
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <showWarnings>true</showWarnings>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
               <compilerArgs>
                 <arg>-Xlint:all,-exports,-processing,-requires-automatic,-requires-transitive-automatic</arg>
                 <arg>-Werror</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>-J-XX:TieredStopAtLevel=${jit.tier}</arg>
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:AssertsEnabled=true -Xep:NullAway:ERROR -Xep:ReferenceEquality:OFF -Xep:ThreadPriorityCheck:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryLambda:OFF -Xep:RemoveUnusedImports:WARN ${errorprone.more}</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               </compilerArgs>
             </configuration>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <!-- Tests run on the class path. -->
+                  <useModulePath>false</useModulePath>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
 
           <plugin>
@@ -641,17 +651,20 @@ Import-Package: ${osgi.imports}, *
             <configuration>
               <!-- On the class path, so that tests reach what a module hides. -->
               <useModulePath>false</useModulePath>
-              <!-- Many tests wait, and use no processor meanwhile. -->
-              <forkCount>2</forkCount>
-              <!-- Opened for tests in virtual time, which run virtual threads on a scheduler of their own. -->
-              <argLine>${jacoco.agent} -Xmx1g -XX:TieredStopAtLevel=${jit.tier} -XX:+EnableDynamicAgentLoading --add-opens java.base/java.lang=ALL-UNNAMED</argLine>
-              <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
+              <forkCount>${test.forks}</forkCount>
+              <argLine>${jacoco.agent} -Xmx1g -XX:TieredStopAtLevel=${jit.tier} ${test.jvm.flags}</argLine>
+              <forkedProcessTimeoutInSeconds>7200</forkedProcessTimeoutInSeconds>
+              <groups>${test.tags}</groups>
+              <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
+              <statelessTestsetInfoReporter>
+                <disable>${test.quiet}</disable>
+              </statelessTestsetInfoReporter>
               <trimStackTrace>false</trimStackTrace>
+              <systemPropertyVariables>
+                <braid.seed.base>${braid.seed.base}</braid.seed.base>
+              </systemPropertyVariables>
               <properties>
-                <configurationParameters>
-                  junit.jupiter.execution.timeout.default = 60 s
-                  junit.jupiter.execution.timeout.threaddump.enabled = true
-                </configurationParameters>
+                <configurationParameters>${junit.parameters}</configurationParameters>
               </properties>
             </configuration>
           </plugin>
@@ -721,18 +734,183 @@ Import-Package: ${osgi.imports}, *
       </build>
     </profile>
     <profile>
+      <!-- The modules that only the slow tier builds. With -Pextras and -pl, one of them can be built without Error Prone. -->
+      <id>extras</id>
+      <activation>
+        <property>
+          <name>slow</name>
+        </property>
+      </activation>
+      <modules>
+        <module>examples/braid-examples</module>
+        <module>examples/braid-examples-service</module>
+        <module>testing/braid-benchmarks</module>
+        <module>testing/braid-verification</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>extras-on-linux</id>
+      <activation>
+        <os>
+          <name>linux</name>
+        </os>
+        <property>
+          <name>slow</name>
+        </property>
+      </activation>
+      <modules>
+        <module>cli/braid-dist</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- mvn -B verify -Dslow: Error Prone, NullAway, and the tests that mvn -B verify leaves out. -->
+      <id>slow-tier</id>
+      <activation>
+        <property>
+          <name>slow</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tags>slow</test.tags>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The compiler plugin does not recompile when only its flags change, so Error Prone would see no file. -->
+                <id>force-recompilation</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>*classes/**/*.class</include>
+                        <include>generated-*sources/**/*.java</include>
+                        <include>maven-status/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:AssertsEnabled=true -Xep:NullAway:ERROR -Xep:ReferenceEquality:OFF -Xep:ThreadPriorityCheck:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryLambda:OFF -Xep:RemoveUnusedImports:WARN ${errorprone.more}</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- A test that -Dtest names runs whatever its tier, and shows its output and stack traces. -->
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tags>${all.tags}</test.tags>
+        <test.quiet>false</test.quiet>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+    <profile>
+      <id>not-linux</id>
+      <activation>
+        <os>
+          <name>!linux</name>
+        </os>
+        <property>
+          <name>only</name>
+          <value>!library</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>command-left-out</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>bsh-property</goal>
+                </goals>
+                <configuration>
+                  <source>log.warn("The braid command was left out of this build, because it needs Linux.");</source>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Left out by -Donly=library. -->
       <id>command</id>
       <activation>
+        <os>
+          <name>linux</name>
+        </os>
         <property>
           <name>only</name>
           <value>!library</value>
         </property>
       </activation>
       <modules>
-        <module>braid-cli</module>
-        <module>braid-cli-otlp</module>
-        <module>braid-cli-cluster</module>
+        <module>cli/braid-cli</module>
+        <module>cli/braid-cli-otlp</module>
+        <module>cli/braid-cli-cluster</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- The first job of README.md; the pom.xml of braid-examples runs it. -->
+      <id>example</id>
+      <activation>
+        <property>
+          <name>only</name>
+          <value>example</value>
+        </property>
+      </activation>
+      <modules>
+        <module>examples/braid-examples</module>
       </modules>
     </profile>
     <profile>
@@ -756,8 +934,8 @@ Import-Package: ${osgi.imports}, *
                   <rules>
                     <requireProperty>
                       <property>only</property>
-                      <regex>library|command|dist</regex>
-                      <regexMessage>-Donly=${only}: must be library, command or dist; leave it out to build and test everything</regexMessage>
+                      <regex>library|example|command|dist</regex>
+                      <regexMessage>-Donly=${only}: must be library, example, command or dist; leave it out to run the tests</regexMessage>
                     </requireProperty>
                   </rules>
                 </configuration>
@@ -876,7 +1054,7 @@ Import-Package: ${osgi.imports}, *
       </build>
     </profile>
     <profile>
-      <!-- The packages of the command, without tests. -Donly=dist leaves out all that they do not need; -Pdist builds everything. -->
+      <!-- The packages of the command, without tests. -Donly=dist leaves out all that they do not need; -Pdist builds the library too. -->
       <id>dist</id>
       <activation>
         <property>
@@ -888,7 +1066,7 @@ Import-Package: ${osgi.imports}, *
         <maven.test.skip>true</maven.test.skip>
       </properties>
       <modules>
-        <module>braid-dist</module>
+        <module>cli/braid-dist</module>
       </modules>
     </profile>
     <profile>

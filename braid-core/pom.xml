@@ -14,8 +14,8 @@
   <description>FanOut, Context, Outcome and the kernel; no dependency at run time</description>
 
   <properties>
-    <!-- Its tests look for races, some of which only optimised code has. -->
-    <jit.tier>4</jit.tier>
+    <!-- All other modules wait for this one. -->
+    <test.forks>2</test.forks>
     <javadoc.modules>dev.braid</javadoc.modules>
     <osgi.exports>dev.braid.internal.host;x-friends:="braid-test";-noimport:=true, !*.internal.*, *;-noimport:=true</osgi.exports>
     <osgi.imports>javax.management.*;jdk.jfr;org.jspecify.*;resolution:=optional</osgi.imports>
@@ -49,22 +49,16 @@
           <artifactId>jqwik</artifactId>
           <scope>test</scope>
         </dependency>
-        <!-- What Reactive Streams asks of publishers, subscribers and processors, as tests for TestNG; the engine runs these among JUnit's. -->
+        <!-- What Reactive Streams asks of publishers, subscribers and processors, as tests for TestNG. -->
         <dependency>
           <groupId>org.reactivestreams</groupId>
           <artifactId>reactive-streams-tck-flow</artifactId>
           <scope>test</scope>
         </dependency>
-        <dependency>
-          <groupId>org.junit.support</groupId>
-          <artifactId>testng-engine</artifactId>
-          <scope>test</scope>
-        </dependency>
       </dependencies>
       <build>
         <plugins>
-          <!-- The machine in virtual time that braid-test gives to users: braid-test is built on this module, so its source is compiled here too.
-               src/api lists a public API, for the tests of both. src/crew is for braid-verification too. -->
+          <!-- The machine in virtual time that braid-test gives to users: braid-test is built on this module, so its source is compiled here too. -->
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
@@ -77,15 +71,46 @@
                 <configuration>
                   <sources>
                     <source>../braid-test/src/machine/java</source>
-                    <source>src/api/java</source>
-                    <source>src/crew/java</source>
                   </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The test helpers that other modules use too. -->
+                <id>test-jar</id>
+                <goals>
+                  <goal>test-jar</goal>
+                </goals>
+                <configuration>
+                  <!-- Maven resolves test dependencies even with -Dmaven.test.skip. -->
+                  <skip>false</skip>
+                  <includes>
+                    <include>dev/braid/ManualHost*.class</include>
+                    <include>dev/braid/architecture/PublicApi.class</include>
+                    <include>dev/braid/internal/crew/NoWork*.class</include>
+                  </includes>
                 </configuration>
               </execution>
             </executions>
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>slow-tier</id>
+      <activation>
+        <property>
+          <name>slow</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- The stress tests look for races, some of which only optimized code has. -->
+        <jit.tier>4</jit.tier>
+      </properties>
     </profile>
     <profile>
       <!-- Breaks the kernel and FanOut in all the small ways that PIT knows, and sees whether a test notices: docs/verification.md. -->

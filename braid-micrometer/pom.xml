@@ -58,6 +58,11 @@
       </activation>
       <dependencies>
         <dependency>
+          <groupId>dev.braid</groupId>
+          <artifactId>braid-fixtures</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>io.micrometer</groupId>
           <artifactId>micrometer-registry-prometheus</artifactId>
           <scope>test</scope>
@@ -73,28 +78,6 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-      <build>
-        <plugins>
-          <!-- The runs that are measured, and what the table and the dashboard say: the same for both modules that measure. -->
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>metrics</id>
-                <goals>
-                  <goal>add-test-source</goal>
-                </goals>
-                <configuration>
-                  <sources>
-                    <source>../braid-opentelemetry/src/metrics/java</source>
-                  </sources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

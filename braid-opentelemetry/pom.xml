@@ -60,6 +60,11 @@
       </activation>
       <dependencies>
         <dependency>
+          <groupId>dev.braid</groupId>
+          <artifactId>braid-fixtures</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>ch.qos.logback</groupId>
           <artifactId>logback-classic</artifactId>
           <scope>test</scope>
@@ -123,26 +128,6 @@
       </dependencies>
       <build>
         <plugins>
-          <!-- metrics: the tests of metrics that braid-micrometer shares.
-               receiver: an OTLP receiver, for the tests of several modules. -->
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>more</id>
-                <goals>
-                  <goal>add-test-source</goal>
-                </goals>
-                <configuration>
-                  <sources>
-                    <source>src/metrics/java</source>
-                    <source>src/receiver/java</source>
-                  </sources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
@@ -150,18 +135,6 @@
                 <braid.agent>${project.build.directory}/agent/opentelemetry-javaagent.jar</braid.agent>
               </systemPropertyVariables>
             </configuration>
-          </plugin>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <!-- Tests run on the class path. -->
-                  <useModulePath>false</useModulePath>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
           <!-- The Java agent, for tests in a JVM of their own. -->
           <plugin>

@@ -14,6 +14,8 @@
   <description>Tests of code that uses Braid: virtual time, schedules that a seed decides, a recording observer, assertions</description>
 
   <properties>
+    <!-- Most other modules wait for this one. -->
+    <test.forks>2</test.forks>
     <javadoc.modules>dev.braid.test</javadoc.modules>
     <osgi.imports>org.jspecify.*;resolution:=optional, org.junit.jupiter.*;version="[5.10,7)", org.junit.platform.*;version="[1.10,7)"</osgi.imports>
   </properties>
@@ -53,17 +55,6 @@
               </sources>
             </configuration>
           </execution>
-          <execution>
-            <id>api</id>
-            <goals>
-              <goal>add-test-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>../braid-core/src/api/java</source>
-              </sources>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>
@@ -78,6 +69,12 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>dev.braid</groupId>
+          <artifactId>braid-core</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>org.junit.platform</groupId>
           <artifactId>junit-platform-testkit</artifactId>

@@ -6,7 +6,8 @@ import { createRequire } from 'node:module';
 import { after } from 'node:test';
 import { chromium } from 'playwright-core';
 
-const TIMEOUT = 15_000;
+/** Only guards against a hang. */
+const TIMEOUT = 240_000;
 
 const browser = await chromium.launch({
   executablePath: process.env.BROWSER,
@@ -29,6 +30,12 @@ export async function open(url, { prepare, ...options } = {}) {
 /** Waits until an element has this text. */
 export async function awaitText(page, selector, text) {
   await page.locator(selector).filter({ hasText: text }).first().waitFor();
+}
+
+/** Waits until an asynchronous condition holds. */
+export async function awaitTrue(condition, message) {
+  const deadline = Date.now() + TIMEOUT;
+  while (!await condition()) assert.ok(Date.now() < deadline, message);
 }
 
 /** Finds nothing that keeps people from using the page, according to axe-core. */

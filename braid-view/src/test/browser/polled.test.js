@@ -14,18 +14,28 @@ test('a page that asks for its data shows them as they come, and cancels', async
   assert.deepEqual(page.errors, []);
 });
 
+/** Runs in the page. The page follows the newest run for its first 2 s, and this lets the test decide when they are over. */
+function holdOpeningTimers() {
+  const { setTimeout } = globalThis;
+  globalThis.heldTimers = [];
+  globalThis.setTimeout = (action, delay) => delay === 2000 ? globalThis.heldTimers.push(action) : setTimeout(action, delay);
+}
+
 test('a page opens at the newest run, and stays there when another begins', async () => {
   const lines = ['{"braid":1,"at":0}', ...[1, 2, 3, 4].map(run => JSON.stringify({ run, began: run, name: `run ${run}`, tasks: 1 }))];
   let known = 1;  // lines that the application has; the first four come one by one, as kept ones do
   const page = await open(process.env.PAGE, {
-    prepare: opened => opened.route('**/lines?after=*', route => {
-      const after = Number(new URL(route.request().url()).searchParams.get('after'));
-      known = Math.max(known, Math.min(4, after + 1));
-      return route.fulfill({ body: `${lines.slice(after, known).join('\n')}\n{"next":${known}}\n` });
-    }),
+    prepare: async opened => {
+      await opened.addInitScript(holdOpeningTimers);
+      await opened.route('**/lines?after=*', route => {
+        const after = Number(new URL(route.request().url()).searchParams.get('after'));
+        known = Math.max(known, Math.min(4, after + 1));
+        return route.fulfill({ body: `${lines.slice(after, known).join('\n')}\n{"next":${known}}\n` });
+      });
+    },
   });
   await awaitText(page, '#title', 'run 3');
-  await page.waitForTimeout(2500);  // longer than kept lines may take to arrive
+  await page.evaluate(() => globalThis.heldTimers.forEach(action => action()));
   known = 5;
   await awaitText(page, '#runs-table', 'run 4');
   await awaitText(page, '#title', 'run 3');

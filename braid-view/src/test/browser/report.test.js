@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { statSync } from 'node:fs';
 import { test } from 'node:test';
-import { assertAccessible, awaitText, open } from './browser.js';
+import { assertAccessible, awaitText, awaitTrue, open } from './browser.js';
 
 const report = `file://${process.env.REPORT}`;
 
@@ -81,7 +81,6 @@ test('one finger pans the timeline or scrolls the page, two fingers zoom', async
       await touch('touchMove', ...fingers.map(([[x, y], [toX, toY]]) => [x + part * (toX - x), y + part * (toY - y)]));
     }
     await touch('touchEnd');
-    await page.waitForTimeout(100);
   }
   const overview = () => page.locator('#overview').screenshot();
   await page.locator('#overview').scrollIntoViewIfNeeded();
@@ -90,14 +89,14 @@ test('one finger pans the timeline or scrolls the page, two fingers zoom', async
 
   const whole = await overview();
   await drag([[150, y], [60, y]], [[200, y], [300, y]]);
+  await awaitTrue(async () => !whole.equals(await overview()), 'two fingers zoom');
   const zoomed = await overview();
-  assert.notDeepEqual(zoomed, whole, 'two fingers zoom');
   await drag([[250, y], [100, y + 5]]);
-  assert.notDeepEqual(await overview(), zoomed, 'a finger pans');
+  await awaitTrue(async () => !zoomed.equals(await overview()), 'a finger pans');
   assert.equal(await page.evaluate(() => visualViewport.scale), 1, 'the page itself is not zoomed');
 
   const scrolled = await page.evaluate(() => scrollY);
   await drag([[200, y], [205, y - 150]]);
-  assert.ok(await page.evaluate(() => scrollY) > scrolled + 50, 'a finger scrolls the page');
+  await awaitTrue(async () => await page.evaluate(() => scrollY) > scrolled + 50, 'a finger scrolls the page');
   assert.deepEqual(page.errors, []);
 });

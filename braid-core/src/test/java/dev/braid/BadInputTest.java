@@ -236,8 +236,8 @@ class BadInputTest {
         Context never = Context.current().withDeadline(Instant.MAX);
         assertThat(never.isCancelled()).isFalse();
         assertThat(never.remaining().orElseThrow()).isGreaterThan(Duration.ofDays(365 * 100));
-        assertThat(never.withTimeout(HUGE).withTimeout(Duration.ofSeconds(60)).remaining().orElseThrow())
-                .isBetween(Duration.ofSeconds(1), Duration.ofSeconds(60));
+        assertThat(never.withTimeout(HUGE).withTimeout(Duration.ofHours(1)).remaining().orElseThrow())
+                .isBetween(Duration.ofSeconds(1), Duration.ofHours(1));
         assertThat(never.call(() -> FanOut.limit(1).map(List.of(1), this::run))).containsExactly(1);
 
         Context past = Context.current().withDeadline(Instant.MIN);

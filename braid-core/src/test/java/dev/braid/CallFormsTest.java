@@ -127,10 +127,12 @@ class CallFormsTest {
 
     @Test
     void P9_the_policy_applies_to_all() {
-        assertThatThrownBy(() -> CALLS.withTaskTimeout(Duration.ofMillis(1))
-                        .all(() -> 1, () -> untilCancelled().length(), Integer::sum))
-                .isInstanceOf(TaskTimeoutException.class)
-                .hasMessage("task calls/1 exceeded its time-out of 1 ms");
+        Simulation.inManySchedules(_ -> {
+            assertThatThrownBy(() -> CALLS.withTaskTimeout(Duration.ofMillis(1))
+                            .all(() -> 1, () -> untilCancelled().length(), Integer::sum))
+                    .isInstanceOf(TaskTimeoutException.class)
+                    .hasMessage("task calls/1 exceeded its time-out of 1 ms");
+        });
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Threads that compute claim and pull many short tasks at once. Then tasks, or the source, wait after all. */
 class ClaimAheadTest {
@@ -22,7 +21,6 @@ class ClaimAheadTest {
 
     /** In real time, since threads start at once in virtual time. */
     @Test
-    @Timeout(60)
     void P10_without_a_limit_all_tasks_may_wait_for_each_other() throws Exception {
         int quick = 100_000;
         int waiting = 1_000;

@@ -35,10 +35,8 @@ import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What {@link FanOut#executor()} adds to the contract of the JDK, which {@link ExecutorContractTest} checks. */
-@Timeout(60)
 class ExecutorTest {
 
     private final CountDownLatch started = new CountDownLatch(1);
@@ -147,12 +145,14 @@ class ExecutorTest {
 
     @Test
     void a_task_that_exceeds_its_time_out_fails_alone() throws Exception {
-        try (ExecutorService executor = FanOut.unlimited().withTaskTimeout(ofMillis(1)).executor()) {
-            assertThatThrownBy(() -> executor.submit(this::block).get())
-                    .isInstanceOf(ExecutionException.class)
-                    .hasCauseInstanceOf(TaskTimeoutException.class);
-            assertThat(executor.submit(() -> 2).get()).isEqualTo(2);
-        }
+        Simulation.inManySchedules(_ -> {
+            try (ExecutorService executor = FanOut.unlimited().withTaskTimeout(ofMillis(1)).executor()) {
+                assertThatThrownBy(() -> executor.submit(this::block).get())
+                        .isInstanceOf(ExecutionException.class)
+                        .hasCauseInstanceOf(TaskTimeoutException.class);
+                assertThat(executor.submit(() -> 2).get()).isEqualTo(2);
+            }
+        });
     }
 
     @Test

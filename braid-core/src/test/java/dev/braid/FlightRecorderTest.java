@@ -23,9 +23,11 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The events of runs in the JDK Flight Recorder. */
+@Tag("slow")
 class FlightRecorderTest {
 
     private static final FanOut CRAWL = FanOut.limit(1).withName("crawl");

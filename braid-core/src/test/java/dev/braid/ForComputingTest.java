@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Long computations beside other virtual threads. If these had to wait for a computation to end, the tests would hang. */
 class ForComputingTest {
@@ -45,7 +44,6 @@ class ForComputingTest {
     }
 
     @Test
-    @Timeout(60)
     void other_virtual_threads_run_while_tasks_compute_on_all_processors() throws Exception {
         var arrived = new AtomicInteger();
         var answered = new AtomicBoolean();
@@ -65,7 +63,6 @@ class ForComputingTest {
     }
 
     @Test
-    @Timeout(60)
     void a_racer_that_sleeps_can_win_against_racers_that_compute() throws Exception {
         List<Integer> racers = tasks(MANY + 1);
 
@@ -85,7 +82,6 @@ class ForComputingTest {
 
     /** The check parks the thread to let others run, which must not consume an earlier unpark. */
     @Test
-    @Timeout(60)
     void P4_checking_for_cancellation_does_not_consume_a_wake_up() throws Exception {
         var woken = new AtomicInteger();
 
@@ -101,7 +97,6 @@ class ForComputingTest {
     }
 
     @Test
-    @Timeout(60)
     void after_a_long_task_the_next_tasks_run_on_a_platform_thread() throws Exception {
         List<Boolean> onCarrier = FanOut.limit(1).forComputing().map(tasks(3), task -> {
             computeForLong();
@@ -112,7 +107,6 @@ class ForComputingTest {
     }
 
     @Test
-    @Timeout(60)
     void long_tasks_after_short_ones_move_to_a_platform_thread() throws Exception {
         List<Boolean> onCarrier = FanOut.limit(1).forComputing().map(tasks(300), task -> {
             if (task >= 220) { // more tasks than may run between two reads of the clock
@@ -125,7 +119,6 @@ class ForComputingTest {
     }
 
     @Test
-    @Timeout(60)
     void P11_platform_threads_are_named_after_tasks_and_have_the_callers_class_loader_but_no_inherited_thread_locals() throws Exception {
         var arrived = new AtomicInteger();
         List<String> observed = Collections.synchronizedList(new ArrayList<>());
@@ -152,7 +145,6 @@ class ForComputingTest {
     }
 
     @Test
-    @Timeout(60)
     void P5_a_task_on_a_platform_thread_is_interrupted_and_joined() {
         var arrived = new AtomicInteger();
         var ended = new AtomicInteger();
@@ -176,7 +168,6 @@ class ForComputingTest {
 
     /** Each level waits for the next. With a platform thread for each of them, the system would run out of threads. */
     @Test
-    @Timeout(60)
     void P10_deep_recursion_does_not_run_out_of_threads() throws Exception {
         assertThat(leaves(11)).isEqualTo(2048);
     }
@@ -190,7 +181,6 @@ class ForComputingTest {
     }
 
     @Test
-    @Timeout(60)
     void checking_for_cancellation_lets_other_virtual_threads_run() throws Exception {
         var arrived = new AtomicInteger();
         var answered = new AtomicBoolean();

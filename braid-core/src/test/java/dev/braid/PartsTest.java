@@ -1,6 +1,7 @@
 package dev.braid;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -230,7 +231,7 @@ class PartsTest {
     void a_part_that_another_thread_may_not_begin_is_no_part() throws Exception {
         List<String> missing = PAGE.parts(page -> {
             assertThat(CompletableFuture.runAsync(() -> page.optional("reviews", () -> "good")))
-                    .failsWithin(ofSeconds(10))
+                    .failsWithin(ofMinutes(5))
                     .withThrowableThat()
                     .withMessageContaining("Parts.optional of page: called by");
             return page.missing();

@@ -8,12 +8,13 @@ import dev.braid.internal.attempt.AttemptAccess;
 import dev.braid.internal.attempt.PermitContext;
 import dev.braid.internal.context.CancellableContextNode;
 import dev.braid.internal.context.CurrentContext;
+import dev.braid.test.internal.Seeds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -274,7 +275,7 @@ class PermitsTest {
         var held = new AtomicInteger();
 
         ALL.forEach(IntStream.range(0, 64).boxed(), thread -> {
-            ThreadLocalRandom random = ThreadLocalRandom.current();
+            var random = new Random(Seeds.derive("requests " + thread));
             for (int i = 0; i < 200; i++) {
                 int weight = random.nextInt(1, 6);
                 CancellableContext context = Context.current().withCancel();
@@ -445,8 +446,9 @@ class PermitsTest {
         var served = new AtomicInteger();
 
         ALL.forEach(IntStream.range(0, 32).boxed(), thread -> {
+            var random = new Random(Seeds.derive("sizes " + thread));
             for (int i = 0; i < 100; i++) {
-                permits.resize(ThreadLocalRandom.current().nextInt(1, 6));
+                permits.resize(random.nextInt(1, 6));
                 (i % 2 == 0 ? permits : heavy).run(served::incrementAndGet);
             }
         });

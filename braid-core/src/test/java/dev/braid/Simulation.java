@@ -3,6 +3,7 @@ package dev.braid;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.test.internal.Seeds;
 import dev.braid.test.internal.VirtualTimeHost;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Simulation {
 
     private static final int SCHEDULES = 25;
+    private static final int FEW_SCHEDULES = 5;
     private static final long MAX_STEPS = 1_000_000;
 
     private final VirtualTimeHost host;
@@ -33,6 +35,13 @@ public final class Simulation {
     /** Runs {@code body} repeatedly, each time with another schedule of its threads. */
     public static void inManySchedules(Body body) {
         for (long seed = 0; seed < SCHEDULES; seed++) {
+            inOrder(seed, body);
+        }
+    }
+
+    /** As {@link #inManySchedules}, for a test with hundreds of similar cases. The schedules depend on the base seed. */
+    public static void inFewSchedules(Body body) {
+        for (long seed : Seeds.ofSchedules("few", FEW_SCHEDULES)) {
             inOrder(seed, body);
         }
     }

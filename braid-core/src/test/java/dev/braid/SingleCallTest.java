@@ -51,15 +51,18 @@ class SingleCallTest {
 
     @Test
     void P4_a_time_out_interrupts_the_block_and_the_retry_tries_again() throws Exception {
-        FanOut policy = CALLS.withTaskTimeout(ofMillis(1)).withRetry(Retry.times(2).on(IOException.class).onTimeout());
+        Simulation.inManySchedules(_ -> {
+            attempts.set(0);
+            FanOut policy = CALLS.withTaskTimeout(ofMillis(1)).withRetry(Retry.times(2).on(IOException.class).onTimeout());
 
-        String answer = policy.call(() -> switch (attempts.incrementAndGet()) {
-            case 1 -> untilCancelled();
-            case 2 -> throw new IOException("connection reset");
-            default -> "third";
+            String answer = policy.call(() -> switch (attempts.incrementAndGet()) {
+                case 1 -> untilCancelled();
+                case 2 -> throw new IOException("connection reset");
+                default -> "third";
+            });
+
+            assertThat(answer).isEqualTo("third");
         });
-
-        assertThat(answer).isEqualTo("third");
     }
 
     @Test

@@ -16,10 +16,12 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Threads are named after their tasks, so a thread dump shows which task each of them runs. */
+@Tag("slow")
 class ThreadNamesTest {
 
     private static final FanOut CRAWL = FanOut.limit(1).withName("crawl");

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /** Receives by random methods until both channels are drained, and counts how often each element arrives. */
@@ -19,15 +18,16 @@ final class RandomReceiver {
     private final Channel<Integer> one;
     private final Channel<Integer> two;
     private final AtomicIntegerArray received;
-    private final Random random = new Random(ThreadLocalRandom.current().nextLong());
+    private final Random random;
     private boolean oneIsDrained;
     private boolean twoIsDrained;
     private int cutShort;
 
-    RandomReceiver(Channel<Integer> one, Channel<Integer> two, AtomicIntegerArray received) {
+    RandomReceiver(Channel<Integer> one, Channel<Integer> two, AtomicIntegerArray received, long seed) {
         this.one = one;
         this.two = two;
         this.received = received;
+        random = new Random(seed);
     }
 
     /** Receives until both channels are drained. Returns how many waits ended by an interrupt or a time-out. */

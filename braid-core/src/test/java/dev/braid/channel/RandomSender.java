@@ -7,7 +7,6 @@ import static dev.braid.channel.Case.send;
 
 import java.time.Duration;
 import java.util.Random;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /** Sends its elements by random methods, repeating each until it is sent, and counts elements that its selects receive. */
@@ -19,16 +18,17 @@ final class RandomSender {
     private final AtomicIntegerArray received;
     private final int from;
     private final int to;
-    private final Random random = new Random(ThreadLocalRandom.current().nextLong());
+    private final Random random;
     private int cutShort;
 
-    RandomSender(Channel<Integer> one, Channel<Integer> two, AtomicIntegerArray received, int from, int to) {
+    RandomSender(Channel<Integer> one, Channel<Integer> two, AtomicIntegerArray received, int from, int to, long seed) {
         this.one = one.sender();
         this.two = two.sender();
         back = two.readOnly();
         this.received = received;
         this.from = from;
         this.to = to;
+        random = new Random(seed);
     }
 
     /** Sends all elements and closes its senders. Returns how many waits ended by an interrupt or a time-out. */

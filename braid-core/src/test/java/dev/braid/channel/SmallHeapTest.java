@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.SmallJvm;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Completed, timed-out and interrupted operations and closed channels leave no memory behind. */
+@Tag("slow")
 class SmallHeapTest {
 
     @ParameterizedTest

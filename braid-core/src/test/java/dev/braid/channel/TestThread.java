@@ -1,6 +1,6 @@
 package dev.braid.channel;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.concurrent.TimeUnit.MINUTES;
 
 import java.time.Duration;
 import java.util.Arrays;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class TestThread<R> {
 
     /** A thread that has not parked or ended by then counts as hanging. */
-    private static final long TIMEOUT_NANOS = SECONDS.toNanos(30);
+    private static final long TIMEOUT_NANOS = MINUTES.toNanos(5);
 
     private final Thread thread;
     private @Nullable R result;

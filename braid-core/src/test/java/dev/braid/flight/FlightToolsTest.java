@@ -6,13 +6,12 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Records a program and reads the recording, as a user would, with the tools of the JDK only. */
-@Timeout(value = 5, unit = TimeUnit.MINUTES) // a dozen JVMs, on a machine that may be busy
+@Tag("slow")
 class FlightToolsTest {
 
     private static final String START = "-XX:StartFlightRecording:filename=";

@@ -31,7 +31,7 @@ final class AllocationSweep {
      */
     private static final int MAX_CALLS_WITHOUT_FAILURE = 3;
 
-    private static final long TIMEOUT_SECONDS = 20;
+    private static final long TIMEOUT_SECONDS = 120;
 
     private final Callable<?> call;
     private final Callable<?> findLeftovers;

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.SmallJvm;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Checks, in a separate small JVM, that a run which needs more memory than the heap has fails, returns its permits and lets the JVM end.
  */
+@Tag("slow")
 class FullHeapTest {
 
     @ParameterizedTest

@@ -3,10 +3,12 @@ package dev.braid.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that an {@link OutOfMemoryError} at any allocation in Braid's own code ends the run, is thrown, and leaves nothing behind. */
+@Tag("slow")
 class OutOfMemoryAnywhereTest {
 
     static Stream<Enum<?>> calls() {

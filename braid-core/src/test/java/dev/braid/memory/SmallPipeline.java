@@ -3,8 +3,8 @@ package dev.braid.memory;
 import static dev.braid.memory.SmallRun.NUMBERS;
 import static dev.braid.memory.SmallRun.OPEN_RESOURCES;
 import static dev.braid.memory.SmallRun.requireEqual;
+import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofSeconds;
 
 import dev.braid.FanOut;
 import dev.braid.channel.Channel;
@@ -97,8 +97,8 @@ public enum SmallPipeline implements Callable<@Nullable Object> {
         @Override
         public @Nullable Object call() throws Exception {
             return requireAllNumbers(Pipeline.from(NUMBERS)
-                    .throttle(4, ofSeconds(9))
-                    .batch(2, ofSeconds(9))
+                    .throttle(4, ofHours(1))
+                    .batch(2, ofHours(1))
                     .flatMapAll(batch -> batch));
         }
     },
@@ -114,8 +114,8 @@ public enum SmallPipeline implements Callable<@Nullable Object> {
         @Override
         public @Nullable Object call() throws Exception {
             return requireAllNumbers(Pipeline.from(NUMBERS)
-                    .idleTimeout(ofSeconds(9))
-                    .batchByWeight(2, ofSeconds(9), _ -> 1L)
+                    .idleTimeout(ofHours(1))
+                    .batchByWeight(2, ofHours(1), _ -> 1L)
                     .flatMapAll(batch -> batch));
         }
     },

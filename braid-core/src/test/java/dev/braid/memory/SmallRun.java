@@ -1,5 +1,6 @@
 package dev.braid.memory;
 
+import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
@@ -156,7 +157,7 @@ public enum SmallRun implements Callable<@Nullable Object> {
     TASK_TIMEOUT {
         @Override
         public @Nullable Object call() throws Exception {
-            return requireEqual(NUMBERS, FanOut.limit(2).withTaskTimeout(ofSeconds(9)).map(NUMBERS, i -> i));
+            return requireEqual(NUMBERS, FanOut.limit(2).withTaskTimeout(ofHours(1)).map(NUMBERS, i -> i));
         }
     },
     TASK_TIMEOUT_THAT_PASSES {
@@ -180,7 +181,7 @@ public enum SmallRun implements Callable<@Nullable Object> {
     DEADLINE {
         @Override
         public @Nullable Object call() throws Exception {
-            return requireEqual(NUMBERS, FanOut.limit(2).withTimeout(ofSeconds(9)).map(NUMBERS, i -> i));
+            return requireEqual(NUMBERS, FanOut.limit(2).withTimeout(ofHours(1)).map(NUMBERS, i -> i));
         }
     },
     DEADLINE_THAT_PASSES {

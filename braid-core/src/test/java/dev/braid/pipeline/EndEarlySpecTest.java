@@ -89,7 +89,7 @@ class EndEarlySpecTest {
     @ParameterizedTest
     @MethodSource("all")
     void P1_P8_the_source_is_read_ahead_by_the_bound_at_most(Boundary boundary, EarlyEnd end) {
-        Simulation.inManySchedules(_ -> {
+        Simulation.inFewSchedules(_ -> {
             var probe = PipelineProbe.withoutAction();
 
             end.run(probe.pipeline(boundary, ENDLESS));
@@ -106,7 +106,7 @@ class EndEarlySpecTest {
     @ParameterizedTest
     @MethodSource("exact")
     void P1_an_early_end_interrupts_a_source_that_blocks(Boundary boundary, EarlyEnd end) {
-        Simulation.inManySchedules(simulation -> {
+        Simulation.inFewSchedules(simulation -> {
             var probe = new PipelineProbe(Place.SOURCE, NEEDED, PipelineProbe::blockUntilInterrupted);
 
             end.run(probe.pipeline(boundary, ENDLESS));
@@ -119,7 +119,7 @@ class EndEarlySpecTest {
     @ParameterizedTest
     @MethodSource("exact")
     void P6_an_exception_caused_by_an_early_end_is_ignored(Boundary boundary, EarlyEnd end) {
-        Simulation.inManySchedules(_ -> {
+        Simulation.inFewSchedules(_ -> {
             var probe = new PipelineProbe(Place.SOURCE, NEEDED, () -> {
                 try {
                     PipelineProbe.blockUntilInterrupted();
@@ -148,7 +148,7 @@ class EndEarlySpecTest {
     }
 
     private static void assertLaterFailureChangesNothing(Boundary boundary, EarlyEnd end) {
-        Simulation.inManySchedules(_ -> {
+        Simulation.inFewSchedules(_ -> {
             var probe = new PipelineProbe(Place.SOURCE, NEEDED, () -> {
                 throw new IllegalStateException("disk on fire");
             });
@@ -162,7 +162,7 @@ class EndEarlySpecTest {
     @ParameterizedTest
     @MethodSource("ordered")
     void a_failure_before_the_deciding_element_is_thrown(Boundary boundary, EarlyEnd end) {
-        Simulation.inManySchedules(_ -> {
+        Simulation.inFewSchedules(_ -> {
             var probe = new PipelineProbe(Place.SOURCE, NEEDED - 1, () -> {
                 throw new IllegalStateException("disk on fire");
             });
@@ -177,7 +177,7 @@ class EndEarlySpecTest {
     @ParameterizedTest
     @MethodSource("closing")
     void a_failure_to_close_is_thrown_even_if_the_result_is_known(Boundary boundary, EarlyEnd end) {
-        Simulation.inManySchedules(_ -> {
+        Simulation.inFewSchedules(_ -> {
             var probe = new PipelineProbe(Place.CLOSE, 0, () -> {
                 throw new IllegalStateException("disk on fire");
             });

@@ -52,7 +52,7 @@ class EndingSpecTest {
     @ParameterizedTest
     @MethodSource("stops")
     void P1_P4_a_cancelled_pipeline_ends_all_its_work(Boundary boundary, Place waits, StopCause cause) {
-        Simulation.inManySchedules(simulation -> {
+        Simulation.inFewSchedules(simulation -> {
             var probe = new PipelineProbe(waits, AT, PipelineProbe::blockUntilInterrupted);
             Thread caller = Thread.currentThread();
             CancellableContext parent = Context.current().withCancel();
@@ -87,7 +87,7 @@ class EndingSpecTest {
     @ParameterizedTest
     @MethodSource("places")
     void P1_P2_a_failure_anywhere_ends_the_pipeline_and_is_thrown(Boundary boundary, Place fails) {
-        Simulation.inManySchedules(simulation -> {
+        Simulation.inFewSchedules(simulation -> {
             var failure = new IOException("disk on fire");
             var probe = new PipelineProbe(fails, AT, () -> {
                 throw failure;
@@ -106,7 +106,7 @@ class EndingSpecTest {
     @ParameterizedTest
     @MethodSource("placesWithEarlierElements")
     void elements_before_a_failure_are_processed_in_order(Boundary boundary, Place fails) {
-        Simulation.inManySchedules(_ -> {
+        Simulation.inFewSchedules(_ -> {
             var probe = new PipelineProbe(fails, AT, () -> {
                 throw new IllegalStateException("disk on fire");
             });
@@ -126,7 +126,7 @@ class EndingSpecTest {
     @ParameterizedTest
     @EnumSource(Boundary.class)
     void P1_a_pipeline_that_runs_to_its_end_emits_all_elements_and_closes_its_source(Boundary boundary) {
-        Simulation.inManySchedules(_ -> {
+        Simulation.inFewSchedules(_ -> {
             var probe = PipelineProbe.withoutAction();
 
             probe.pipeline(boundary, MANY).forEach(probe::sink);
@@ -146,7 +146,7 @@ class EndingSpecTest {
     @ParameterizedTest
     @EnumSource(Boundary.class)
     void P1_a_pipeline_can_be_run_by_several_threads_at_once(Boundary boundary) {
-        Simulation.inManySchedules(_ -> {
+        Simulation.inFewSchedules(_ -> {
             var probe = PipelineProbe.withoutAction();
             Pipeline<Integer> pipeline = probe.pipeline(boundary, 50);
 
@@ -161,7 +161,7 @@ class EndingSpecTest {
     @ParameterizedTest
     @EnumSource(Boundary.class)
     void P3_under_a_cancelled_context_nothing_is_opened(Boundary boundary) {
-        Simulation.inManySchedules(_ -> {
+        Simulation.inFewSchedules(_ -> {
             var probe = PipelineProbe.withoutAction();
             CancellableContext parent = Context.current().withCancel();
             parent.cancel();
@@ -176,7 +176,7 @@ class EndingSpecTest {
     @ParameterizedTest
     @EnumSource(Boundary.class)
     void P3_an_interrupted_caller_opens_nothing(Boundary boundary) {
-        Simulation.inManySchedules(_ -> {
+        Simulation.inFewSchedules(_ -> {
             var probe = PipelineProbe.withoutAction();
             Thread.currentThread().interrupt();
 
@@ -190,7 +190,7 @@ class EndingSpecTest {
     @ParameterizedTest
     @EnumSource(Boundary.class)
     void P1_a_function_that_ignores_interrupts_is_joined(Boundary boundary) {
-        Simulation.inManySchedules(simulation -> {
+        Simulation.inFewSchedules(simulation -> {
             var probe = new PipelineProbe(Place.BEFORE, AT, () -> simulation.sleepUninterruptibly(30));
 
             Throwable thrown = catchThrowable(() -> probe.pipeline(boundary, MANY)

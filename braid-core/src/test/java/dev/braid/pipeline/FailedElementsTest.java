@@ -95,7 +95,7 @@ class FailedElementsTest {
 
     @Test
     void a_failed_element_takes_no_turn_in_the_rate_of_a_later_stage() throws Exception {
-        FanOut twice = FanOut.limit(1).withRate(Rate.slidingWindow(2, Duration.ofDays(1))).withTimeout(Duration.ofSeconds(30));
+        FanOut twice = FanOut.limit(1).withRate(Rate.slidingWindow(2, Duration.ofDays(1))).withTimeout(Duration.ofHours(1));
 
         List<Integer> left = oneToThree().parallel(FanOut.limit(1), i -> rejectTwo(i)).parallel(twice, i -> i).dropFailed(_ -> {}).toList();
 

@@ -11,10 +11,12 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The limits on size in docs/pipelines.md, in a JVM that has not compiled anything yet: its stack frames are the largest. */
+@Tag("slow")
 class LongChainsTest {
 
     /** Chains of 1,000 stages and branches nested 500 deep. */

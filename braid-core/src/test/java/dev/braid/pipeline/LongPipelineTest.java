@@ -5,18 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.FanOut;
 import dev.braid.SmallJvm;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Many elements pass five stages, one of them parallel, in a JVM whose heap has room for six bytes per element. */
+@Tag("slow")
 class LongPipelineTest {
 
     /** Can be raised with {@code -Dbraid.pipeline.elements}. */
     private static final long ELEMENTS = Long.getLong("braid.pipeline.elements", 10_000_000);
 
     @Test
-    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void P8_memory_does_not_grow_with_the_number_of_elements() throws Exception {
         assertThat(SmallJvm.run(List.of("-XX:+ExitOnOutOfMemoryError"), LongPipelineTest.class, String.valueOf(ELEMENTS)))
                 .isEqualTo("sum of " + ELEMENTS / 2 + "\n");

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Pipelines as publishers: demand, the end, failures and cancels. {@link PublisherTckTest} checks the rules of Reactive Streams. */
+/** Pipelines as publishers: demand, the end, failures and cancels. {@link PublisherTck} checks the rules of Reactive Streams. */
 class PublisherTest {
 
     private final CountDownLatch started = new CountDownLatch(1);

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random chains of stages with short tasks, some of which fail or block. Every sink, whether it pulls elements or has them pushed to it,
  * receives the same elements as a loop over a list.
  */
+@Tag("slow")
 class ShortTasksInChainsTest {
 
     private static final int ELEMENTS = 10_000;

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A parallel stage with short tasks, of which one unexpectedly blocks, keeps its promises. */
+@Tag("slow")
 class ShortTasksTest {
 
     private static final int MANY = 20_000;
@@ -435,7 +437,7 @@ class ShortTasksTest {
         Pipeline.range(0, Long.MAX_VALUE)
                 .parallel(FanOut.limit(2), x -> {
                     if (x == 10 * MANY) {
-                        answered.set(flushed.await(5, TimeUnit.SECONDS));
+                        answered.set(flushed.await(5, TimeUnit.MINUTES));
                     }
                     return x;
                 })

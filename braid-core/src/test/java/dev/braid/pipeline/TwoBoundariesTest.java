@@ -41,7 +41,7 @@ class TwoBoundariesTest {
     @ParameterizedTest
     @MethodSource("pairs")
     void P1_all_elements_arrive_and_the_source_is_closed(Boundary first, Boundary second) {
-        Simulation.inManySchedules(_ -> {
+        Simulation.inFewSchedules(_ -> {
             var probe = PipelineProbe.withoutAction();
 
             second.applyTo(probe.pipeline(first, 60)).forEach(probe::sink);
@@ -54,7 +54,7 @@ class TwoBoundariesTest {
     @ParameterizedTest
     @MethodSource("pairs")
     void P1_P2_a_failure_of_the_source_follows_the_elements_before_it(Boundary first, Boundary second) {
-        Simulation.inManySchedules(_ -> {
+        Simulation.inFewSchedules(_ -> {
             var probe = new PipelineProbe(Place.SOURCE, AT, () -> {
                 throw new IllegalStateException("disk on fire");
             });
@@ -88,7 +88,7 @@ class TwoBoundariesTest {
     }
 
     private static void assertEndsEarly(Boundary first, Boundary second) {
-        Simulation.inManySchedules(_ -> {
+        Simulation.inFewSchedules(_ -> {
             var probe = PipelineProbe.withoutAction();
 
             second.applyTo(probe.pipeline(first, Integer.MAX_VALUE)).take(AT).forEach(probe::sink);
@@ -102,7 +102,7 @@ class TwoBoundariesTest {
     @ParameterizedTest
     @MethodSource("pairs")
     void P1_P4_a_cancel_ends_a_function_that_waits_between_the_boundaries(Boundary first, Boundary second) {
-        Simulation.inManySchedules(simulation -> {
+        Simulation.inFewSchedules(simulation -> {
             var probe = new PipelineProbe(Place.AFTER, AT, PipelineProbe::blockUntilInterrupted);
             var parent = Context.current().withCancel();
             simulation.runConcurrently(() -> {

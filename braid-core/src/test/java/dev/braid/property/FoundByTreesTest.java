@@ -26,9 +26,11 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Bugs that random trees have found, each with the smallest tree or program that shows it. */
+@Tag("slow")
 class FoundByTreesTest {
 
     /**

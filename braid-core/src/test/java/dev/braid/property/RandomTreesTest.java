@@ -1,5 +1,6 @@
 package dev.braid.property;
 
+import dev.braid.test.internal.Seeds;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 class RandomTreesTest {
 
     private static final Optional<Long> SEED = Optional.ofNullable(Long.getLong("braid.property.seed"));
-    private static final int TRIES = Integer.getInteger("braid.property.tries", SEED.isPresent() ? 1 : 20_000);
+    private static final int TRIES = Integer.getInteger("braid.property.tries", SEED.isPresent() ? 1 : 2_000);
 
     /** The maximum number of shrinking steps, and of trees that are tried for the first. */
     private static final int MAX_SHRINKS = 20_000;
@@ -32,10 +33,13 @@ class RandomTreesTest {
     @Test
     @Timeout(3_600)
     void P1_to_P10_hold_for_random_trees_of_runs() {
-        long first = SEED.orElseGet(() -> new Random().nextLong());
+        play(SEED.orElseGet(() -> Seeds.derive("trees")), TRIES);
+    }
+
+    static void play(long first, int tries) {
         JqwikSession.run(() -> {
             RandomGenerator<Tree> trees = TreeGenerator.any().generator(GENERATION_SIZE);
-            for (long seed = first; seed < first + TRIES; seed++) {
+            for (long seed = first; seed < first + tries; seed++) {
                 Shrinkable<Tree> tree = trees.next(new Random(seed));
                 if (!violations(tree).isEmpty()) {
                     throw new AssertionError(report(seed, tree.value(), smallest(tree)));

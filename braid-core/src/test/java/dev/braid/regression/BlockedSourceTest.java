@@ -8,6 +8,7 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
+import dev.braid.Simulation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Iterator;
@@ -109,33 +110,35 @@ class BlockedSourceTest {
 
     @Test
     void P5_a_source_that_swallows_its_interrupt_gets_another() {
-        var queue = new LinkedBlockingQueue<Integer>();
-        var swallowed = new AtomicInteger();
-        Iterator<Integer> stuck = new Iterator<>() {
-            @Override
-            public boolean hasNext() {
-                return true;
-            }
+        Simulation.inManySchedules(_ -> {
+            var queue = new LinkedBlockingQueue<Integer>();
+            var swallowed = new AtomicInteger();
+            Iterator<Integer> stuck = new Iterator<>() {
+                @Override
+                public boolean hasNext() {
+                    return true;
+                }
 
-            @Override
-            public Integer next() {
-                blocked.countDown();
-                while (true) {
-                    try {
-                        return queue.take();
-                    } catch (InterruptedException e) {
-                        if (swallowed.incrementAndGet() == 3) {
-                            throw new IllegalStateException("at last", e);
+                @Override
+                public Integer next() {
+                    blocked.countDown();
+                    while (true) {
+                        try {
+                            return queue.take();
+                        } catch (InterruptedException e) {
+                            if (swallowed.incrementAndGet() == 3) {
+                                throw new IllegalStateException("at last", e);
+                            }
                         }
                     }
                 }
-            }
-        };
+            };
 
-        Throwable thrown = catchThrowable(
-                () -> FanOut.limit(2).withTimeout(Duration.ofMillis(20)).withCleanUpTime(Duration.ofMillis(1)).forEach(stuck, task -> {}));
+            Throwable thrown = catchThrowable(
+                    () -> FanOut.limit(2).withTimeout(Duration.ofMillis(20)).withCleanUpTime(Duration.ofMillis(1)).forEach(stuck, task -> {}));
 
-        assertThat(thrown).isInstanceOf(DeadlineExceededException.class);
-        assertThat(swallowed).hasValue(3);
+            assertThat(thrown).isInstanceOf(DeadlineExceededException.class);
+            assertThat(swallowed).hasValue(3);
+        });
     }
 }

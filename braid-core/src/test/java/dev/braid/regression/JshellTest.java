@@ -6,12 +6,14 @@ import dev.braid.FanOut;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * People try the library in jshell, with its jar alone. It declares a variable for each result, so an annotation in a result's type that is
  * not on the class path was an error.
  */
+@Tag("slow")
 class JshellTest {
 
     private static final List<String> LINES = List.of(

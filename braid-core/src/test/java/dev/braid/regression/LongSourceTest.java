@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * invokeAll wants a list of all tasks, and errgroup's loop runs far ahead of its results: both run out of memory on a long source.
  * Braid takes no more unfinished elements than the limit allows or, if results are delivered in order, the window.
  */
+@Tag("slow")
 class LongSourceTest {
 
     private static final long N = 3_000_000;

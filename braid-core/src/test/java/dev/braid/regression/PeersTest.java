@@ -319,7 +319,7 @@ class PeersTest {
         readOneAndForget(started, cancelled);
         started.await();
 
-        for (int i = 0; i < 200 && cancelled.getCount() > 0; i++) {
+        for (int i = 0; i < 10_000 && cancelled.getCount() > 0; i++) {
             System.gc();
             if (cancelled.await(25, TimeUnit.MILLISECONDS)) {
                 break;

@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The thread that finds lost streams kept the class loader and the thread-locals of the first caller for ever. */
+@Tag("slow")
 class RedeploymentTest {
 
     private static final InheritableThreadLocal<Object> USER = new InheritableThreadLocal<>();

@@ -1,5 +1,6 @@
 package dev.braid.spec;
 
+import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofNanos;
 import static java.time.Duration.ofSeconds;
@@ -145,7 +146,7 @@ class CleanUpFailureSpecTest {
     }
 
     static Stream<FanOut> policiesWithNestedRuns() {
-        return Stream.of(FanOut.unlimited(), FanOut.unlimited().withHedge(ofSeconds(60)), FanOut.unlimited().withTaskTimeout(ofSeconds(60)));
+        return Stream.of(FanOut.unlimited(), FanOut.unlimited().withHedge(ofHours(1)), FanOut.unlimited().withTaskTimeout(ofHours(1)));
     }
 
     @ParameterizedTest
@@ -258,7 +259,7 @@ class CleanUpFailureSpecTest {
                     scope.cancel(new IOException("not needed"));
                 })),
                 new Call("executor", () -> cancelFutureOf(FanOut.unlimited())),
-                new Call("executor with a run for each task", () -> cancelFutureOf(FanOut.unlimited().withTaskTimeout(ofSeconds(60)))),
+                new Call("executor with a run for each task", () -> cancelFutureOf(FanOut.unlimited().withTaskTimeout(ofHours(1)))),
                 new Call("pipeline", () -> {
                     var waiting = new CountDownLatch(1);
                     Pipeline.of(1, 2)

@@ -23,13 +23,11 @@ import java.util.stream.Collector;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An attempt returns its permits when its outcome counts (P3), and before other code of the user's, which may need them (P4). */
-@Timeout(60)
 class PermitsSpecTest {
 
     private static final int CALLS = 200;

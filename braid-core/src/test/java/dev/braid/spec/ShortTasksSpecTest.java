@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.Context;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Threads claim short tasks in batches; the limit and cancellation still hold (P3, P8, P10). */
+@Tag("slow")
 class ShortTasksSpecTest {
 
     private static final int SHORT = 10_000;
@@ -82,14 +85,15 @@ class ShortTasksSpecTest {
             throws Exception {
         int limit = combination.limit();
         int meetings = 5;
-        var together = new CyclicBarrier(limit);
+        // One barrier for each meeting. With a shared one, a task that starts late would wait for tasks beyond the window of results.
+        List<CyclicBarrier> barriers = Stream.generate(() -> new CyclicBarrier(limit)).limit(meetings).toList();
         var running = new AtomicInteger();
         var most = new AtomicInteger();
 
         combination.run(SHORT + meetings * limit, task -> {
             most.accumulateAndGet(running.incrementAndGet(), Math::max);
             if (task >= SHORT) {
-                together.await();
+                barriers.get((task - SHORT) / limit).await();
             }
             running.decrementAndGet();
             return task;

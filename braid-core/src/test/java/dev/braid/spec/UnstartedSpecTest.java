@@ -27,13 +27,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** With {@code handlingUnstarted}, each task that a run has taken either begins before the cancel or reaches the action (P3). */
-@Timeout(60)
 class UnstartedSpecTest {
 
     private static final int TASKS = 100;

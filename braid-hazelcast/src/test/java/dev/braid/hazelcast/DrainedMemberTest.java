@@ -6,6 +6,8 @@ import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 import com.hazelcast.core.HazelcastInstance;
 import dev.braid.FanOut;
 import dev.braid.engine.TaskServer;
+import dev.braid.fixtures.members.FreeAddresses;
+import dev.braid.fixtures.members.MemberProcess;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

@@ -8,6 +8,8 @@ import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.engine.MemberProfile;
 import dev.braid.engine.RemoteFanOut;
+import dev.braid.fixtures.members.FreeAddresses;
+import dev.braid.fixtures.members.MemberProcess;
 import dev.braid.hazelcast.Tasks.Place;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,12 +26,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs tasks on members in processes of their own, from a client and from a member. */
+@Tag("slow")
 class HazelcastEngineTest {
 
     private static final String CLUSTER = "braid-" + ProcessHandle.current().pid();
@@ -117,7 +121,7 @@ class HazelcastEngineTest {
         var end = new CountDownLatch(1);
         try {
             for (int i = 0; i < ForkJoinPool.getCommonPoolParallelism(); i++) {
-                var _ = ForkJoinPool.commonPool().submit(() -> end.await(1, TimeUnit.MINUTES));
+                var _ = ForkJoinPool.commonPool().submit(() -> end.await(1, TimeUnit.HOURS));
             }
             assertThat(FanOut.unlimited().on(cluster).map(tasks(10), Tasks::place)).hasSize(10);
         } finally {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.EngineException;
 import dev.braid.FanOut;
+import dev.braid.fixtures.members.FreeAddresses;
+import dev.braid.fixtures.members.MemberProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,11 +15,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** A cluster that cannot run tasks. Its member lacks the classes of AssertJ. */
 @TestMethodOrder(OrderAnnotation.class) // the last test kills the member
+@Tag("slow")
 class LostClusterTest {
 
     private static final String NAME = "braid-" + ProcessHandle.current().pid();
@@ -54,7 +58,7 @@ class LostClusterTest {
 
     @Test @Order(1) void the_error_says_that_no_member_has_Braid() {
         String address = FreeAddresses.find(1).getFirst();
-        Predicate<String> isBraid = entry -> entry.contains("braid-core") || Path.of(entry).endsWith("classes");
+        Predicate<String> isBraid = entry -> entry.contains("braid-core") || Path.of(entry).equals(Path.of("target/classes").toAbsolutePath());
         try (MemberProcess _ = MemberProcess.start(NAME + "-plain", address, List.of(address), isBraid).awaitReady();
                 HazelcastEngine plain = HazelcastEngine.connectToCluster(NAME + "-plain", address)) {
             assertThatThrownBy(() -> FanOut.unlimited().on(plain).map(List.of(1), Tasks::place))

@@ -12,6 +12,7 @@ import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.Retry;
 import dev.braid.pipeline.Pipeline;
+import dev.braid.test.junit.InVirtualTime;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.baggage.Baggage;
 import io.opentelemetry.api.trace.Span;
@@ -394,6 +395,7 @@ class TracingTest {
     }
 
     @Test
+    @InVirtualTime
     void both_attempts_of_a_hedged_task_have_spans_and_the_loser_is_neutral() throws Exception {
         var second = new CountDownLatch(1);
 

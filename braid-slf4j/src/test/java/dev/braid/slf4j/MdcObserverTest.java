@@ -9,6 +9,7 @@ import dev.braid.Observer;
 import dev.braid.Outcome;
 import dev.braid.Retry;
 import dev.braid.pipeline.Pipeline;
+import dev.braid.test.junit.InVirtualTime;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -96,6 +97,7 @@ class MdcObserverTest {
     }
 
     @Test
+    @InVirtualTime
     void attempts_log_with_their_numbers() throws Exception {
         AtomicInteger attempts = new AtomicInteger();
         CRAWL.withRetry(Retry.times(2).on(IOException.class)).forEach(List.of(0), task -> {

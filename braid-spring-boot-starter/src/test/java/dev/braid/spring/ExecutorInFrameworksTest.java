@@ -33,7 +33,6 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.springframework.core.task.support.TaskExecutorAdapter;
 import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.KafkaMessageListenerContainer;
@@ -42,7 +41,6 @@ import org.springframework.kafka.mock.MockConsumerFactory;
 import org.springframework.kafka.support.TopicPartitionOffset;
 
 /** {@link FanOut#executor()} as the executor of a server, a client and a listener. */
-@Timeout(60)
 class ExecutorInFrameworksTest {
 
     /** Holds each request until as many are there as the limit allows. */

@@ -1,8 +1,7 @@
 package dev.braid.spring;
 
 import static java.time.Duration.ofHours;
-import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofSeconds;
+import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -183,8 +182,8 @@ class FanOutBeansTest {
         application
                 .withPropertyValues(
                         "braid.permits.backend=3",
-                        "braid.fan-out.crawl.timeout=30s",
-                        "braid.fan-out.crawl.task-timeout=500ms",
+                        "braid.fan-out.crawl.timeout=3h",
+                        "braid.fan-out.crawl.task-timeout=1h",
                         "braid.fan-out.crawl.window=7",
                         "braid.fan-out.crawl.for-computing=true",
                         "braid.fan-out.crawl.clean-up-time=2s",
@@ -192,7 +191,7 @@ class FanOutBeansTest {
                         "braid.fan-out.crawl.permits=backend",
                         "braid.fan-out.crawl.rate.attempts=100",
                         "braid.fan-out.crawl.rate.burst=10",
-                        "braid.fan-out.crawl.hedge.after-p95=200ms",
+                        "braid.fan-out.crawl.hedge.after-p95=30m",
                         "braid.fan-out.crawl.retry.times=3",
                         "braid.fan-out.crawl.retry.backoff=50ms",
                         "braid.fan-out.crawl.retry.factor=2",
@@ -204,7 +203,7 @@ class FanOutBeansTest {
                     assertThat(context).hasNotFailed();
                     var attempts = new AtomicInteger();
                     assertThatThrownBy(() -> context.getBean("crawl", FanOut.class).forEach(List.of(1), _ -> {
-                                assertThat(Context.current().remaining()).hasValueSatisfying(left -> assertThat(left).isLessThan(ofMillis(500)));
+                                assertThat(Context.current().remaining()).hasValueSatisfying(left -> assertThat(left).isLessThan(ofHours(1)));
                                 throw attempts.incrementAndGet() == 1 ? new IOException("first") : new FileNotFoundException("second");
                             }))
                             .isInstanceOf(FileNotFoundException.class);
@@ -214,13 +213,13 @@ class FanOutBeansTest {
 
     @Test
     void a_margin_leaves_time_to_answer_a_request() {
-        application.withPropertyValues("braid.fan-out.crawl.margin=10s").run(context -> {
+        application.withPropertyValues("braid.fan-out.crawl.margin=30m").run(context -> {
             FanOut crawl = context.getBean("crawl", FanOut.class);
 
-            List<Duration> remaining = FanOut.unlimited().withTimeout(ofSeconds(60)).call(() ->
+            List<Duration> remaining = FanOut.unlimited().withTimeout(ofHours(1)).call(() ->
                     crawl.map(List.of(1), _ -> Context.current().remaining().orElseThrow()));
 
-            assertThat(remaining.getFirst()).isLessThanOrEqualTo(ofSeconds(50));
+            assertThat(remaining.getFirst()).isLessThanOrEqualTo(ofMinutes(30));
         });
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringBootConfiguration;
@@ -31,6 +32,7 @@ import org.springframework.web.client.RestClient;
 @SpringBootTest(
         webEnvironment = WebEnvironment.RANDOM_PORT,
         properties = {"braid.fan-out.prices.limit=4", "braid.permits.backend=8", "management.tracing.sampling.probability=1.0"})
+@Tag("slow")
 class ObservedServiceTest {
 
     /** No bean: Spring Boot would give it each span once more, in a batch some seconds later. */

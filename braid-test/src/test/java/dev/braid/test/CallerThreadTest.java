@@ -10,6 +10,7 @@ import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.Hedge;
+import dev.braid.ManualHost;
 import dev.braid.Outcome;
 import dev.braid.Permits;
 import dev.braid.Rate;
@@ -19,6 +20,7 @@ import dev.braid.TaskFunction;
 import dev.braid.TaskRunnable;
 import dev.braid.TaskTimeoutException;
 import dev.braid.channel.Channel;
+import dev.braid.internal.host.Host;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.pipeline.Pipeline;
 import dev.braid.test.internal.CallerThreadHost;
@@ -35,14 +37,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs whose tasks run in the caller's thread. */
-@Timeout(60)
 class CallerThreadTest {
 
     private static final FanOut ALL = FanOut.unlimited().withName("all");
@@ -50,6 +50,22 @@ class CallerThreadTest {
     private final List<Integer> log = new ArrayList<>(); // not thread-safe: no other thread writes to it
 
     private Thread caller = Thread.currentThread();
+
+    private final ManualHost clock = new ManualHost();
+
+    /** As {@link #run}, with a clock that only {@link #waitPast} moves. */
+    private void runOnClock(TaskRunnable<InterruptedException> block) throws InterruptedException {
+        ScopedValue.where(Host.CURRENT, clock).call(() -> {
+            run(block);
+            return true;
+        });
+    }
+
+    /** Waits until the calling task is interrupted, while another thread advances the clock. */
+    private void waitPast(Duration time) throws InterruptedException {
+        Thread.startVirtualThread(() -> clock.advance(time));
+        new CountDownLatch(1).await();
+    }
 
     /** Runs {@code block}, and checks that the thread is as before afterwards. */
     private <X extends Exception> void run(TaskRunnable<X> block) throws X, InterruptedException {
@@ -165,9 +181,9 @@ class CallerThreadTest {
 
     @Test
     void P9_a_deadline_ends_the_running_task_and_prevents_the_next() {
-        assertThatThrownBy(() -> run(() -> ALL.withTimeout(ofMillis(20)).forEach(List.of(1, 2, 3), task -> {
+        assertThatThrownBy(() -> runOnClock(() -> ALL.withTimeout(ofMillis(20)).forEach(List.of(1, 2, 3), task -> {
                     inThisThread(task);
-                    new CountDownLatch(1).await();
+                    waitPast(ofMillis(20));
                 })))
                 .isInstanceOf(DeadlineExceededException.class);
 
@@ -177,10 +193,10 @@ class CallerThreadTest {
     @Test
     void a_time_out_ends_an_attempt_and_the_next_one_begins() throws InterruptedException {
         FanOut policy = ALL.withTaskTimeout(ofMillis(20)).withRetry(Retry.times(1).on(TaskTimeoutException.class));
-        run(() -> policy.forEach(List.of(1, 2), task -> {
+        runOnClock(() -> policy.forEach(List.of(1, 2), task -> {
             inThisThread(task);
             if (log.size() == 1) {
-                new CountDownLatch(1).await();
+                waitPast(ofMillis(20));
             }
         }));
 

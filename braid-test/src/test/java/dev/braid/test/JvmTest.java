@@ -9,9 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The kit in a new JVM: without JUnit, as a module, and without the option that it needs. */
+@Tag("slow")
 class JvmTest {
 
     private static final String OPEN = "--add-opens=java.base/java.lang=";

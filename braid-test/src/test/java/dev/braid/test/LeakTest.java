@@ -16,9 +16,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Leaks and deadlocks are reported, in virtual time and in real time. */
+@Tag("slow")
 class LeakTest {
 
     private static final FanOut POLICY = FanOut.limit(2).withName("strand");

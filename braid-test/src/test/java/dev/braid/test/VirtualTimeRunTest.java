@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Time-outs, clocks, exceptions and interrupts in virtual time. */
+@Tag("slow")
 class VirtualTimeRunTest {
 
     private static final FanOut UNLIMITED = FanOut.unlimited().withName("all");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -17,12 +18,12 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The progress of a program in a process of its own: in a terminal (tmux), and without one. */
-@Timeout(90)
+@Tag("slow")
 class ProgressTest {
 
     private static final int LINES = 180;
@@ -69,7 +70,7 @@ class ProgressTest {
     }
 
     private void startInTerminal() throws Exception {
-        assumeThat(Stream.of(System.getenv("PATH").split(":"))).as("tmux is installed").anyMatch(bin -> Files.isExecutable(Path.of(bin, "tmux")));
+        assumeThat(Stream.of(System.getenv("PATH").split(File.pathSeparator))).as("tmux is installed").anyMatch(bin -> Files.isExecutable(Path.of(bin, "tmux")));
         Path script = Files.writeString(
                 folder.resolve("script"), "trap : INT; unset CI; '" + String.join("' '", program()) + "'; echo ended; exec sleep 100\n");
         tmux("-f", "/dev/null", "new-session", "-d", "-x", "100", "-y", "20", "sh", script.toString());
@@ -79,7 +80,7 @@ class ProgressTest {
     /** Returns the screen with all that has scrolled out of it. */
     private String awaitScreen(Predicate<String> isWanted) throws Exception {
         String screen = "";
-        for (int tries = 0; tries < 2_000 && !isWanted.test(screen); tries++) {
+        for (int tries = 0; tries < 15_000 && !isWanted.test(screen); tries++) {
             Thread.sleep(POLL);
             screen = tmux("capture-pane", "-p", "-S", "-");
         }

@@ -3,6 +3,7 @@ package dev.braid.pipeline.random;
 import dev.braid.pipeline.random.Graph.Stage;
 import dev.braid.pipeline.random.Scenario.Cancellation;
 import dev.braid.pipeline.random.Scenario.Sink;
+import dev.braid.test.internal.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ class RandomPipelinesTest {
     @Test
     @Timeout(3_600)
     void P1_to_P10_hold_for_random_pipelines_which_give_what_they_have_to() {
-        long first = SEED.orElse(1L);
+        long first = SEED.orElseGet(() -> Seeds.derive("pipelines"));
         for (long seed = first; seed < first + TRIES; seed++) {
             Scenario scenario = ScenarioGenerator.of(seed);
             List<String> violations = ScenarioRunner.violations(scenario);

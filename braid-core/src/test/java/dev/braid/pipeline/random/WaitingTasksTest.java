@@ -13,12 +13,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs random pipelines whose parallel tasks wait for one another and for the sink, as far as limit, window and order allow that. None may
  * hang, whatever the order of threads. Virtual time finds a hang at once: no thread can run, and no timer is left.
  */
+@Tag("slow")
 class WaitingTasksTest {
 
     private static final int PIPELINES = 300;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpServer;
-import dev.braid.opentelemetry.receiver.OtlpReceiver;
-import dev.braid.opentelemetry.receiver.Values;
+import dev.braid.fixtures.otlp.OtlpReceiver;
+import dev.braid.fixtures.otlp.Values;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs {@link TracedProgram} with the SDK and with the Java agent, and tests the trace that it exports by OTLP. */
+@Tag("slow")
 class TracedProgramTest {
 
     /** The implementation of OpenTelemetry in the program. */

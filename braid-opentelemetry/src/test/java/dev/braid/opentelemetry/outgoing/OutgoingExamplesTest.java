@@ -3,6 +3,7 @@ package dev.braid.opentelemetry.outgoing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.braid.test.junit.InVirtualTime;
 import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -59,6 +60,7 @@ class OutgoingExamplesTest {
     }
 
     @Test
+    @InVirtualTime
     void names_are_looked_up() throws Exception {
         JdbcDataSource database = new JdbcDataSource();
         database.setUrl("jdbc:h2:mem:names");

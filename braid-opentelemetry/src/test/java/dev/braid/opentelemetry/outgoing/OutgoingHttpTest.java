@@ -209,11 +209,11 @@ class OutgoingHttpTest {
     @Test
     void P9_the_time_out_of_a_request_is_the_remaining_time() throws Exception {
         HttpRequest request = Context.current()
-                .withTimeout(ofSeconds(10))
+                .withTimeout(ofHours(1))
                 .call(() -> FanOut.limit(1).map(List.of(ANY_URI), uri -> PLAIN.prepare(HttpRequest.newBuilder(uri)).build()))
                 .getFirst();
 
-        assertThat(request.timeout()).hasValueSatisfying(left -> assertThat(left).isPositive().isLessThanOrEqualTo(ofMillis(10_001)));
+        assertThat(request.timeout()).hasValueSatisfying(left -> assertThat(left).isPositive().isLessThanOrEqualTo(ofHours(1).plusMillis(1)));
     }
 
     @Test

@@ -31,7 +31,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,7 +50,6 @@ import reactor.core.publisher.Mono;
 
 /** Spring's HTTP clients end with the context of the calling code, outside of tasks too. */
 @SpringBootTest(webEnvironment = WebEnvironment.NONE, properties = "spring.http.clients.imperative.factory=jdk")
-@Timeout(60)
 class HttpClientsTest {
 
     /** An HTTP interface. */

@@ -16,7 +16,6 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
@@ -34,7 +33,6 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /** Calls in an application with WebFlux. */
-@Timeout(60)
 @ExtendWith(OutputCaptureExtension.class)
 class WebFluxTest {
 
@@ -125,7 +123,7 @@ class WebFluxTest {
             ASKED.await();
         }
         INTERRUPTED.await();
-        await().until(() -> FanOut.running().isEmpty());
+        await().forever().until(() -> FanOut.running().isEmpty());
 
         assertThat(output).doesNotContain("called on the event loop", "ERROR");
     }

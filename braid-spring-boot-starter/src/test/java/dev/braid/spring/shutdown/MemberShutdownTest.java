@@ -16,7 +16,10 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -28,6 +31,7 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 
 /** The end of an application that is a member of a cluster. Hazelcast's own shutdown hook used to end its tasks before the drain. */
+@Tag("slow")
 class MemberShutdownTest {
 
     private static final String HOOK = "hazelcast.shutdownhook.enabled";
@@ -88,6 +92,7 @@ class MemberShutdownTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
     void SIGTERM_lets_the_tasks_of_a_replica_end() throws Exception {
         Process replica = new ProcessBuilder(
                         System.getProperty("java.home") + "/bin/java", "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",

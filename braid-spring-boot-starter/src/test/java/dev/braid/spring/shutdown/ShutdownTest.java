@@ -123,10 +123,10 @@ class ShutdownTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"braid.shutdown.time-to-cancel=29900ms", "braid.shutdown.time-to-cancel=1h", "server.shutdown=immediate"})
+    @ValueSource(strings = {"braid.shutdown.time-to-cancel=3599900ms", "braid.shutdown.time-to-cancel=2h", "server.shutdown=immediate"})
     void P1_tasks_are_cancelled_and_joined_before_beans_are_destroyed(String property) throws Exception {
         Controller controller = new Controller();
-        try (TestServer server = TestServer.start(controller, "spring.lifecycle.timeout-per-shutdown-phase=30s", property)) {
+        try (TestServer server = TestServer.start(controller, "spring.lifecycle.timeout-per-shutdown-phase=1h", property)) {
             FanOut policy = server.application().getBean(FanOut.class);
             var _ = start(() -> server.get("/work"));
             var job = start(() -> controller.work(policy));
@@ -162,7 +162,7 @@ class ShutdownTest {
         server.close();
 
         assertThat(job.isDone()).isFalse();
-        await().untilAsserted(() -> assertThat(output).contains("have not ended since the shutdown", "stubborn/0", "ShutdownTest"));
+        await().forever().untilAsserted(() -> assertThat(output).contains("have not ended since the shutdown", "stubborn/0", "ShutdownTest"));
         release.countDown();
         assertThatThrownBy(job::get).hasCauseInstanceOf(CancelledException.class);
     }

@@ -34,7 +34,7 @@ class RequestDeadlineTest {
                 "braid.web.timeout=1h",
                 "braid.web.timeout-header=X-Timeout",
                 "braid.web.path-timeouts.[/export/**]=0",
-                "braid.web.path-timeouts.[/export/small]=9s");
+                "braid.web.path-timeouts.[/export/small]=20m");
     }
 
     @AfterAll
@@ -68,7 +68,7 @@ class RequestDeadlineTest {
         private static String text() {
             return Context.current()
                     .remaining()
-                    .map(time -> time.compareTo(Duration.ofMinutes(1)) > 0 ? "long" : "short")
+                    .map(time -> time.compareTo(Duration.ofMinutes(30)) > 0 ? "long" : "short")
                     .orElse("none");
         }
 
@@ -102,8 +102,8 @@ class RequestDeadlineTest {
     @ValueSource(strings = {"/remaining", "/callable", "/task", "/body"})
     void a_request_has_the_deadline_of_the_property_or_an_earlier_one_of_its_header(String path) throws Exception {
         assertThat(server.get(path).body()).isEqualTo("long");
-        assertThat(server.get(path, "X-Timeout", "9000").body()).isEqualTo("short");
-        assertThat(server.get(path, "X-Timeout", "9s").body()).isEqualTo("short");
+        assertThat(server.get(path, "X-Timeout", "1200000").body()).isEqualTo("short");
+        assertThat(server.get(path, "X-Timeout", "20m").body()).isEqualTo("short");
         assertThat(server.get(path, "X-Timeout", "100d").body()).isEqualTo("long");
     }
 
@@ -111,7 +111,7 @@ class RequestDeadlineTest {
     void the_most_specific_path_decides() throws Exception {
         assertThat(server.get("/export/all").body()).isEqualTo("none");
         assertThat(server.get("/export/small").body()).isEqualTo("short");
-        assertThat(server.get("/export/all", "X-Timeout", "9s").body()).isEqualTo("short");
+        assertThat(server.get("/export/all", "X-Timeout", "20m").body()).isEqualTo("short");
     }
 
     @Test

@@ -46,12 +46,12 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** People look at runs, in a real browser. Skipped without Node or a browser. */
-@Timeout(300)
+@Tag("slow")
 class BrowserTest {
 
     private static final FanOut CRAWL = FanOut.limit(8).withName("crawl");

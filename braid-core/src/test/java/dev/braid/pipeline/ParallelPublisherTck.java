@@ -1,0 +1,30 @@
+package dev.braid.pipeline;
+
+import dev.braid.FanOut;
+import java.util.concurrent.Flow;
+import org.reactivestreams.tck.flow.FlowPublisherVerification;
+import org.testng.annotations.Test;
+
+/** The publisher rules of Reactive Streams, for a pipeline with threads of its own upstream. */
+@Test
+public class ParallelPublisherTck extends FlowPublisherVerification<Long> {
+
+    public ParallelPublisherTck() {
+        super(Subscribers.tckEnvironment(), 2_000);
+    }
+
+    @Override
+    public Flow.Publisher<Long> createFlowPublisher(long elements) {
+        return Pipeline.range(0, elements).parallel(FanOut.limit(2), i -> i).buffer(4).publisher();
+    }
+
+    @Override
+    public Flow.Publisher<Long> createFailedFlowPublisher() {
+        return Subscribers.failedPublisher();
+    }
+
+    @Override
+    public void required_spec313_cancelMustMakeThePublisherEventuallyDropAllReferencesToTheSubscriber() throws Throwable {
+        Subscribers.checkDroppedReference(super::required_spec313_cancelMustMakeThePublisherEventuallyDropAllReferencesToTheSubscriber);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.braid.pipeline;
+
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Flow;
+import org.reactivestreams.tck.flow.IdentityFlowProcessorVerification;
+import org.testng.annotations.AfterClass;
+import org.testng.annotations.Test;
+
+/** The processor rules of Reactive Streams. */
+@Test
+public class ProcessorTck extends IdentityFlowProcessorVerification<Integer> {
+
+    private final ExecutorService publishers = Executors.newVirtualThreadPerTaskExecutor();
+
+    public ProcessorTck() {
+        super(Subscribers.tckEnvironment(), 2_000);
+    }
+
+    @AfterClass
+    public void closePublishers() {
+        publishers.close();
+    }
+
+    @Override
+    protected Flow.Processor<Integer, Integer> createIdentityFlowProcessor(int bufferSize) {
+        return Pipeline.processor(elements -> elements.map(element -> element));
+    }
+
+    @Override
+    protected Flow.Publisher<Integer> createFailedFlowPublisher() {
+        return Subscribers.failedPublisher();
+    }
+
+    @Override
+    public long maxSupportedSubscribers() {
+        return 1; // the elements are gone when a second one subscribes
+    }
+
+    @Override
+    public ExecutorService publisherExecutorService() {
+        return publishers;
+    }
+
+    @Override
+    public Integer createElement(int element) {
+        return element;
+    }
+
+    @Override
+    public void required_spec313_cancelMustMakeThePublisherEventuallyDropAllReferencesToTheSubscriber() throws Throwable {
+        Subscribers.checkDroppedReference(super::required_spec313_cancelMustMakeThePublisherEventuallyDropAllReferencesToTheSubscriber);
+    }
+}

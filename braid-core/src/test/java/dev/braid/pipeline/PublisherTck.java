@@ -1,0 +1,29 @@
+package dev.braid.pipeline;
+
+import java.util.concurrent.Flow;
+import org.reactivestreams.tck.flow.FlowPublisherVerification;
+import org.testng.annotations.Test;
+
+/** The publisher rules of Reactive Streams. */
+@Test
+public class PublisherTck extends FlowPublisherVerification<Long> {
+
+    public PublisherTck() {
+        super(Subscribers.tckEnvironment(), 2_000);
+    }
+
+    @Override
+    public Flow.Publisher<Long> createFlowPublisher(long elements) {
+        return Pipeline.range(0, elements).map(i -> i).publisher();
+    }
+
+    @Override
+    public Flow.Publisher<Long> createFailedFlowPublisher() {
+        return Subscribers.failedPublisher();
+    }
+
+    @Override
+    public void required_spec313_cancelMustMakeThePublisherEventuallyDropAllReferencesToTheSubscriber() throws Throwable {
+        Subscribers.checkDroppedReference(super::required_spec313_cancelMustMakeThePublisherEventuallyDropAllReferencesToTheSubscriber);
+    }
+}

@@ -1,0 +1,24 @@
+package dev.braid.pipeline;
+
+import java.util.concurrent.Flow;
+import org.reactivestreams.tck.flow.FlowSubscriberBlackboxVerification;
+import org.testng.annotations.Test;
+
+/** The subscriber rules of Reactive Streams that can be checked from outside. */
+@Test
+public class SubscriberBlackboxTck extends FlowSubscriberBlackboxVerification<Integer> {
+
+    public SubscriberBlackboxTck() {
+        super(Subscribers.tckEnvironment());
+    }
+
+    @Override
+    public Integer createElement(int element) {
+        return element;
+    }
+
+    @Override
+    public Flow.Subscriber<Integer> createFlowSubscriber() {
+        return Subscribers.<Integer>subscribePipeline().subscriber();
+    }
+}

@@ -1,0 +1,68 @@
+package dev.braid.pipeline;
+
+import java.util.concurrent.Flow;
+import org.reactivestreams.tck.SubscriberWhiteboxVerification.SubscriberPuppet;
+import org.reactivestreams.tck.SubscriberWhiteboxVerification.WhiteboxSubscriberProbe;
+import org.reactivestreams.tck.flow.FlowSubscriberWhiteboxVerification;
+import org.testng.annotations.Test;
+
+/** The subscriber rules of Reactive Streams that need a look inside. */
+@Test
+public class SubscriberWhiteboxTck extends FlowSubscriberWhiteboxVerification<Integer> {
+
+    public SubscriberWhiteboxTck() {
+        super(Subscribers.tckEnvironment());
+    }
+
+    @Override
+    public Integer createElement(int element) {
+        return element;
+    }
+
+    @Override
+    protected Flow.Subscriber<Integer> createFlowSubscriber(WhiteboxSubscriberProbe<Integer> probe) {
+        Subscribers.SubscribedPipeline<Integer> pipeline = Subscribers.subscribePipeline();
+        return new ProbedSubscriber(pipeline.subscriber(), pipeline.thread(), probe);
+    }
+
+    /** Reports the signals of a subscriber to the probe. */
+    private record ProbedSubscriber(
+            Flow.Subscriber<Integer> subscriber, Thread thread, WhiteboxSubscriberProbe<Integer> probe)
+            implements Flow.Subscriber<Integer> {
+
+        @Override
+        public void onSubscribe(Flow.Subscription subscription) {
+            subscriber.onSubscribe(subscription);
+            probe.registerOnSubscribe(new SubscriberPuppet() {
+
+                @Override
+                public void triggerRequest(long elements) {
+                    // the subscriber has already requested more than this
+                }
+
+                @Override
+                public void signalCancel() {
+                    thread.interrupt();
+                }
+            });
+        }
+
+        @Override
+        public void onNext(Integer element) {
+            subscriber.onNext(element);
+            probe.registerOnNext(element);
+        }
+
+        @Override
+        public void onError(Throwable thrown) {
+            subscriber.onError(thrown);
+            probe.registerOnError(thrown);
+        }
+
+        @Override
+        public void onComplete() {
+            subscriber.onComplete();
+            probe.registerOnComplete();
+        }
+    }
+}

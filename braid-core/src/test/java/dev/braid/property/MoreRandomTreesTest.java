@@ -1,0 +1,15 @@
+package dev.braid.property;
+
+import dev.braid.test.internal.Seeds;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Plays more trees than {@link RandomTreesTest} has time for. That class replays a seed that fails here. */
+@Tag("slow")
+class MoreRandomTreesTest {
+
+    @Test
+    void P1_to_P10_hold_for_many_more_random_trees() {
+        RandomTreesTest.play(Seeds.derive("more trees"), 18_000);
+    }
+}

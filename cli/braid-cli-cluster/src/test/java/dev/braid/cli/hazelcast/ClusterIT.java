@@ -1,0 +1,190 @@
+package dev.braid.cli.hazelcast;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.FanOut;
+import dev.braid.engine.RemoteFunction;
+import dev.braid.fixtures.members.FreeAddresses;
+import dev.braid.fixtures.shell.Shell;
+import dev.braid.fixtures.shell.Shell.Result;
+import dev.braid.hazelcast.HazelcastEngine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code braid run --cluster} with real members, one of which is drained, and one killed. */
+@Tag("slow")
+class ClusterIT {
+
+    /** Reports the process id of its member, waits for the file {@code go}, and prints the line. */
+    private static final String HOLD = "sh -c 'echo $PPID >>begun-$0; until [ -e go-$0 ]; do sleep 0.02; done; echo $1' ";
+
+    @TempDir
+    private static Path folder = Path.of("");
+
+    private static final List<MemberProcess> MEMBERS = new ArrayList<>();
+
+    @BeforeAll static void startMembers() throws Exception {
+        List<String> addresses = FreeAddresses.find(4);
+        String[] offers = {"--tags", "ssd, eu", "--resources", "gpu=2", "--classpath", MemberProcess.testClasses()};
+        for (String address : addresses) {
+            MEMBERS.add(MemberProcess.start(folder, address, addresses, MEMBERS.size() == 1 ? offers : new String[0]));
+        }
+        for (MemberProcess member : MEMBERS) {
+            member.awaitPrinted("ready at " + member.address() + ", with 1 slot");
+        }
+        while (run("braid members $member").out().lines().count() < MEMBERS.size()) {
+            TimeUnit.MILLISECONDS.sleep(100); // the others may hear of the last one later
+        }
+    }
+
+    @AfterAll static void stopMembers() throws InterruptedException {
+        for (MemberProcess member : MEMBERS) {
+            member.kill();
+        }
+    }
+
+    private static Result run(String script) throws IOException, InterruptedException {
+        return new Shell(folder).run(Map.of("member", MEMBERS.getFirst().address()), script);
+    }
+
+    @Test void outputs_are_the_same_as_without_a_cluster() throws Exception {
+        String files = "find '" + Path.of("../..").toRealPath() + "' -name 'pom.xml' -not -path '*/target/*' | sort | ";
+
+        Result result = run(files + "braid run --cluster $member md5sum {}");
+
+        assertThat(result).isEqualTo(run(files + "braid run md5sum {}"));
+        assertThat(result.out().lines()).hasSizeGreaterThan(10);
+    }
+
+    @Test void the_first_failure_stops_the_rest() throws Exception {
+        Result result = run("seq 50 | braid run --cluster $member sh -c '[ $1 = 2 ] && echo no >&2 && exit 7; [ $1 = 1 ] || exec sleep 8640$0' 7 {}");
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.err()).startsWith("no\nbraid run: line 2 (\"2\"): exit status 7").contains("stopped at the first failure");
+        assertThat(ProcessHandle.allProcesses().flatMap(process -> process.info().commandLine().stream())).noneMatch(line -> line.contains("sleep 86407"));
+    }
+
+    @Test void large_outputs_arrive_whole() throws Exception {
+        String command = "sh -c 'seq $1; seq $1 | tac >&2' _ ::: 300000 2 400000";
+
+        assertThat(run("braid run --cluster $member " + command + " 2>err | md5sum; md5sum <err"))
+                .isEqualTo(run("braid run " + command + " 2>err | md5sum; md5sum <err"));
+    }
+
+    @Test void a_report_names_the_members_that_ran_the_lines() throws Exception {
+        run("braid run --cluster $member --report members.html true ::: 1 2 3");
+
+        assertThat(Files.readString(folder.resolve("members.html"))).containsPattern("\"member\":\"127\\.0\\.0\\.1:\\d+\"");
+    }
+
+    @Test void a_line_that_takes_too_long_is_ended_at_its_member() throws Exception {
+        // The timeout takes real time, and may pass before the member has started the job. So it grows until the job gets that far.
+        Result result;
+        int seconds = 1;
+        do {
+            result = run("braid run --cluster $member --task-timeout " + seconds + " sh -c 'echo before; touch printed; exec sleep 86408' ::: a");
+            assertThat(result.err()).startsWith("braid run: line 1 (\"a\"): timed out");
+            assertThat(ProcessHandle.allProcesses().flatMap(process -> process.info().commandLine().stream())).noneMatch(line -> line.contains("sleep 86408"));
+            seconds *= 2;
+        } while (Files.notExists(folder.resolve("printed")));
+
+        assertThat(result.out()).isEqualTo("before\n");
+    }
+
+    @Test void a_member_that_is_terminated_ends_its_lines_first() throws Exception {
+        MemberProcess member = MEMBERS.get(2);
+        CompletableFuture<Result> run = holdLines("drain", member);
+
+        member.process().toHandle().destroy();
+        member.awaitPrinted("stopping when 1 process has ended");
+        Files.createFile(folder.resolve("go-drain"));
+
+        assertThat(run.join()).isEqualTo(new Result(0, "1\n2\n3\n4\n5\n6\n", ""));
+        assertThat(Files.readAllLines(folder.resolve("begun-drain"))).hasSize(6);
+        assertThat(member.process().waitFor()).isZero();
+    }
+
+    @Test void lines_of_a_killed_member_run_elsewhere() throws Exception {
+        MemberProcess member = MEMBERS.get(3);
+        CompletableFuture<Result> run = holdLines("kill", member);
+
+        member.kill();
+        Files.createFile(folder.resolve("go-kill"));
+
+        assertThat(run.join().out()).isEqualTo("1\n2\n3\n4\n5\n6\n");
+        assertThat(run.join().err()).contains("braid run: lost the member " + member.address());
+    }
+
+    /** Begins a run of six lines that wait, and returns when {@code member} has one of them. */
+    private static CompletableFuture<Result> holdLines(String name, MemberProcess member) throws Exception {
+        CompletableFuture<Result> run = CompletableFuture.supplyAsync(() -> {
+            try {
+                return run("seq 6 | braid run --cluster $member " + HOLD + name);
+            } catch (IOException | InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        }, Thread::startVirtualThread); // the common pool may have one thread, which Process.onExit needs
+        Path begun = folder.resolve("begun-" + name);
+        while (!Files.exists(begun) || !Files.readAllLines(begun).contains(String.valueOf(member.process().pid()))) {
+            assertThat(run).isNotDone();
+            TimeUnit.MILLISECONDS.sleep(10);
+        }
+        return run;
+    }
+
+    @Test void members_are_listed_with_slots_and_version() throws Exception {
+        Result result = run("braid members $member");
+
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out()).containsPattern(MEMBERS.get(0).address() + "\t1 slot\tbraid \\d\\S+\n");
+        assertThat(result.out()).containsPattern(MEMBERS.get(1).address() + "\t1 slot\tbraid \\d\\S+\ttags eu,ssd\n");
+    }
+
+    @Test void lines_with_a_member_tag_run_only_at_members_that_have_it() throws Exception {
+        assertThat(run("seq 8 | braid run --cluster $member --member-tag ssd sh -c 'echo $PPID' | sort -u").out())
+                .isEqualTo(MEMBERS.get(1).process().pid() + "\n");
+        assertThat(run("braid run --cluster $member --member-tag hdd echo ::: a")).isEqualTo(new Result(1, "",
+                "braid run: --member-tag hdd: no member has this tag; braid members lists their tags, and braid member --tags sets them\n"));
+    }
+
+    /** Returns the process id of its member. */
+    private record MemberPid() implements RemoteFunction<Integer, Long, RuntimeException> {
+
+        @Override
+        public Long apply(Integer task) {
+            return ProcessHandle.current().pid();
+        }
+    }
+
+    @Test void tasks_of_the_library_get_the_resources_of_a_member() throws Exception {
+        try (HazelcastEngine cluster = HazelcastEngine.connect(MEMBERS.getFirst().address())) {
+            List<Long> members = FanOut.unlimited().on(cluster).withResource("gpu", 2).map(List.of(1, 2, 3), new MemberPid());
+
+            assertThat(members).containsExactlyElementsOf(Collections.nCopies(3, MEMBERS.get(1).process().pid()));
+        }
+    }
+
+    @Test void a_wrong_list_of_tags_or_resources_is_named() throws Exception {
+        assertThat(run("braid member --tags eu,,ssd").err()).contains("--tags eu,,ssd: not a list of names, with commas between them");
+        assertThat(run("braid member --resources gpu=0").err()).contains("--resources gpu=0: not a list of names with whole numbers from 1 on");
+    }
+
+    @Test void a_port_where_nobody_listens_is_named() throws Exception {
+        String address = FreeAddresses.find(1).getFirst();
+
+        assertThat(run("braid run --cluster " + address + " echo ::: a")).isEqualTo(new Result(1, "",
+                "braid run: no member can be reached at " + address + ": connection refused; check the address, or start a member there with braid member\n"));
+    }
+}

@@ -1,0 +1,104 @@
+package dev.braid.cli.otlp;
+
+import io.opentelemetry.sdk.common.CompletableResultCode;
+import java.net.ConnectException;
+import java.net.http.HttpTimeoutException;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/** Counts created and delivered spans or log records. The difference was lost by the limits of the SDK or on the network. */
+final class DeliveryCounter {
+
+    /** The result of the last flush. */
+    enum FlushResult {
+        /** The SDK tried to send everything. */
+        COMPLETE,
+        /** The flush took too long. */
+        TIMED_OUT,
+        /** A signal ended the flush. */
+        INTERRUPTED
+    }
+
+    private final String items;
+    private final int flushSeconds;
+    private final AtomicLong created = new AtomicLong();
+    private final AtomicLong received = new AtomicLong();
+
+    /** The address of the receiver; written when the exporter is configured. */
+    private volatile String endpoint = "";
+
+    /** The last exception of the exporter; written by the exporting thread. */
+    private final AtomicReference<@Nullable Throwable> lastException = new AtomicReference<>();
+
+    /** The reason of the last failure in the words of the SDK's log; written by the exporting thread. */
+    private volatile String loggedReason = "";
+
+    /** Whether any export has failed; set by the exporting thread. */
+    private volatile boolean hasFailed;
+
+    /** @param items the name of the counted items, in the plural */
+    DeliveryCounter(String items, int flushSeconds) {
+        this.items = items;
+        this.flushSeconds = flushSeconds;
+    }
+
+    void setEndpoint(String address) {
+        endpoint = address;
+    }
+
+    void countCreated() {
+        created.incrementAndGet();
+    }
+
+    /** Counts the items of one export when it succeeds. */
+    CompletableResultCode countExport(int count, CompletableResultCode result) {
+        return result.whenComplete(() -> {
+            if (result.isSuccess()) {
+                received.addAndGet(count);
+            } else {
+                lastException.set(result.getFailureThrowable());
+                hasFailed = true;
+            }
+        });
+    }
+
+    /** Returns a message about items that were not delivered; empty if all were. */
+    Optional<String> describeLoss(FlushResult flush) {
+        long all = created.get();
+        long missing = all - received.get();
+        return missing <= 0 ? Optional.empty() : Optional.of(String.format(
+                Locale.ROOT, "%,d of %,d %s were not delivered to %s: %s", missing, all, items, endpoint, reason(flush)));
+    }
+
+    /** Sets the reason that the SDK has logged. */
+    void setLoggedReason(String reason) {
+        loggedReason = reason;
+    }
+
+    private String reason(FlushResult flush) {
+        Throwable failure = lastException.get();
+        for (Throwable t = failure; t != null; t = t.getCause()) {
+            if (t instanceof ConnectException) {
+                return "no connection";
+            }
+            if (t instanceof HttpTimeoutException) {
+                return "no answer";
+            }
+            if (t instanceof SSLException && t.getMessage() != null) {
+                return t.getMessage();
+            }
+        }
+        if (!loggedReason.isEmpty() || failure != null) {
+            return !loggedReason.isEmpty() ? loggedReason : String.valueOf(failure);
+        }
+        return switch (flush) {
+            case COMPLETE -> hasFailed ? "the reason is unknown" : "the queue was full";
+            case TIMED_OUT -> "no success within " + flushSeconds + " s";
+            case INTERRUPTED -> "interrupted";
+        };
+    }
+}

@@ -1,0 +1,68 @@
+package dev.braid.cli.otlp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.cli.otlp.DeliveryCounter.FlushResult;
+import io.opentelemetry.sdk.common.CompletableResultCode;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.http.HttpTimeoutException;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Messages about data that was not delivered. */
+class DeliveryCounterTest {
+
+    private final DeliveryCounter spans = new DeliveryCounter("spans", 5);
+
+    @Test
+    void there_is_no_message_if_all_was_delivered() {
+        spans.countCreated();
+        spans.countExport(1, CompletableResultCode.ofSuccess());
+
+        assertThat(spans.describeLoss(FlushResult.INTERRUPTED)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"COMPLETE, the queue was full", "TIMED_OUT, no success within 5 s", "INTERRUPTED, interrupted"})
+    void without_a_failure_the_flush_result_is_the_reason(FlushResult flush, String why) {
+        createTwoAndExportOne(CompletableResultCode.ofSuccess());
+
+        assertThat(spans.describeLoss(flush)).contains("1 of 2 spans were not delivered to http://x/v1/traces: " + why);
+    }
+
+    static Stream<Arguments> failures() {
+        return Stream.of(
+                Arguments.of(new IOException(new ConnectException()), "no connection"),
+                Arguments.of(new HttpTimeoutException("request timed out"), "no answer"),
+                Arguments.of(new IOException(new SSLHandshakeException("PKIX path building failed")), "PKIX path building failed"),
+                Arguments.of(new IOException("odd"), "java.io.IOException: odd"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failures")
+    void a_failure_is_the_reason(Throwable failure, String why) {
+        createTwoAndExportOne(CompletableResultCode.ofExceptionalFailure(failure));
+
+        assertThat(spans.describeLoss(FlushResult.COMPLETE)).contains("2 of 2 spans were not delivered to http://x/v1/traces: " + why);
+    }
+
+    @Test
+    void a_failure_without_a_reason_is_not_mistaken_for_a_full_queue() {
+        createTwoAndExportOne(CompletableResultCode.ofFailure());
+
+        assertThat(spans.describeLoss(FlushResult.COMPLETE).orElseThrow()).endsWith(": the reason is unknown");
+    }
+
+    private void createTwoAndExportOne(CompletableResultCode result) {
+        spans.setEndpoint("http://x/v1/traces");
+        spans.countCreated();
+        spans.countCreated();
+        spans.countExport(1, result);
+    }
+}

@@ -1,0 +1,120 @@
+# Part of the launcher ../../../../braid in a checkout: finds a JDK, and builds the command on first use or when a source has changed.
+# Sets `java`, `modules`, `trace`, `cluster`, `cache`, `cluster_cache` and `cache_size`.
+
+least=25
+app=$home/cli/braid-cli/target/app
+built=$home/cli/braid-cli/target/app.built
+trace=$home/cli/braid-cli-otlp/target/lib
+cluster=$home/cli/braid-cli-cluster/target/lib
+modules=(-p "$app")
+
+# Sets `major` to the version of the JDK in $1 and `runtime` to its build, read without starting it; 0 if there is none.
+version_of() {
+  major=0
+  runtime=
+  [ -x "$1/bin/java" ] && [ -r "$1/release" ] || return
+  local line
+  while IFS= read -r line; do
+    if [[ $line =~ ^JAVA_RUNTIME_VERSION=\"?([^\"]*) ]]; then runtime=${BASH_REMATCH[1]}; fi
+    if [[ $line =~ ^JAVA_VERSION=\"?([0-9]+) ]]; then major=${BASH_REMATCH[1]}; fi
+  done <"$1/release"
+}
+
+# Sets `jdk` to a JDK that is new enough: the one that the environment names, else the first on the path, else one in a usual folder.
+find_jdk() {
+  local candidate on_path
+  for candidate in "${BRAID_JAVA_HOME:-}" "${JAVA_HOME:-}"; do
+    if [ -n "$candidate" ]; then
+      version_of "$candidate"
+      [ "$major" -ge $least ] && jdk=$candidate && return
+    fi
+  done
+  if on_path=$(type -P java); then
+    while [ -L "$on_path" ]; do on_path=$(readlink -f "$on_path"); done
+    candidate=${on_path%/bin/java}
+    version_of "$candidate"
+    [ "$major" -ge $least ] && jdk=$candidate && return
+  fi
+  for candidate in /usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /opt/*jdk* /opt/java/* "${HOME:-}"/.sdkman/candidates/java/* \
+    "${HOME:-}"/.jdks/*; do
+    version_of "$candidate"
+    [ "$major" -ge $least ] && jdk=$candidate && return
+  done
+  die "needs a JDK $least or newer, and found none: not in BRAID_JAVA_HOME, not in JAVA_HOME, not on the PATH," \
+    "not in the usual folders (/usr/lib/jvm, /opt, ~/.sdkman, ~/.jdks, …). Install one, or point to it:" \
+    "  export BRAID_JAVA_HOME=/path/to/a/jdk-$least"
+}
+
+is_traced() {
+  [ -n "${OTEL_TRACES_EXPORTER:-}${OTEL_EXPORTER_OTLP_ENDPOINT:-}${OTEL_EXPORTER_OTLP_TRACES_ENDPOINT:-}" ]
+}
+
+# Returns whether this command may connect to a cluster.
+is_clustered() {
+  [[ ${arguments[0]:-} == member* || " ${arguments[*]}" == *\ --cluster* ]]
+}
+
+# Returns whether the command has been built from these sources. The same process finds the size of the start-up cache, to start sooner.
+is_built() {
+  [ -e "$built" ] && { [ -d "$trace" ] || ! is_traced; } && { [ -d "$cluster" ] || ! is_clustered; } || return
+  local files=("$home/pom.xml" "$home"/{braid-{core,view,opentelemetry,hazelcast},cli/braid-cli{,-otlp,-cluster}}/{pom.xml,src/main}) found
+  [ ! -e "$cache" ] || files=("$cache" "${files[@]}")
+  found=$(find "${files[@]}" -name '*.aot' -printf '%s ' -o -newer "$built" -printf changed -quit)
+  cache_size=${found%%[^0-9]*}
+  [[ $found != *changed ]]
+}
+
+build() {
+  type -P mvn >/dev/null || die "must be built first, and there is no Maven (mvn) on the PATH; install Maven 3.8 or newer"
+  { mkdir -p "$home/cli/braid-cli/target" && exec {lock}>"$home/cli/braid-cli/target/build.lock"; } 2>/dev/null ||
+    die "must be built first, and $home/cli/braid-cli/target cannot be written; build it as a user who may, by: $self --version"
+  if type -P flock >/dev/null; then
+    flock "$lock"
+    if is_built; then # another braid has built it meanwhile
+      exec {lock}>&-
+      return
+    fi
+  fi
+  printf 'braid: building the command first, which takes about a minute …\n' >&2
+  local log=$home/cli/braid-cli/target/build.log
+  # The same JDK builds and runs the command.
+  if ! (cd "$home" && LC_ALL=C.UTF-8 JAVA_HOME=$jdk mvn -B -q package -Donly=command -pl :braid-cli-otlp,:braid-cli-cluster -am \
+    --toolchains cli/braid-cli/src/launcher/toolchains.xml </dev/null >"$log" 2>&1 {lock}>&-); then
+    cat "$log" >&2
+    die "could not be built; what Maven said is above and in $log"
+  fi
+  rm -rf "${cache%/*}"
+  cache_size=
+  touch "$built"
+  exec {lock}>&-
+}
+
+arguments=("$@")
+find_jdk
+[[ $jdk = /* ]] || jdk=$PWD/$jdk
+# For other scripts of this repository: only prints where the JDK is.
+if [ "${1:-}" = --jdk ]; then
+  printf '%s\n' "$jdk"
+  exit
+fi
+java=$jdk/bin/java
+# A cache is valid for one build of the JDK.
+cache=$home/cli/braid-cli/target/cache/$runtime${jdk//\//_}.aot
+cluster_cache=${cache%/*}/cluster/${cache##*/}
+
+if [ "${1:-}" = --prepare ]; then # for Maven, once the jars are there: makes the cache
+  rm -rf "${cache%/*}"
+  touch "$built"
+  set -- --version
+fi
+
+is_built || build
+for jar in "$app"/*.jar; do
+  if [ "$jar" -nt "$cache" ] && [ -e "$cache" ]; then # made for another build
+    rm -f "$cache"
+    cache_size=
+  fi
+  if [ -e "$cluster_cache" ] && [ "$jar" -nt "$cluster_cache" ]; then
+    rm -f "$cluster_cache"
+  fi
+done

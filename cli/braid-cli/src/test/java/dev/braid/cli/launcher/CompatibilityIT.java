@@ -1,0 +1,201 @@
+package dev.braid.cli.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.braid.fixtures.shell.Shell;
+import dev.braid.fixtures.shell.Shell.Result;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs each row of the tables in {@code docs/command.md}, with Braid and with {@code xargs} or GNU parallel, each in a folder of its own.
+ */
+@Tag("slow")
+class CompatibilityIT {
+
+    private static final Path PAGE = Shell.launcher().resolveSibling("docs").resolve("command.md");
+
+    /** A row with two command lines, each as code in its own cell. */
+    private static final Pattern ROW = Pattern.compile("\\| `(.+?)` \\| `(.+)` \\|");
+
+    /** The header above commands that Braid refuses in their original form. */
+    private static final String REFUSED = "| refused | Braid |";
+
+    private static final Pattern ORIGINAL = Pattern.compile("\\b(xargs|parallel)\\b");
+
+    private static final Map<String, String> FILES = Map.ofEntries(
+            Map.entry("app.log", "one error\n"),
+            Map.entry("old app.log", "some\nmore\nlines\n"),
+            Map.entry("holiday.jpg", "sun"),
+            Map.entry("two cats.jpg", "miaow"),
+            Map.entry("raw/sea.jpg", "blue"),
+            Map.entry("files.txt", "app.log\nholiday.jpg\n"),
+            Map.entry("some-missing.txt", "app.log\nmissing.log\nholiday.jpg\n"),
+            Map.entry("from-windows.txt", "app.log\r\nold app.log\r\n"),
+            Map.entry("pairs.txt", "app.log app.copy\nholiday.jpg  holiday.copy\n"),
+            Map.entry("by-two.txt", "app.log\napp.copy\nholiday.jpg\nholiday.copy\n"),
+            Map.entry("words.txt", "a b  c\nd\n"),
+            Map.entry("row.csv", "a,b c,d"),
+            Map.entry("sizes.csv", "holiday.jpg, 50%\ntwo cats.jpg, 10%\n"),
+            Map.entry("quoted.csv", "\"Sagt \"\"ja\"\"\";\"2\"\n\"Müller; Söhne\";\"1,5\"\n"),
+            Map.entry("bash-commands.txt", "echo f{1..3}\n[[ -e app.log ]] && wc -c app.log &> size.txt\n"),
+            Map.entry("table.csv", "file,width\nholiday.jpg,50\ntwo cats.jpg,10\n"),
+            Map.entry("urls.txt", "https://a.invalid/1\nhttps://a.invalid/2?x=y&z\n"),
+            Map.entry("hosts.txt", "alpha\nbeta\n"),
+            Map.entry("commands.txt", "wc -c < app.log\necho two words | wc -w\n"),
+            Map.entry("jobs.txt", """
+                    Seq\tHost\tStarttime\tJobRuntime\tSend\tReceive\tExitval\tSignal\tCommand
+                    1\t:\t1797757041.039\t     0.021\t0\t0\t0\t0\tgzip app.log
+                    2\t:\t1797757041.080\t     0.034\t0\t0\t1\t0\tgzip 'old app.log'
+                    """));
+
+    /** Stand-ins for programs that would write elsewhere; they only print how they were called. */
+    private static final Map<String, String> PROGRAMS = Map.of(
+            "convert", "for last; do :; done; echo \"convert $*\" > \"$last\"",
+            "curl", "echo \"curl $*\"",
+            "ssh", "echo \"ssh $*\"");
+
+    /** A row of a table. */
+    record Row(String original, String braid, boolean isRefused) {
+
+        /** Returns whether the original prints outputs in the order of the lines. */
+        boolean isOrdered() {
+            return original.contains("xargs") ? !original.contains("-P") && !original.contains("--max-procs") : original.contains("-k ");
+        }
+
+        @Override
+        public String toString() {
+            return original;
+        }
+    }
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @BeforeEach
+    void setUp() throws IOException {
+        for (var program : PROGRAMS.entrySet()) {
+            Path file = Files.createDirectories(folder.resolve("bin")).resolve(program.getKey());
+            Files.writeString(file, "#!/bin/sh\n" + program.getValue() + "\n");
+            assertThat(file.toFile().setExecutable(true)).isTrue();
+        }
+    }
+
+    static Stream<Row> rows() throws IOException {
+        String page = Files.readString(PAGE);
+        int refused = page.indexOf(REFUSED);
+        return ROW.matcher(page).results()
+                .map(row -> new Row(code(row.group(1)), code(row.group(2)), row.start() > refused));
+    }
+
+    /** Removes the escapes before pipes in a cell. */
+    private static String code(String cell) {
+        return cell.replace("\\|", "|");
+    }
+
+    static Stream<Row> refusedRows() throws IOException {
+        return rows().filter(Row::isRefused);
+    }
+
+    @ParameterizedTest
+    @MethodSource("rows")
+    void braid_does_the_same(Row row) throws Exception {
+        requireOriginal(row.original());
+        Path there = copy("there");
+        Path here = copy("here");
+
+        Result original = run(row.original(), there);
+        Result braid = run(row.braid(), here);
+
+        assertThat(lines(braid, row.isOrdered())).as(row.braid() + "\n" + braid.err()).isEqualTo(lines(original, row.isOrdered()));
+        assertThat(braid.status() == 0).as(row.braid() + "\n" + braid.err()).isEqualTo(original.status() == 0);
+        assertThat(files(here)).as(row.braid()).isEqualTo(files(there));
+    }
+
+    @ParameterizedTest
+    @MethodSource("refusedRows")
+    void braid_refuses_and_suggests_an_alternative(Row row) throws Exception {
+        Path here = copy("here");
+        Map<String, String> before = files(here);
+
+        Result result = run(ORIGINAL.matcher(row.original()).replaceFirst("braid run"), here);
+
+        assertThat(result.status()).as(result.err()).isEqualTo(2);
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err()).startsWith("braid run: ").contains("say ").hasLineCount(1);
+        assertThat(files(here)).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"parallel, braid run", "braid run -k, parallel"})
+    void braid_and_parallel_resume_each_others_logs(String first, String second) throws Exception {
+        requireOriginal("parallel");
+        Path here = copy("here");
+        run(first + " --joblog new.txt test -e ::: app.log missing.log raw", here);
+
+        assertThat(run(second + " --joblog new.txt --resume-failed echo ::: app.log missing.log raw backup", here).out().lines())
+                .containsExactlyInAnyOrder("missing.log", "backup");
+        assertThat(run(first + " --joblog new.txt --resume-failed echo ::: app.log missing.log raw backup", here)).isEqualTo(new Result(0, "", ""));
+    }
+
+    private void requireOriginal(String commandLine) throws Exception {
+        Matcher original = ORIGINAL.matcher(commandLine);
+        assertThat(original.find()).as(commandLine).isTrue();
+        assumeTrue(run("type " + original.group(), folder).status() == 0, original.group() + " is not installed");
+        boolean needsModule = commandLine.contains("parallel --csv");
+        assumeTrue(!needsModule || run("perl -MText::CSV -e 1", folder).status() == 0, "the Perl module Text::CSV is not installed");
+    }
+
+    private Path copy(String name) throws IOException {
+        Path copy = folder.resolve(name);
+        Files.createDirectories(copy.resolve("raw"));
+        Files.createDirectory(copy.resolve("backup"));
+        for (var file : FILES.entrySet()) {
+            Path path = copy.resolve(file.getKey());
+            Files.writeString(path, file.getValue());
+            Files.setLastModifiedTime(path, FileTime.fromMillis(1_000_000_000_000L)); // gzip stores the time
+        }
+        return copy;
+    }
+
+    private Result run(String commandLine, Path in) throws Exception {
+        return new Shell(in).run("export PATH=" + folder + "/bin:$PATH PARALLEL_HOME=" + folder + "/parallel PARALLEL_SHELL=/bin/bash; exec < /dev/null\n" + commandLine);
+    }
+
+    private static String lines(Result result, boolean isOrdered) {
+        return isOrdered ? result.out() : result.out().lines().sorted().collect(Collectors.joining("\n"));
+    }
+
+    /** Returns the contents by name, one character per byte, without the file {@code seq} that GNU parallel adds to each result. */
+    private static Map<String, String> files(Path folder) throws IOException {
+        Map<String, String> files = new TreeMap<>();
+        try (Stream<Path> paths = Files.walk(folder)) {
+            for (Path path : paths.filter(Files::isRegularFile).filter(path -> !path.endsWith("seq")).toList()) {
+                String content = new String(Files.readAllBytes(path), StandardCharsets.ISO_8859_1);
+                files.put(folder.relativize(path).toString(), path.endsWith("jobs.txt") ? withoutTimes(content) : content);
+            }
+        }
+        return files;
+    }
+
+    /** Returns the number, exit status, signal and command of each entry of a job log, sorted. */
+    private static String withoutTimes(String log) {
+        return log.lines().map(line -> line.replaceFirst("\t:(\t[^\t]*){4}", "")).sorted().collect(Collectors.joining("\n"));
+    }
+}

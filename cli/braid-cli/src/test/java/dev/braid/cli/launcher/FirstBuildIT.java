@@ -1,0 +1,32 @@
+package dev.braid.cli.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.fixtures.shell.Shell;
+import dev.braid.fixtures.shell.Shell.Result;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The launcher in a checkout in which the command has not been built, with a {@code mvn} that only says how it was called. */
+@Tag("slow")
+class FirstBuildIT {
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @Test
+    void the_JDK_that_the_launcher_has_found_builds_the_command() throws Exception {
+        Path checkout = Shell.launcher().resolveSibling("");
+        String copy = "cp '" + checkout + "/braid' . && mkdir -p cli/braid-cli/src && "
+                + "cp -r '" + checkout + "/cli/braid-cli/src/launcher' cli/braid-cli/src && ";
+        String tools = "ln -s '" + System.getProperty("java.home") + "' 'jdk & co' && mkdir tools && "
+                + "printf '%s\\n' '#!/bin/sh' 'echo \"JAVA_HOME=$JAVA_HOME mvn $*\"; exit 1' >tools/mvn && chmod +x tools/mvn && ";
+
+        Result result = new Shell(folder).run(copy + tools + "PATH=$PWD/tools:$PATH BRAID_JAVA_HOME=\"$PWD/jdk & co\" ./braid --version");
+
+        assertThat(result.status()).isEqualTo(125);
+        assertThat(result.err()).containsPattern("JAVA_HOME=\\S+/jdk & co mvn .* --toolchains cli/braid-cli/src/launcher/toolchains.xml\n");
+    }
+}

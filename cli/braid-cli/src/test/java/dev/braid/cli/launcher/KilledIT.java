@@ -1,0 +1,173 @@
+package dev.braid.cli.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.fixtures.shell.Shell;
+import dev.braid.fixtures.shell.Shell.Result;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The processes of a run end even if braid is killed, as by {@code kill -9} or when the system is out of memory. */
+@Tag("slow")
+class KilledIT {
+
+    /** Shell code that waits until the test's process has created the file {@code ready}. */
+    private static final String UNTIL_READY = until("[ -e ready ]");
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private Shell shell = new Shell(folder);
+
+    /** Unique arguments of {@code sleep}, to find processes that were left running. */
+    private final String forever = "86400." + ThreadLocalRandom.current().nextInt(100_000, 1_000_000);
+
+    private final String freed = "86401." + ThreadLocalRandom.current().nextInt(100_000, 1_000_000);
+
+    @BeforeEach
+    void setUp() {
+        shell = new Shell(folder);
+    }
+
+    @AfterEach
+    void endSurvivors() throws Exception {
+        Path pid = folder.resolve("freed");
+        if (Files.exists(pid)) {
+            ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).ifPresent(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', KILL", "timeout --signal=KILL 1h, ALRM"}) // simulates its time-out with an alarm
+    void all_processes_end_except_those_started_with_setsid(String killer, String signal) throws Exception {
+        Files.writeString(folder.resolve(forever), """
+                setsid sh -c 'echo $$ > freed; exec sleep %2$s' &
+                (sleep %1$s & sleep %1$s) &
+                sh -c 'kill -STOP $$; sleep %1$s' &
+                set -m
+                sleep %1$s &
+                until [ -s freed ]; do sleep 0.01; done
+                touch ready
+                sleep %1$s
+                """.formatted(forever, freed));
+
+        Result result = shell.run(killer + " braid run bash " + forever + " ::: a & p=$!;" + UNTIL_READY + " kill -" + signal + " $p; wait $p; echo $?");
+
+        assertThat(result.out()).isEqualTo("137\n");
+        awaitEndOf(forever);
+        assertThat(Shell.runs(freed)).isTrue();
+    }
+
+    @Test
+    void processes_get_TERM_and_may_clean_up_within_the_grace_period() throws Exception {
+        shell.run("braid run --grace 1h sh -c 'exec 2>/dev/null; trap \"sleep 0.1; touch asked; exit\" TERM; touch ready; while :; do sleep 0.01; done' " + forever + " ::: a & p=$!;" + UNTIL_READY + " kill -KILL $p");
+
+        awaitEndOf(forever);
+        assertThat(folder.resolve("asked")).exists();
+    }
+
+    @Test
+    void processes_that_ignore_TERM_are_killed_after_the_grace_period() throws Exception {
+        shell.run("braid run --grace 0.5 sh -c 'trap \"\" TERM; touch ready; sleep " + forever + "' ::: a & p=$!;" + UNTIL_READY + " kill -KILL $p");
+
+        awaitEndOf(forever);
+    }
+
+    @Test
+    void a_child_that_is_just_starting_ends_too() throws Exception {
+        shell.run("seq 300 | braid run -j 300 sh -c 'touch started$1; [ $1 -lt 50 ] || touch ready; exec sleep " + forever + "' _ & p=$!;" + UNTIL_READY + " kill -KILL $p");
+
+        awaitEndOf(forever);
+    }
+
+    @Test
+    void background_processes_of_an_ended_child_end_too() throws Exception {
+        shell.run("braid run --grace 1h sh -c '(until [ ! -e /proc/$$ ]; do :; done; touch ready; exec sleep " + forever + ") &' ::: a & p=$!;" + UNTIL_READY + " kill -KILL $p");
+
+        awaitEndOf(forever);
+    }
+
+    @Test
+    void a_report_has_what_ran_until_then() throws Exception {
+        shell.run("printf 'quick\\nstuck\\n' | braid run -j 1 --report run.html sh -c '[ $1 = quick ] || sleep " + forever + "' _ & p=$!;"
+                + until("grep -qs '\"running\":\\[' run.html") + " kill -KILL $p");
+
+        awaitEndOf(forever);
+        String page = Files.readString(folder.resolve("run.html"));
+        assertThat(page.substring(page.indexOf("{\"braid\":1"))).contains("\"quick\"", "\"stuck\"").doesNotContain("\"end\":");
+    }
+
+    /** Kills the first run when some lines have ended, while the first line keeps most of their outputs waiting. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    void no_finished_line_runs_again_and_no_output_is_lost(int round) throws Exception {
+        int ended = new Random(round).nextInt(1, 90);
+        int untilPrinted = 1 + new Random(round).nextInt(0, 60); // from there on, outputs are printed and not only stored
+        Files.writeString(folder.resolve(forever), "[ $1 != 1 ] || until [ $(wc -l < runs) -ge " + untilPrinted + " ]; do sleep 0.01; done; echo $1 >> runs; echo out $1\n");
+        String run = "seq 100 | braid run -j 4 --joblog jobs.log ";
+
+        shell.run("touch runs; " + run + "sh " + forever + " > first & p=$!;" + until("[ $(wc -l < runs) -ge " + ended + " ]") + " kill -KILL $p; wait $p");
+        awaitEndOf(forever);
+        List<String> logged = Files.readAllLines(folder.resolve("jobs.log")).stream().skip(1).filter(line -> line.contains(forever)).map(line -> line.split("\t")[0]).toList();
+        Files.move(folder.resolve("runs"), folder.resolve("first-runs"));
+        Result second = shell.run("seq 1000 > runs; " + run + "--resume sh " + forever + " > second");
+
+        assertThat(second.status()).as(second.err()).isZero();
+        List<String> again = Files.readAllLines(folder.resolve("runs")).stream().skip(1000).toList();
+        assertThat(again).doesNotContainAnyElementsOf(logged).hasSize(100 - logged.size());
+        List<String> firstRuns = Files.readAllLines(folder.resolve("first-runs"));
+        assertThat(firstRuns).filteredOn(again::contains).as("running or being printed").hasSizeLessThanOrEqualTo(5);
+        List<String> printed = new ArrayList<>(Files.readAllLines(folder.resolve("first")));
+        List<String> rest = Files.readAllLines(folder.resolve("second"));
+        printed.removeAll(rest); // the line that was being printed
+        printed.addAll(rest);
+        assertThat(printed).isEqualTo(IntStream.rangeClosed(1, 100).mapToObj(line -> "out " + line).toList());
+        assertThat(folder.resolve("jobs.log.waiting")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "false", "kill $PPID; sleep 1000"})
+    void a_run_that_ends_leaves_no_watchdog(String command) throws Exception {
+        assertThat(Shell.runs(watchdogOfRun(command))).isFalse();
+    }
+
+    @Test
+    void a_second_signal_leaves_no_watchdog_either() throws Exception {
+        String notTheSame = " sleep 0.4;"; // simultaneous signals count as one
+        awaitEndOf(watchdogOfRun("trap \"touch asked\" TERM; kill $PPID;" + until("[ -e asked ]") + notTheSame + " kill $PPID; sleep 1000"));
+    }
+
+    /** Runs a shell command until braid has ended and returns the command line of its watchdog. */
+    private String watchdogOfRun(String command) throws Exception {
+        shell.run("braid run sh -c 'ps -o args= --ppid $PPID | grep watchdog-of > watchdog; " + command + "' ::: a");
+        return assertThat(Files.readString(folder.resolve("watchdog")).strip()).startsWith("sh /proc/self/fd/4 watchdog-of ").actual();
+    }
+
+    /** Waits for the end of all processes whose command line contains the text, including ones that start meanwhile. */
+    private static void awaitEndOf(String text) throws Exception {
+        for (List<ProcessHandle> running = Shell.running(text); !running.isEmpty(); running = Shell.running(text)) {
+            for (ProcessHandle process : running) {
+                process.onExit().get(5, TimeUnit.MINUTES);
+            }
+        }
+    }
+
+    /** Returns shell code that waits until a command succeeds. */
+    private static String until(String command) {
+        return " until " + command + "; do sleep 0.01; done;";
+    }
+}

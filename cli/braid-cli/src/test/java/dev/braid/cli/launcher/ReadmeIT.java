@@ -1,0 +1,31 @@
+package dev.braid.cli.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.fixtures.shell.Shell;
+import dev.braid.fixtures.shell.Shell.Result;
+import org.junit.jupiter.api.Test;
+
+/** The jobs that README.md shows for the command. These are the launcher's only tests in the fast tier. */
+class ReadmeIT {
+
+    private final Shell shell = new Shell(Shell.launcher().resolveSibling(""));
+
+    @Test
+    void P7_the_sums_of_this_checkout_are_the_same_as_with_md5sum_and_in_the_same_order() throws Exception {
+        String files = "find braid-core/src -name '*.java' | sort | ";
+
+        Result sums = shell.run(files + "./braid run -j 4 md5sum {}");
+
+        assertThat(sums).isEqualTo(shell.run(files + "xargs md5sum"));
+        assertThat(sums.out().lines()).hasSizeGreaterThan(100);
+    }
+
+    @Test
+    void P2_a_failing_job_is_named_and_the_exit_status_is_1() throws Exception {
+        Result result = shell.run("printf '1\\n2\\nno such number\\n4\\n' | ./braid run -j 2 -- expr {} + 1");
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.err()).contains("stopped at the first failure, line 3 (\"no such number\")");
+    }
+}

@@ -1,0 +1,183 @@
+package dev.braid.cli.run;
+
+import static dev.braid.cli.run.Command.awaitLines;
+import static dev.braid.cli.run.Numbers.numbers;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.cli.run.Command.Result;
+import java.io.SequenceInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Failure limits, the moment at which a failure counts, and retries. */
+class FailureTest {
+
+    /** Shell code for a line that records its start in the file {@code $0}, and creates {@code $0.stopped} when it is terminated. */
+    private static final String UNTIL_STOPPED = "trap 'touch $0.stopped; exit' TERM; echo $1 >> $0; while :; do sleep 0.01; done";
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @Test
+    void P3_a_failure_counts_at_once_even_if_background_processes_are_running() throws Exception {
+        Path started = folder.resolve("started");
+        String failing = "trap '' TERM; until [ -e $0.stopped ]; do sleep 0.01; done & until [ -s $0 ]; do sleep 0.01; done; exit 22";
+
+        Result result = Command.reading(numbers(1, 40)).run(
+                "-j", "2", "--grace", "1h", "sh", "-c", "[ $1 != 1 ] || { " + failing + "; }; " + UNTIL_STOPPED, started.toString(), "{}");
+
+        assertThat(result.err()).contains("line 1 (\"1\"): exit status 22").contains("stopped at the first failure, line 1 (\"1\"): ");
+        assertThat(Files.readAllLines(started)).containsExactly("2");
+    }
+
+    @Test
+    void P3_a_time_out_counts_at_once_even_during_the_grace_period() throws Exception {
+        Path started = folder.resolve("started");
+        String script = "case $1 in 1) trap '' TERM; echo $1 >> $0; until [ -e $0.stopped ]; do sleep 0.01; done;;"
+                + " 2) until [ -e $0.go ]; do sleep 0.01; done;; *) " + UNTIL_STOPPED + ";; esac";
+        var command = Command.reading(numbers(1, 40)).withClock(clock -> {
+            awaitLines(1, started);
+            clock.advance(ofMillis(500));
+            Command.create(folder.resolve("started.go")); // line 3 starts 500 ms after line 1
+            awaitLines(2, started);
+            clock.advance(ofMillis(500));
+        });
+
+        Result result = command.run("-j", "2", "--task-timeout", "1s", "--grace", "1h", "sh", "-c", script, started.toString(), "{}");
+
+        assertThat(result.err()).contains("line 1 (\"1\"): timed out").contains("stopped at the first failure, line 1 (\"1\"): ");
+        assertThat(Files.readAllLines(started)).containsExactly("1", "3");
+    }
+
+    @Test
+    void a_run_can_tolerate_some_failures() throws UsageException {
+        Result result = Command.reading(numbers(1, 10)).run("-j1", "--halt", "soon,fail=3", "sh", "-c", "echo $1; exit $(($1 % 2))", "_", "{}");
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.out()).isEqualTo(numbers(1, 5));
+        assertThat(result.err()).contains("no more lines started after 3 failures, the last of them line 5 (\"5\"): 2 done, 3 failed, 5 not started");
+
+        result = Command.reading(numbers(1, 10)).run("-j1", "--halt=now,fail=2", "sh", "-c", "echo $1; exit $(($1 % 2))", "_", "{}");
+
+        assertThat(result.out()).isEqualTo(numbers(1, 3));
+        assertThat(result.err()).contains("stopped at 2 failures, the last of them line 3 (\"3\"): 1 done, 2 failed, 7 not started");
+    }
+
+    @Test
+    void the_first_success_can_end_the_run() throws UsageException {
+        Result result = Command.reading(numbers(1, 9)).run("-j1", "--halt", "now,success=1", "sh", "-c", "echo $1; [ $1 = 3 ]", "_", "{}");
+
+        assertThat(result.status()).isZero();
+        assertThat(result.out()).isEqualTo(numbers(1, 3));
+        assertThat(result.err()).contains("line 2 (\"2\"): exit status 1").doesNotContain("stopped");
+        assertThat(new Command().run("--halt", "now,success=1", "sh", "-c", "[ $1 = quick ] || sleep 1000", "_", ":::", "slow", "quick")).as("the others are ended")
+                .isEqualTo(new Result(0, "", ""));
+        assertThat(Command.reading(numbers(1, 3)).run("-k", "--halt", "now,success=1", "false").status()).as("no success").isEqualTo(1);
+        assertThat(Command.reading(numbers(1, 9)).atTerminal().run("-j1", "--halt", "soon,success=2", "sh", "-c", "[ $1 != 1 ]", "_", "{}").err())
+                .contains("no more lines started after 2 successes, the last of them line 3 (\"3\"): 2 done, 1 failed, 6 not started");
+    }
+
+    @Test
+    void a_number_of_ended_lines_can_end_the_run() throws UsageException {
+        assertThat(Command.reading(numbers(1, 9)).run("-j1", "--halt", "now,done=2", "echo")).isEqualTo(new Result(0, numbers(1, 2), ""));
+        assertThat(Command.reading(numbers(1, 9)).run("-j1", "--halt", "now,done=2", "false").status()).isEqualTo(1);
+    }
+
+    @Test
+    void a_run_can_tolerate_a_percentage_of_failures() throws UsageException {
+        Result result = Command.reading(numbers(1, 20)).run("-j1", "--halt", "soon,fail=20%", "sh", "-c", "echo $1; exit $(($1 % 2))", "_", "{}");
+
+        assertThat(result.out()).as("4 of 20").isEqualTo(numbers(1, 7));
+        assertThat(Command.reading(numbers(1, 20)).run("--halt", "now,fail=60%", "sh", "-c", "exit $(($1 % 2))", "_", "{}").err())
+                .contains("10 done, 10 failed in ");
+    }
+
+    @Test
+    void a_failed_line_is_retried_and_its_last_output_counts() throws UsageException {
+        String script = "echo x >> $0/$1; n=$(wc -l < $0/$1); echo $1 try $n; echo err $n >&2; [ $n -ge $1 ]";
+
+        Result result = Command.reading(numbers(1, 4)).run("-k", "--retries", "3", "--backoff", "10ms", "sh", "-c", script, folder.toString(), "{}");
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.out()).isEqualTo("1 try 1\n2 try 2\n3 try 3\n4 try 3\n");
+        assertThat(result.err()).startsWith("err 1\nerr 2\nerr 3\nerr 3\nbraid run: line 4 (\"4\"): exit status 1").contains(", the last of 3 attempts: ", "3 done, 1 failed in ");
+    }
+
+    @Test
+    void a_failure_counts_when_there_is_no_time_for_another_attempt() throws UsageException {
+        Result result = Command.reading(numbers(1, 9)).run("-j1", "--retries", "3", "--backoff", "2h", "--timeout", "1h", "sh", "-c", "echo $1; [ $1 != 3 ]", "_", "{}");
+
+        assertThat(result.out()).isEqualTo(numbers(1, 3));
+        assertThat(result.err()).contains("exit status 1 after ").contains("stopped at the first failure, line 3 (\"3\"): 2 done, 1 failed, 6 not started");
+    }
+
+    @Test
+    void P3_halt_soon_starts_no_more_attempts() throws Exception {
+        Path started = folder.resolve("started");
+        String script = "echo $1 >> $0; [ $1 = 2 ] || { until [ $(wc -l < $0) -ge 2 ]; do sleep 0.01; done; exit 3; }; until [ $(wc -l < $0) -ge 3 ]; do sleep 0.01; done; exit 4";
+
+        Result result = Command.reading(numbers(1, 9)).run(
+                "-j2", "--halt", "soon", "--retries", "2", "--backoff", "1ms", "sh", "-c", script, started.toString(), "{}");
+
+        assertThat(result.err()).contains("no more lines started after the first failure, line ").containsPattern("0 done, (2 failed|1 failed, 1 cancelled), 7 not started");
+        assertThat(Files.readAllLines(started)).hasSizeLessThanOrEqualTo(4);
+    }
+
+    @Test
+    void P3_halt_soon_starts_no_lines_that_wait_for_the_rate() throws UsageException {
+        Result result = Command.reading(numbers(1, 9)).run("-j4", "--halt", "soon", "--delay", "1h", "sh", "-c", "echo $1; exit 1", "_", "{}");
+
+        assertThat(result.out()).hasLineCount(1);
+        assertThat(result.err()).contains("no more lines started after the first failure, line ", ": 0 done, 1 failed, 8 not started");
+    }
+
+    @Test
+    void a_percentage_is_reached_when_the_number_of_lines_becomes_known() throws Exception {
+        Path failed = folder.resolve("failed");
+
+        Result result = new Command().in(new SequenceInputStream(Command.lines("1\n2\n3\n4\n"), Command.linesAfter(failed, ""))).run(
+                "-j5", "--halt", "now,fail=25%", "sh", "-c", "[ $1 != 1 ] || { until [ -e $0.2 ] && [ -e $0.3 ] && [ -e $0.4 ]; do sleep 0.01; done; touch $0; exit 1; }; touch $0.$1; sleep 1000", failed.toString(), "{}");
+
+        assertThat(result.err()).contains("0 done, 1 failed, 3 cancelled");
+    }
+
+    @Test
+    void nothing_is_retried_if_the_output_cannot_be_written() throws Exception {
+        Path started = folder.resolve("started");
+        new Command().out(Command.CLOSED_OUTPUT).run("--line-buffer", "--retries", "3", "sh", "-c", "echo x >> $0; echo hi", started.toString(), ":::", "a");
+
+        assertThat(Files.readAllLines(started)).hasSize(1);
+    }
+
+    @Test
+    void a_line_that_can_never_run_is_tried_once() throws UsageException {
+        assertThat(Command.reading("a\0b\n").run("--retries", "3", "--backoff", "1h", "echo").err()).contains("it contains a NUL byte", "0 done, 1 failed");
+    }
+
+    @Test
+    void P6_a_successful_process_with_background_processes_does_not_time_out() throws UsageException {
+        Path exited = folder.resolve("exited");
+        String background = "until [ ! -e /proc/$$ ]; do sleep 0.01; done; echo > " + exited + "; exec sleep 1000";
+
+        Result result = new Command().advancingWhen(1, exited, ofSeconds(1)).run(
+                "--task-timeout", "1s", "--grace", "1h", "sh", "-c", "echo x; (" + background + ") >/dev/null 2>&1 & exit 0", ":::", "a");
+
+        assertThat(result).isEqualTo(new Result(0, "x\n", ""));
+    }
+
+    @Test
+    void only_the_last_attempt_stops_the_rest() throws UsageException {
+        String script = "echo x >> $0/$1; [ $1 != 2 ] || [ $(wc -l < $0/$1) -ge 3 ]";
+
+        assertThat(Command.reading(numbers(1, 9)).run("--retries", "3", "sh", "-c", script, folder.toString(), "{}")).isEqualTo(new Result(0, "", ""));
+
+        Result result = Command.reading(numbers(1, 9)).run("-j1", "--unordered", "--retries", "2", "sh", "-c", "echo $1; [ $1 != 2 ]", "_", "{}");
+
+        assertThat(result.out()).isEqualTo("1\n2\n");
+        assertThat(result.err()).contains("stopped at the first failure, line 2 (\"2\"): 1 done, 1 failed, 7 not started");
+    }
+}

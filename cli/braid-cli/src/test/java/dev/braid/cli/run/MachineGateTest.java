@@ -1,0 +1,154 @@
+package dev.braid.cli.run;
+
+import static dev.braid.cli.run.Command.awaitLines;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.cli.os.MachineStatus;
+import dev.braid.cli.run.Command.Result;
+import java.io.IOException;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Processes run only while the machine has room for them. */
+class MachineGateTest {
+
+    /** The old line runs until the young one was ended, which takes the memory in its first run. */
+    private static final String OLD_AND_YOUNG = """
+            cd "$0"
+            if [ $1 = old ]; then
+              touch old; until [ -e ended ]; do sleep 0.01; done
+            elif [ ! -e ended ]; then
+              echo discarded; trap 'touch ended; exit' TERM; touch taken; while :; do sleep 0.01; done
+            fi 2>/dev/null
+            echo $1
+            """;
+
+    /** A machine with 1 GB of memory. */
+    private record Machine(LongSupplier free, LongSupplier running) implements MachineStatus {
+
+        @Override
+        public long totalMemory() {
+            return 1 << 30;
+        }
+
+        @Override
+        public long freeMemory() {
+            return free.getAsLong();
+        }
+
+        @Override
+        public long load() {
+            return running.getAsLong();
+        }
+    }
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @ParameterizedTest
+    @CsvSource({"100, 4, 100, 3, true", "100, 4, 99, 3, false", "100, 4, 100, 4, false", "0, 0, 5, 0, true", "0, 0, 5, 1, false"})
+    void a_process_starts_only_with_enough_memory_and_below_the_load(long memory, double maxLoad, long free, long load, boolean hasRoom) {
+        var gate = new MachineGate(new MachineRoom(memory, maxLoad), new Machine(() -> free, () -> load), _ -> {});
+
+        assertThat(gate.hasRoom()).isEqualTo(hasRoom);
+    }
+
+    @Test
+    void more_memory_than_the_machine_has_is_refused() {
+        assertThatThrownBy(() -> Command.reading("a\n").on(new Machine(() -> 100, () -> 0)).run("--timeout", "5", "--memfree", "2G", "echo"))
+                .isInstanceOf(UsageException.class)
+                .hasMessage("--memfree: this machine has only 1024 MB of memory, so no process would ever start; say a smaller size");
+    }
+
+    @Test
+    void each_attempt_waits_for_room() throws Exception {
+        var looks = new AtomicInteger();
+        LongSupplier highAfterFailure = () -> exists("failed") && looks.incrementAndGet() < 3 ? 9 : exists("failed") ? createForZero("idle") : 0;
+
+        Result result = Command.reading("a\n").on(new Machine(() -> 100, highAfterFailure)).run(
+                "-j1", "--load", "4", "--retries", "2", "sh", "-c", "cd $0; touch failed; [ -e idle ] && echo $1", folder.toString());
+
+        assertThat(result).isEqualTo(new Result(0, "a\n", ""));
+    }
+
+    @Test
+    void the_youngest_process_ends_when_half_of_the_memory_is_left_and_its_line_runs_again() throws Exception {
+        Result result = oldAndYoung(() -> exists("taken") && !exists("ended") ? 49 : 100).run(
+                "-j2", "--memfree", "100", "sh", "-c", OLD_AND_YOUNG, folder.toString());
+
+        assertThat(result).isEqualTo(new Result(0, "old\nyoung\n", "braid run: line 2 (\"young\") was ended because memory is short, and runs again later\n"));
+    }
+
+    @Test
+    void the_wait_for_memory_is_no_part_of_the_time_out_of_a_process() throws Exception {
+        var looks = new AtomicInteger();
+        var command = oldAndYoung(() -> {
+            if (exists("ended") && looks.incrementAndGet() == 5) { // the young line waits for memory by now
+                createForZero("waiting");
+            }
+            return exists("taken") && !exists("freed") ? 49 : 100;
+        }).createWhenPrinted(folder.resolve("printed"), "old\n").withClock(clock -> {
+            awaitLines(0, folder.resolve("printed"));
+            awaitLines(0, folder.resolve("waiting"));
+            clock.advance(ofSeconds(3));
+            createForZero("freed");
+        });
+
+        Result result = command.run("-j2", "--memfree", "100", "--task-timeout", "2", "sh", "-c", OLD_AND_YOUNG, folder.toString());
+
+        assertThat(result.status()).as(result.err()).isZero();
+        assertThat(result.out()).isEqualTo("old\nyoung\n");
+    }
+
+    @Test
+    void a_line_that_waits_for_memory_when_the_run_stops_was_cancelled() throws Exception {
+        Path log = folder.resolve("log");
+
+        Result result = oldAndYoung(() -> exists("taken") ? 49 : 100).run(
+                "-j2", "--memfree", "100", "--halt", "soon", "--joblog", log.toString(), "sh", "-c", OLD_AND_YOUNG + "exit 3", folder.toString());
+
+        assertThat(result.out()).isEqualTo("old\n");
+        assertThat(result.err()).contains("0 done, 1 failed, 1 cancelled");
+        assertThat(Files.readAllLines(log)).hasSize(2).last().asString().startsWith("1\t");
+    }
+
+    @Test
+    void the_only_process_is_not_ended() throws Exception {
+        var looks = new AtomicInteger();
+        LongSupplier shortWhileRunning = () -> !exists("taken") ? 100 : looks.incrementAndGet() < 3 ? 0 : createForZero("seen");
+
+        Result result = Command.reading("a\n").on(new Machine(shortWhileRunning, () -> 0)).run(
+                "--memfree", "100", "sh", "-c", "cd $0; touch taken; until [ -e seen ]; do sleep 0.01; done; echo $1", folder.toString());
+
+        assertThat(result).isEqualTo(new Result(0, "a\n", ""));
+    }
+
+    /** Returns a command whose second line comes when the first one runs. */
+    private Command oldAndYoung(LongSupplier freeMemory) {
+        var lines = new SequenceInputStream(Command.lines("old\n"), Command.linesAfter(folder.resolve("old"), "young\n"));
+        return new Command().in(lines).on(new Machine(freeMemory, () -> 0));
+    }
+
+    private boolean exists(String file) {
+        return Files.exists(folder.resolve(file));
+    }
+
+    private long createForZero(String file) {
+        try {
+            Files.writeString(folder.resolve(file), "");
+            return 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

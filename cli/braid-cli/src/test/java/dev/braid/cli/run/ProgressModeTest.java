@@ -1,0 +1,99 @@
+package dev.braid.cli.run;
+
+import static dev.braid.cli.run.Numbers.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** When progress, colours and the summary are shown. */
+@Tag("slow")
+class ProgressModeTest {
+
+    private static final String ESCAPE = "\033[";
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    /** Shell code that waits until the test has seen the expected output. */
+    private String wait = "";
+
+    @BeforeEach
+    void setUp() {
+        wait = "while [ ! -e " + folder.resolve("seen") + " ]; do sleep 0.01; done";
+    }
+
+    private Command untilSeen(String printed, String lines) {
+        return Command.reading(lines).createWhenPrinted(folder.resolve("seen"), printed);
+    }
+
+    @Test
+    void a_successful_run_is_silent_without_a_terminal() throws UsageException {
+        assertThat(Command.reading(numbers(1, 3)).run("true").err()).isEmpty();
+    }
+
+    @Test
+    void a_terminal_gets_a_bar_and_a_summary() throws UsageException {
+        String err = untilSeen("0/2 done, 1 running", "1\n2\n").atTerminal().with("LANG", "C.UTF-8").run("-j", "1", "sh", "-c", wait).err();
+
+        assertThat(err).contains("░", "\r" + ESCAPE + "K").containsPattern("braid run: 2 done in .* m?s");
+    }
+
+    @Test
+    void CI_gets_plain_lines_and_a_summary_with_or_without_a_terminal() throws Exception {
+        String withoutTerminal = untilSeen("running", "1\n").with("CI", "true").run("sh", "-c", wait).err();
+        Files.delete(folder.resolve("seen"));
+        String atTerminal = untilSeen("running", "1\n").atTerminal().with("CI", "true").run("sh", "-c", wait).err();
+
+        assertThat(List.of(withoutTerminal, atTerminal))
+                .allSatisfy(err -> assertThat(err).startsWith("braid run: 0/1 done, 1 running").contains("1 done in").doesNotContain("\r"));
+    }
+
+    @Test
+    void ordered_output_says_which_line_holds_it_back_and_which_have_failed_meanwhile() throws UsageException {
+        String script = "case $1 in slow) " + wait + ";; bad) echo no disk >&2; exit 3;; esac";
+
+        String err = untilSeen("outputs wait", "slow\nbad\ngood\n").run("-k", "-j", "3", "--progress", "plain", "sh", "-c", script, "_").err();
+
+        assertThat(err).containsSubsequence(
+                "braid run: bad has failed, exit status 3: no disk (its output follows in order)\n", "\nno disk\nbraid run: line 2")
+                .contains("2 outputs wait for slow (");
+    }
+
+    @Test
+    void a_dumb_terminal_gets_neither_bar_nor_colours() throws UsageException {
+        String err = Command.reading("0.4\n0.4\n").atTerminal().with("TERM", "dumb").run("-j", "1", "sleep").err();
+
+        assertThat(err).doesNotContain("running", ESCAPE).contains("braid run: 2 done in");
+    }
+
+    @Test
+    void NO_COLOR_keeps_the_bar_without_colours() throws UsageException {
+        String err = untilSeen("0/2 done, 1 running", "1\n2\n").atTerminal().with("NO_COLOR", "1").run("-j", "1", "sh", "-c", wait).err();
+
+        assertThat(err).doesNotContain(ESCAPE + "3").contains("....").doesNotContain("░");
+    }
+
+    @Test
+    void plain_progress_is_a_line_now_and_then() throws UsageException {
+        String err = untilSeen("running", "1\n").run("--progress", "plain", "sh", "-c", wait).err();
+
+        assertThat(err).startsWith("braid run: 0/1 done, 1 running, time left unknown\n").contains("braid run: 1 done in").doesNotContain(ESCAPE);
+    }
+
+    @Test
+    void without_progress_only_failures_are_reported() throws UsageException {
+        assertThat(Command.reading("0.4\n").atTerminal().run("--progress", "none", "sleep").err()).isEmpty();
+        assertThat(Command.reading("1\n").atTerminal().run("--progress", "none", "false").err()).contains("exit status 1", "1 failed");
+    }
+
+    @Test
+    void empty_input_is_reported_at_a_terminal() throws UsageException {
+        assertThat(Command.reading("").atTerminal().run("true").err()).contains("braid run: there was no line to run");
+    }
+}

@@ -1,0 +1,197 @@
+package dev.braid.cli.run;
+
+import static dev.braid.cli.run.Command.awaitLines;
+import static dev.braid.cli.run.Numbers.numbers;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.cli.run.Command.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Time-outs and signals. Processes report their progress through files, and the tests then advance the clock. */
+class TerminationTest {
+
+    private static final int SIGINT = 2;
+
+    /** Signals within this time count as one. */
+    private static final Duration DUPLICATE_TIME = Duration.ofMillis(200);
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @Test
+    void P9_the_time_out_of_the_run_ends_all_and_counts_them() throws Exception {
+        Path pids = folder.resolve("pids");
+
+        Result result = Command.reading(numbers(1, 9)).advancingWhen(2, pids, ofSeconds(3)).run(
+                "-j", "2", "--timeout", "3s", "sh", "-c", "[ $1 = 1 ] || { echo $$ >> " + pids + "; sleep 1000 & sleep 1000; }", "_", "{}");
+
+        assertThat(result.status()).isEqualTo(124);
+        assertThat(result.err()).contains("stopped, the time-out of 3 s for the whole run has passed (--task-timeout is for each line): 1 done, 2 cancelled, 6 not started");
+        assertAllEnded(pids);
+    }
+
+    @Test
+    void a_timed_out_task_has_failed_and_its_output_is_shown() throws Exception {
+        Path pids = folder.resolve("pids");
+
+        Result result = Command.reading("1\n2\n3\n").advancingWhen(1, pids, ofSeconds(1)).run(
+                "-k", "-j", "1", "--task-timeout", "1s", "sh", "-c", "[ $1 != 2 ] || { echo why >&2; echo $$ >> " + pids + "; sleep 1000; }", "_", "{}");
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.err()).containsPattern("why\nbraid run: line 2 \\(\"2\"\\): timed out after .*: sh -c")
+                .containsPattern("2 done, 1 timed out in .*: line 2 \\(\"2\"\\)\n");
+        assertAllEnded(pids);
+    }
+
+    @Test
+    void a_timed_out_task_stops_the_rest() throws UsageException {
+        Path started = folder.resolve("started");
+
+        Result result = Command.reading("1\n2\n").advancingWhen(1, started, ofMillis(100)).run(
+                "-j", "1", "--task-timeout", "100ms", "sh", "-c", "echo $1 >> $0; exec sleep 1000", started.toString(), "{}");
+
+        assertThat(result.err()).contains("stopped at the first failure, line 1 (\"1\"): 0 done, 1 timed out, 1 not started");
+    }
+
+    @Test
+    void tasks_stopped_by_another_tasks_time_out_are_cancelled() throws Exception {
+        Path pids = folder.resolve("pids");
+        Path go = folder.resolve("go");
+        var command = Command.reading("1\n2\n3\n").withClock(clock -> {
+            awaitLines(1, pids);
+            clock.advance(ofSeconds(2));
+            Command.create(go); // line 3 starts 2 s after line 2
+            awaitLines(2, pids);
+            clock.advance(ofSeconds(2));
+        });
+
+        Result result = command.run("-j", "2", "--task-timeout", "4s", "sh", "-c",
+                "if [ $1 = 1 ]; then until [ -e $0 ]; do sleep 0.01; done; else echo $$ >> " + pids + "; exec sleep 1000; fi", go.toString(), "{}");
+
+        assertThat(result.err()).contains("line 2 (\"2\"): timed out after").doesNotContain("line 3 (")
+                .contains("stopped at the first failure, line 2 (\"2\"): 1 done, 1 timed out, 1 cancelled");
+        assertAllEnded(pids);
+    }
+
+    @Test
+    void a_process_that_ignores_TERM_is_killed_after_the_grace_period() throws Exception {
+        Path pids = folder.resolve("pids");
+
+        Result result = new Command().advancingWhen(2, pids, ofSeconds(1)).run(
+                "--task-timeout", "1s", "--grace", "200ms", "sh", "-c",
+                "trap '' TERM; echo $$ > " + pids + "; sleep 1000 & echo $! >> " + pids + "; wait; sleep 1000", ":::", "a");
+
+        assertThat(result.err()).contains("timed out after");
+        assertAllEnded(pids);
+    }
+
+    @Test
+    void a_descendant_that_made_a_session_of_its_own_is_ended_too() throws Exception {
+        Path pids = folder.resolve("pids");
+
+        new Command().advancingWhen(1, pids, ofSeconds(1)).run(
+                "--task-timeout", "1s", "sh", "-c", "setsid sh -c 'echo $$ > " + pids + "; sleep 1000; true' & wait", ":::", "a");
+
+        assertAllEnded(pids);
+    }
+
+    @Test
+    void processes_started_by_an_ending_descendant_are_ended_too() throws Exception {
+        Path pids = folder.resolve("pids");
+        String script = "trap 'sh -c \"echo \\$\\$ >> " + pids + "; exec sleep 1000\"; exit' TERM; echo $$ >> " + pids + "; sleep 1000 & wait";
+        var command = Command.reading("a\n").signalled(listener -> {
+            awaitLines(1, pids);
+            listener.accept(15);
+        });
+
+        command.run("--grace", "2s", "sh", "-c", "setsid sh -c \"$0\" & wait", script);
+
+        assertAllEnded(pids);
+    }
+
+    @Test
+    void a_process_can_finish_within_the_grace_period() throws UsageException {
+        Path ready = folder.resolve("ready");
+
+        Result result = new Command().advancingWhen(1, ready, ofSeconds(1)).run("-k", "--task-timeout", "1s", "--grace", "1h", "sh", "-c",
+                "trap 'sleep 0.1; echo peace; exit 0' TERM; sh -c 'echo > " + ready + "; exec sleep 1000' & wait", ":::", "a");
+
+        assertThat(result.out()).isEqualTo("peace\n");
+        assertThat(result.err()).contains("timed out");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 130, interrupted", "15, 143, terminated", "1, 129, 'stopped, the terminal is gone'"})
+    void a_signal_ends_the_processes_and_reports(int signal, int status, String why) throws Exception {
+        Path pids = folder.resolve("pids");
+        var command = Command.reading(numbers(1, 9)).signalled(listener -> {
+            awaitLines(2, pids);
+            listener.accept(signal);
+        });
+
+        Result result = command.run(
+                "-j", "2", "sh", "-c", "[ $1 != 1 ] || { echo one; exit; }; echo $$ >> " + pids + "; sleep 1000", "_", "{}");
+
+        assertThat(result.status()).isEqualTo(status);
+        assertThat(result.out()).isEqualTo("one\n");
+        assertThat(result.err())
+                .contains("braid run: stopping: 2 processes asked to end; ")
+                .contains("braid run: " + why + ": 1 done, 2 cancelled, 6 not started");
+        assertAllEnded(pids);
+    }
+
+    @Test
+    void a_second_signal_kills_at_once() throws Exception {
+        Path pids = folder.resolve("pids");
+        Path killed = folder.resolve("killed");
+        var command = Command.reading(numbers(1, 9)).createWhenPrinted(killed, "killed\n");
+        command.signalled(listener -> {
+            awaitLines(2, pids);
+            listener.accept(SIGINT);
+            command.advance(DUPLICATE_TIME.plusNanos(1));
+            listener.accept(SIGINT);
+            awaitLines(0, killed);
+        });
+
+        Result result = command.run("-j", "2", "--grace", "1h", "sh", "-c", "trap '' TERM; echo $$ >> " + pids + "; while :; do sleep 1000; done");
+
+        assertThat(command.death()).isCompletedWithValue(SIGINT);
+        assertThat(result.err()).contains("braid run: killed\n");
+        assertAllEnded(pids);
+    }
+
+    @Test
+    void duplicate_signals_count_as_one() throws Exception {
+        Path pids = folder.resolve("pids");
+        var command = Command.reading("1\n");
+        command.signalled(listener -> {
+            awaitLines(1, pids);
+            listener.accept(15);
+            command.advance(DUPLICATE_TIME);
+            listener.accept(15);
+        });
+
+        Result result = command.run("sh", "-c", "echo $$ >> " + pids + "; sleep 1000");
+
+        assertThat(result.status()).isEqualTo(143);
+        assertThat(command.death()).isNotDone();
+    }
+
+    private static void assertAllEnded(Path pids) throws IOException {
+        List<String> started = Files.readAllLines(pids);
+        assertThat(started).isNotEmpty();
+        for (String pid : started) {
+            assertThat(ProcessHandle.of(Long.parseLong(pid)).filter(ProcessHandle::isAlive)).as(pid).isEmpty();
+        }
+    }
+}

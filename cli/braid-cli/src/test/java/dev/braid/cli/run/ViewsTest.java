@@ -1,0 +1,351 @@
+package dev.braid.cli.run;
+
+import static dev.braid.cli.run.Numbers.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.cli.text.Bytes;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What shows a run to people: the page, the trace, and the page of an earlier run. */
+@Tag("slow")
+class ViewsTest {
+
+    /** Fails for each tenth line, at once. */
+    private static final String[] TENTH_FAILS = {"sh", "-c", "case $1 in *0) echo \"no $1\" >&2; exit 3;; esac", "_"};
+
+    private static final Pattern END = Pattern.compile("\"end\":.*\"succeeded\":(\\d+),\"failed\":(\\d+),\"cancelled\":(\\d+),\"notStarted\":(\\d+)}");
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private Path page = Path.of("");
+
+    @BeforeEach
+    void setUp() {
+        page = folder.resolve("run.html");
+    }
+
+    private static String[] command(List<String> options, String... command) {
+        return Stream.concat(options.stream(), Stream.of(command)).toArray(String[]::new);
+    }
+
+    /** Returns how many tasks of the page's log ended in this way: 0 succeeded, 1 failed, 2 cancelled. */
+    private long tasks(int how) throws IOException {
+        return Pattern.compile("[\\[,]\\[\\d+,\\d+,\\d+,\\d+," + how + ",\"").matcher(log()).results().count();
+    }
+
+    /** Returns the log of the page. */
+    private String log() throws IOException {
+        String text = Files.readString(page);
+        return text.substring(text.indexOf("{\"braid\""));
+    }
+
+    private static long count(String text, String part) {
+        return Pattern.compile(part, Pattern.LITERAL).matcher(text).results().count();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"never", "soon", "now"})
+    void page_JSON_lines_and_summary_agree_to_the_task(String halt) throws Exception {
+        var result = Command.reading(numbers(1, 200)).run(command(
+                List.of("--jsonl", "--halt", halt, "-j", "4", "--report", page.toString()), TENTH_FAILS));
+
+        Matcher end = END.matcher(log());
+        assertThat(end.find()).isTrue();
+        long succeeded = count(result.out(), "\"outcome\":\"ok\"");
+        long failed = count(result.out(), "\"outcome\":\"failed\"");
+        long cancelled = count(result.out(), "\"outcome\":\"cancelled\"");
+        long skipped = count(result.out(), "\"outcome\":\"skipped\"");
+        assertThat(succeeded + failed + cancelled + skipped).isEqualTo(200);
+        assertThat(failed).isPositive();
+        assertThat(List.of(end.group(1), end.group(2), end.group(3), end.group(4))).containsExactly("" + succeeded, "" + failed, "" + cancelled, "" + skipped);
+        assertThat(List.of(tasks(0), tasks(1), tasks(2))).containsExactly(succeeded, failed, cancelled);
+        assertThat(result.err()).contains(succeeded + " done", failed + " failed");
+    }
+
+    @Test
+    void failed_lines_that_print_alike_have_one_cause() throws Exception {
+        Command.reading(numbers(1, 30)).run(command(List.of("-k", "--report", page.toString()), TENTH_FAILS));
+
+        assertThat(log())
+                .containsOnlyOnce("\"kind\":")
+                .contains("\"kind\":\"exit status 3\",\"text\":\"no ", "\"pattern\":\"no …\"");
+    }
+
+    @Test
+    void a_failed_line_is_titled_by_its_exception_and_has_both_outputs_whole_without_colours() throws Exception {
+        String script = "echo starting; { printf '\\033[31ma.DbException: locked\\033[0m\\n'; yes '\tat a.Db.run(Db.java:9)' | head -200; } >&2; exit 1";
+        String lines = Command.reading("a\n").run("--jsonl", "--report", page.toString(), "sh", "-c", script).out();
+        String expected = "\"text\":\"a.DbException: locked\",\"detail\":\"a.DbException: locked" + "\\n\\tat a.Db.run(Db.java:9)".repeat(200)
+                + "\\n\\n[standard output]\\nstarting\"";
+
+        assertThat(log()).contains(expected);
+        report(store(lines, StandardCharsets.UTF_8), page);
+        assertThat(log()).as("of the JSON lines").contains(expected);
+    }
+
+    @Test
+    void a_line_that_was_killed_is_not_titled_by_what_it_last_printed() throws Exception {
+        Command.reading("a\n").run("--report", page.toString(), "sh", "-c", "echo connected; kill -KILL $$");
+
+        assertThat(log()).contains("\"kind\":\"ended by SIGKILL\",\"text\":\"\",\"detail\":\"connected\"");
+    }
+
+    @Test
+    void a_failed_line_has_the_command_that_runs_it_again() throws Exception {
+        String lines = Command.reading("a $b\n").run("--jsonl", "--report", page.toString(), "false").out();
+        assertThat(log()).contains("\"command\":\"false 'a $b'\"");
+
+        report(store(lines, StandardCharsets.UTF_8), page);
+        assertThat(log()).as("of the JSON lines").contains("\"command\":\"false 'a $b'\"");
+
+        Command.reading("a\n").run("--wd", folder + "/{}", "--report", page.toString(), "false");
+        assertThat(log()).contains("\"command\":\"(cd -- " + folder + "/a && false a)\"");
+    }
+
+    @Test
+    void a_cancelled_line_has_what_it_had_printed() throws Exception {
+        String script = "if [ $1 = hangs ]; then echo locking; touch $2; exec sleep 1000; fi; until [ -e $2 ]; do sleep 0.01; done; exit 1";
+
+        Command.reading("hangs\nfails\n").run("-j", "2", "--report", page.toString(), "sh", "-c", script, "_", "{}", folder + "/begun");
+
+        assertThat(log()).contains(",2,\"hangs\",{\"detail\":\"locking\",\"command\":\"sh -c ");
+    }
+
+    @Test
+    void a_retried_line_has_its_attempts_with_their_cause() throws Exception {
+        Command.reading("10\n").run(command(List.of("-k", "--retries", "3", "--report", page.toString()), TENTH_FAILS));
+
+        assertThat(log()).containsPattern("\"attempts\":\\[(\\[\\d+,\\d+,1,0,1],?){3}]");
+    }
+
+    @Test
+    void only_the_owner_can_read_page_and_trace() throws Exception {
+        Path trace = folder.resolve("run.json");
+        Files.createFile(page);
+
+        Command.reading("1\n").run("--report", page.toString(), "--trace", trace.toString(), "true");
+
+        assertThat(Files.getPosixFilePermissions(page)).hasToString("[OWNER_READ, OWNER_WRITE]").isEqualTo(Files.getPosixFilePermissions(trace));
+        assertThat(Files.readString(trace)).startsWith("[\n{\"ph\":\"M\"").endsWith("\n]\n").contains("\"name\":\"1\"", "\"cat\":\"task\"");
+    }
+
+    @Test
+    void a_file_or_a_port_that_cannot_be_used_is_named_before_anything_runs() throws Exception {
+        Path touched = folder.resolve("touched");
+        for (String option : List.of("--report", "--trace")) {
+            assertThatThrownBy(() -> Command.reading("1\n").run(option, folder + "/missing/run", "touch", touched.toString()))
+                    .isInstanceOf(UsageException.class)
+                    .hasMessage(option + " " + folder + "/missing/run: cannot be written: No such file or directory");
+        }
+        try (var taken = new ServerSocket(0)) {
+            assertThatThrownBy(() -> Command.reading("1\n").run("--ui=" + taken.getLocalPort(), "touch", touched.toString()))
+                    .isInstanceOf(UsageException.class)
+                    .hasMessage("--ui=" + taken.getLocalPort() + ": the page cannot be opened: Address already in use; say --ui for any free port");
+        }
+        assertThat(touched).doesNotExist();
+    }
+
+    @Test
+    void no_file_that_the_run_needs_is_overwritten() throws Exception {
+        Path lines = Files.writeString(folder.resolve("lines"), "a\n");
+        Path link = Files.createSymbolicLink(folder.resolve("link"), lines);
+
+        assertThatThrownBy(() -> Command.reading("").run("-a", lines.toString(), "--report", link.toString(), "echo"))
+                .isInstanceOf(UsageException.class)
+                .hasMessage("--report " + link + ": lines are read from it; name another file");
+        assertThatThrownBy(() -> Command.reading("1\n").run("--report", page.toString(), "--trace", page.toString(), "echo"))
+                .hasMessage("--trace " + page + ": it is that of --report; name another file");
+        assertThatThrownBy(() -> report(lines, lines)).isInstanceOf(UsageException.class);
+        assertThat(lines).hasContent("a\n");
+        assertThat(Command.reading("1\n").run("--report", "/dev/null", "--joblog", "/dev/null", "true").status()).isZero();
+    }
+
+    @Test
+    void a_line_that_waits_for_its_turn_does_not_run() throws Exception {
+        Command.reading("1\n2\n3\n").run("--rate", "1/h", "-j", "3", "--halt", "soon", "--report", page.toString(), "false");
+
+        assertThat(log()).contains("\"succeeded\":0,\"failed\":1,\"cancelled\":0,\"notStarted\":2}");
+        assertThat(tasks(1)).isEqualTo(1);
+        assertThat(log()).doesNotContain("\"running\"");
+    }
+
+    @Test
+    void a_user_of_the_live_page_can_cancel_the_run() throws Exception {
+        var address = new CompletableFuture<String>();
+        var err = new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int from, int length) {
+                super.write(bytes, from, length);
+                Matcher printed = Pattern.compile("http://\\S+").matcher(toString(StandardCharsets.UTF_8));
+                if (printed.find()) {
+                    address.complete(printed.group());
+                }
+            }
+        };
+        CompletableFuture<Integer> answer = address.thenApplyAsync(found -> {
+            URI uri = URI.create(found);
+            HttpRequest cancel = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + uri.getPort() + "/cancel/1?" + uri.getQuery())).POST(BodyPublishers.noBody()).build();
+            try (HttpClient browser = HttpClient.newHttpClient()) {
+                return browser.send(cancel, BodyHandlers.discarding()).statusCode();
+            } catch (IOException | InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        }, Thread::startVirtualThread);
+
+        var result = Command.reading("1000\n2\n").err(err).run("--ui", "-j", "1", "sleep");
+
+        assertThat(answer.get()).isEqualTo(200);
+        assertThat(result.status()).isEqualTo(ExitStatus.FAILED);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("braid run: cancelled on the page: 0 done, 1 cancelled, 1 not started");
+    }
+
+    // Of an earlier run
+
+    private Path store(String lines, Charset charset) throws IOException {
+        return Files.write(folder.resolve("run.jsonl"), lines.getBytes(charset));
+    }
+
+    private static Command.Result report(Path... files) throws UsageException {
+        return Command.reading("").report(Stream.of(files).map(file -> Bytes.of(file.toString())).toList());
+    }
+
+    @Test
+    void JSON_lines_become_a_page_with_the_same_numbers() throws Exception {
+        String lines = Command.reading(numbers(1, 60)).run(command(List.of("--jsonl", "-k", "-j", "4"), TENTH_FAILS)).out();
+
+        assertThat(report(store(lines, StandardCharsets.UTF_8)).out()).isEqualTo(page + "\n");
+
+        assertThat(log()).contains("\"succeeded\":54,\"failed\":6,\"cancelled\":0,\"notStarted\":0}", "\"pattern\":\"no …\"");
+        assertThat(List.of(tasks(0), tasks(1))).containsExactly(54L, 6L);
+        assertThatThrownBy(() -> report(folder.resolve("run.jsonl"))).hasMessageContaining("run.html exists already; to replace it, say braid report");
+        assertThat(report(folder.resolve("run.jsonl"), page).status()).isZero();
+    }
+
+    @Test
+    void JSON_lines_are_read_however_they_were_saved() throws Exception {
+        String lines = Command.reading("a\nb\n").run("--jsonl", "echo").out();
+
+        for (String saved : List.of(lines.replace("\n", "\r\n"), "\ufeff" + lines, "\n" + lines + "\n\n", lines.strip())) {
+            report(store(saved, StandardCharsets.UTF_8), page);
+            assertThat(tasks(0)).as(saved).isEqualTo(2);
+        }
+        report(store("\ufeff" + lines, StandardCharsets.UTF_16LE), page);
+        assertThat(tasks(0)).as("UTF-16").isEqualTo(2);
+    }
+
+    @Test
+    void lines_of_several_runs_are_several_runs() throws Exception {
+        String lines = Command.reading("a\nb\n").run("--jsonl", "echo").out();
+
+        report(store(lines + lines, StandardCharsets.UTF_8));
+
+        assertThat(log()).contains("\"run\":1,\"end\"", "\"run\":2,\"end\"");
+    }
+
+    @Test
+    void a_line_that_was_cut_off_is_left_out_and_reported() throws Exception {
+        String lines = Command.reading("a\nb\n").run("--jsonl", "echo").out();
+
+        Command.Result result = report(store(lines.substring(0, lines.length() - 20), StandardCharsets.UTF_8));
+
+        assertThat(result.err()).contains("run.jsonl: the last line is cut off, and is left out");
+        assertThat(tasks(0)).isEqualTo(1);
+    }
+
+    @Test
+    void a_file_that_was_cut_off_in_its_first_line_is_a_run_without_tasks_and_without_an_end() throws Exception {
+        Command.Result result = report(store(Command.reading("a\n").run("--jsonl", "echo").out().substring(0, 20), StandardCharsets.UTF_8));
+
+        assertThat(result.status()).isZero();
+        assertThat(result.err()).contains("run.jsonl: the last line is cut off, and is left out");
+        assertThat(log()).contains("\"began\"").doesNotContain("\"end");
+    }
+
+    @Test
+    void lines_that_cannot_be_read_are_left_out_and_counted() throws Exception {
+        String lines = Command.reading("a\nb\n").run("--jsonl", "echo").out();
+
+        assertThat(report(store(lines + "braid run: failed\n", StandardCharsets.UTF_8), page).err()).contains("run.jsonl: a line cannot be read, and is left out");
+        assertThat(report(store("a\nb\n" + lines, StandardCharsets.UTF_8), page).err()).contains("run.jsonl: 2 lines cannot be read, and are left out");
+        assertThat(tasks(0)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1\n2\n", "{\"a\":1}\n", "no JSON", "[1]", "{\"seq\":\"x\"}", "{\"seq\":1,\"outcome\":\"ok\",\"queued\":\"yesterday\"}"})
+    void a_file_that_holds_something_else_is_rejected(String content) throws Exception {
+        Path file = store(content, StandardCharsets.UTF_8);
+
+        assertThatThrownBy(() -> report(file)).hasMessage(file + ": cannot be read: its object 1 is not from braid run --jsonl");
+        assertThat(page).doesNotExist();
+    }
+
+    // Two runs side by side
+
+    private static Command.Result compare(Path... files) throws UsageException {
+        return report(Stream.concat(Stream.of(Path.of("--compare")), Stream.of(files)).toArray(Path[]::new));
+    }
+
+    @Test
+    void a_comparison_has_the_data_of_both_runs_whether_they_are_JSON_lines_or_a_report() throws Exception {
+        Path old = store(Command.reading("gone\n").run("--jsonl", "true").out(), StandardCharsets.UTF_8);
+        Command.reading("comes\n").run("--report", page.toString(), "false");
+        String reported = log().replace("</script>\n", "");
+        Files.writeString(page, Files.readString(page).replace("\n", "\r\n") + "{\"run\":1,\"x\":\"</script><b>\"}\n");
+        Path compared = folder.resolve("run-compared.html");
+
+        assertThat(compare(old, page).out()).isEqualTo(compared + "\n");
+
+        assertThat(Files.readString(compared))
+                .containsSubsequence("{\"file\":\"" + old + "\"}\n{\"braid\":1", "\"gone\"", "{\"file\":\"" + page + "\"}\n" + reported)
+                .doesNotContain("</script><b>");
+        assertThat(Files.getPosixFilePermissions(compared)).hasToString("[OWNER_READ, OWNER_WRITE]");
+        assertThatThrownBy(() -> compare(old, page)).hasMessageEndingWith("to replace it, say braid report --compare " + old + " " + page + " " + compared);
+        assertThatThrownBy(() -> compare(old, compared, folder.resolve("x"))).hasMessage(compared + ": cannot be read: it is a page, but not the report of one run");
+    }
+
+    @Test
+    void a_comparison_names_a_wrong_file_before_it_replaces_its_page() throws Exception {
+        Path lines = store(Command.reading("a\n").run("--jsonl", "true").out(), StandardCharsets.UTF_8);
+        Path other = Files.writeString(folder.resolve("other.html"), "<!DOCTYPE html>\n<p>hello");
+        Files.writeString(page, "earlier");
+
+        assertThatThrownBy(() -> compare(lines)).hasMessageStartingWith("--compare: say the old run, the new one");
+        assertThatThrownBy(() -> compare(lines, folder.resolve("missing"), page)).hasMessageStartingWith(folder + "/missing: cannot be read");
+        assertThatThrownBy(() -> compare(other, lines, page)).hasMessageStartingWith(other + ": cannot be read: it is a page, but not the report");
+        assertThatThrownBy(() -> compare(lines, lines, lines)).hasMessageStartingWith(lines + " is the file to be read");
+        assertThat(page).hasContent("earlier");
+    }
+
+    @Test
+    void a_missing_or_empty_file_is_named() throws Exception {
+        Path empty = store("", StandardCharsets.UTF_8);
+
+        assertThatThrownBy(() -> report(empty)).hasMessageStartingWith(empty + ": has no line");
+        assertThatThrownBy(() -> report(folder.resolve("other"))).hasMessage(folder + "/other: cannot be read: No such file or directory");
+        assertThatThrownBy(ViewsTest::report).hasMessageStartingWith("say which file braid run --jsonl has written");
+    }
+}

@@ -1,0 +1,158 @@
+package dev.braid.dist;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.braid.fixtures.otlp.OtlpReceiver;
+import dev.braid.fixtures.shell.Shell;
+import dev.braid.fixtures.shell.Shell.Result;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The tarball, unpacked and then moved to another folder, on a machine without a JDK. */
+class PackageIT {
+
+    private static final Path MODULE = Path.of("").toAbsolutePath();
+
+    @TempDir
+    private static Path folder = Path.of("");
+
+    @BeforeAll
+    static void unpack() throws IOException, InterruptedException {
+        run("chmod a+rx . && tar xf '" + MODULE + "'/target/braid-*-linux-*.tar.gz && mv braid-* braid && braid/bin/braid --version");
+        run("mkdir 'andere Plätze' && mv braid 'andere Plätze' && ln -s 'andere Plätze/braid' braid && mkdir bin && ln -s ../braid/bin/braid bin/braid");
+    }
+
+    @Test
+    void it_needs_no_JDK_and_no_variables() throws Exception {
+        String tools = "mkdir tools; ln -s $(type -P bash) $(type -P stat) tools; ";
+
+        assertThat(run(tools + "env -i PATH=$PWD/tools braid/bin/braid run /bin/echo ::: a")).isEqualTo(new Result(0, "a\n", ""));
+        assertThat(run("env -i PATH=$PWD/bin:/usr/bin:/bin braid run echo ::: a")).as("by a link").isEqualTo(new Result(0, "a\n", ""));
+        assertThat(run("cd bin && ./braid --version").out()).matches("braid \\d+\\.\\d+\\S* \\((commit [0-9a-f]{8,}(, changed)?, )?JDK \\d+\\S*\\)\n");
+    }
+
+    @Test
+    void the_locale_matters_neither_to_it_nor_to_its_processes() throws Exception {
+        String show = "braid run sh -c 'echo ${LC_ALL-none} $1; env | grep BRAID_KEPT' _ ::: ä";
+
+        assertThat(run("env -i PATH=$PWD/bin:/usr/bin:/bin " + show).out()).isEqualTo("none ä\n");
+        assertThat(run("env -i PATH=$PWD/bin:/usr/bin:/bin LC_ALL=C " + show).out()).isEqualTo("C ä\n");
+    }
+
+    @Test
+    void it_runs_processes_at_members() throws Exception {
+        String start = "braid/bin/braid member 2>member & m=$!; while kill -0 $m && ! grep -qs ready member; do sleep 0.1; done; ";
+        String address = "$(sed -E 's/.*ready at ([^,]*),.*/\\1/' member)";
+
+        assertThat(run(start + "braid/bin/braid run --cluster " + address + " echo ::: a; kill $m; wait $m")).isEqualTo(new Result(0, "a\n", ""));
+    }
+
+    @Test
+    void the_start_up_cache_is_still_valid_in_another_folder() throws Exception {
+        String options = "-XX:+UseSerialGC -Xmx128m --enable-native-access=dev.braid.cli -XX:AOTCache=braid/lib/braid/start-up.aot -XX:AOTMode=on";
+
+        assertThat(run("braid/lib/braid/runtime/bin/java " + options + " -m dev.braid.cli/dev.braid.cli.Main run echo ::: a")).isEqualTo(new Result(0, "a\n", ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cat", "head -c 1000000", "head -c 0", "{ cat; echo more; }"})
+    void another_user_runs_it_read_only_and_sees_nothing_of_a_damaged_cache(String damage) throws Exception {
+        String copy = "rm -rf copy; cp -r braid/. copy; " + damage + " <braid/lib/braid/start-up.aot >copy/lib/braid/start-up.aot; chmod -R a-w copy; ";
+        String user = "user=; [ $(id -u) != 0 ] || user='setpriv --reuid=65534 --regid=65534 --clear-groups'; ";
+
+        assertThat(run(copy + user + "$user copy/bin/braid run echo ::: a; chmod -R u+w copy")).isEqualTo(new Result(0, "a\n", ""));
+    }
+
+    @Test
+    void a_damaged_cache_is_made_anew_in_silence() throws Exception {
+        String damage = "cp -r braid/. mended; head -c 1000000 braid/lib/braid/start-up.aot >mended/lib/braid/start-up.aot; ";
+
+        assertThat(run(damage + "mended/bin/braid run echo ::: a; [ $(stat -c %s mended/lib/braid/start-up.aot) -gt 10000000 ]")).isEqualTo(new Result(0, "a\n", ""));
+    }
+
+    @Test
+    void a_damaged_cache_that_cannot_be_made_anew_is_not_used() throws Exception {
+        String damage = "cp -r braid/. stuck; rm stuck/lib/braid/start-up.aot.made; mkdir stuck/lib/braid/start-up.aot.made; ";
+        String count = "/bin/braid run sh -c 'tr \"\\0\" \"\\n\" </proc/$PPID/cmdline | grep -c ^-XX:AOTCache || :' ::: a; ";
+
+        assertThat(run(damage + "braid" + count + "stuck" + count)).isEqualTo(new Result(0, "1\n0\n", ""));
+    }
+
+    @Test
+    void the_cache_for_clusters_is_used_in_another_folder_and_the_ordinary_one_where_the_jars_have_other_times() throws Exception {
+        String copy = "cp -r braid/. touched; chmod -R a-w touched; ";
+        String user = "user=; [ $(id -u) != 0 ] || user='setpriv --reuid=65534 --regid=65534 --clear-groups'; ";
+        // The launcher takes the option for its own, but it is the program's, so no member is needed.
+        String show = "/bin/braid run sh -c 'grep -om1 \"start-up.*aot\" /proc/$PPID/maps' _ --cluster localhost:5701 ::: a; ";
+
+        assertThat(run(copy + user + "$user braid" + show + "$user touched" + show + "chmod -R u+w touched"))
+                .isEqualTo(new Result(0, "start-up-cluster.aot\nstart-up.aot\n", ""));
+    }
+
+    @Test
+    void it_sends_traces() throws Exception {
+        try (OtlpReceiver receiver = new OtlpReceiver()) {
+            assertThat(run(Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", receiver.endpoint()), "seq 10 | braid/bin/braid run true")).isEqualTo(new Result(0, "", ""));
+
+            assertThat(receiver.spans("braid run task")).hasSize(10);
+            assertThat(receiver.spans("braid run")).hasSize(1);
+        }
+    }
+
+    @Test
+    void it_prints_the_same_sums_as_md5sum() throws Exception {
+        String files = "cd '" + MODULE + "/../..' && find . -path '*/src/*' -name '*.java' | sort | ";
+
+        Result sums = run(files + "'" + folder + "'/braid/bin/braid run -j 4 md5sum {}");
+
+        assertThat(sums).isEqualTo(run(files + "xargs md5sum"));
+        assertThat(sums.out().lines()).hasSizeGreaterThan(100);
+    }
+
+    @Test
+    void it_has_a_manual_page_completions_and_licences() throws Exception {
+        assertThat(run("cd braid/share && cat man/man1/braid.1 man/man1/braid-run.1 bash-completion/completions/braid zsh/site-functions/_braid | grep -c jobs"
+                + " && ls doc/braid/LICENSE doc/braid/jackson-core*/NOTICE ../lib/braid/runtime/legal/java.base/LICENSE | wc -l").out()).matches("[1-9]\\d*\n3\n");
+    }
+
+    @Test
+    void unpacked_into_a_folder_with_others_it_leaves_their_modes() throws Exception {
+        String unpack = "tar xf '" + MODULE + "'/target/braid-*-linux-*.tar.gz -C home --strip-components=1";
+
+        assertThat(run("mkdir -p home/share && chmod 700 home/share && " + unpack + " && stat -c %a home/share && home/bin/braid run echo ::: a"))
+                .isEqualTo(new Result(0, "700\na\n", ""));
+    }
+
+    @Test
+    void the_Debian_package_has_the_same_files() throws Exception {
+        assumeTrue(run("type -P dpkg-deb").status() == 0, "dpkg-deb is not installed");
+
+        assertThat(run("dpkg-deb -x '" + MODULE + "'/target/braid_*.deb debian && diff -r braid/lib debian/usr/lib && debian/usr/bin/braid run echo ::: a"))
+                .isEqualTo(new Result(0, "a\n", ""));
+    }
+
+    @Test
+    void lintian_finds_no_errors_in_the_Debian_package() throws Exception {
+        assumeTrue(run("type -P lintian").status() == 0, "lintian is not installed");
+
+        // lib/braid takes lintian the longest, and has no errors but those of the JVM.
+        String smaller = "dpkg-deb -R '" + MODULE + "'/target/braid_*.deb smaller && rm -r smaller/usr/lib/braid && dpkg-deb --root-owner-group -b smaller >built && ";
+
+        assertThat(run(smaller + "lintian --allow-root --display-level '>=error' smaller.deb")).isEqualTo(new Result(0, "", ""));
+    }
+
+    private static Result run(String script) throws IOException, InterruptedException {
+        return run(Map.of(), script);
+    }
+
+    private static Result run(Map<String, String> variables, String script) throws IOException, InterruptedException {
+        return new Shell(folder).run(variables, script);
+    }
+}

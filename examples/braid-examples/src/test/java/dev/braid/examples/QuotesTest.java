@@ -1,0 +1,58 @@
+package dev.braid.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that the code in the documentation is code of the examples. */
+class QuotesTest {
+
+    private static final Pattern CODE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"recipes.md", "go.md", "pipelines.md", "spring.md", "cluster.md"})
+    void the_code_on_a_page_is_compiled(String page) throws IOException {
+        List<String> shown = blocks(Path.of("../../docs", page))
+                .filter(code -> !code.contains("void main()")) // a program to copy, which SnippetsTest runs
+                .map(QuotesTest::normalized)
+                .toList();
+
+        assertThat(shown).hasSizeGreaterThan(2).allSatisfy(code -> assertThat(sources()).contains(code));
+    }
+
+    private static Stream<String> blocks(Path page) throws IOException {
+        return CODE.matcher(Files.readString(page)).results().map((MatchResult code) -> code.group(1));
+    }
+
+    private static String sources() throws IOException {
+        StringBuilder sources = new StringBuilder();
+        for (String folder : List.of("src/main/java", "../braid-examples-service/src", "../../braid-spring-boot-starter/src/test/java")) {
+            try (Stream<Path> files = Files.walk(Path.of(folder))) {
+                files.filter(file -> file.toString().endsWith(".java")).map(QuotesTest::text).forEach(sources::append);
+            }
+        }
+        return sources.toString();
+    }
+
+    private static String text(Path file) {
+        try {
+            return normalized(Files.readString(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the code without line breaks and indentation. */
+    private static String normalized(String code) {
+        return code.strip().replaceAll("\\s+", " ");
+    }
+}

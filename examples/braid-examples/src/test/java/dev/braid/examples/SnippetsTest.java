@@ -1,0 +1,133 @@
+package dev.braid.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import dev.braid.test.VirtualTime;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.StringWriter;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
+
+/** Compiles and runs the programs of the manual, and compares what they print with the text that follows them on the page. */
+class SnippetsTest {
+
+    /** The pages whose Java blocks are complete programs and test classes. */
+    private static final List<String> PAGES = List.of(
+            "README.md",
+            "docs/guide.md",
+            "docs/from-executor-service.md",
+            "docs/from-structured-task-scope.md",
+            "docs/from-reactor.md",
+            "docs/go.md");
+
+    /** The page that also quotes parts of the examples, which {@link QuotesTest} checks. */
+    private static final String QUOTING = "docs/go.md";
+
+    /** Programs that give Braid a timeout or a hedge. They run in virtual time, which does not pass just because the machine is slow. */
+    private static final Pattern TIMED = Pattern.compile("import dev\\.braid.*\\.with(Timeout|TaskTimeout|Hedge)\\(", Pattern.DOTALL);
+
+    @TempDir
+    Path folder;
+
+    static List<Snippet> snippets() throws IOException {
+        List<Snippet> all = new ArrayList<>();
+        for (String page : PAGES) {
+            List<Snippet> snippets = Snippet.of(Path.of("../..", page)).stream()
+                    .filter(snippet -> snippet.isProgram() || !page.equals(QUOTING))
+                    .toList();
+            assertThat(snippets).as("programs of " + page).isNotEmpty();
+            all.addAll(snippets);
+        }
+        return all;
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("snippets")
+    void a_program_does_what_its_page_says(Snippet snippet) throws Throwable {
+        assumeTrue(!snippet.isPreview() || Runtime.version().feature() == 25, "a preview API changes with each JDK");
+        compile(snippet);
+        try (URLClassLoader classes = new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
+            if (snippet.isProgram()) {
+                Class<?> main = classes.loadClass("Main");
+                String printed = TIMED.matcher(snippet.code()).find() ? VirtualTime.call(() -> printedBy(main)) : printedBy(main);
+                assertThat(printed).isEqualToNormalizingNewlines(snippet.printed());
+            } else {
+                for (String name : classNames()) {
+                    runTests(classes.loadClass(name));
+                }
+            }
+        }
+    }
+
+    /** Compiles the code as a reader does: with nothing but its own imports. */
+    private void compile(Snippet snippet) throws IOException {
+        Path source = Files.writeString(folder.resolve("Main.java"), snippet.code());
+        List<String> options = new ArrayList<>(List.of("-proc:none", "-d", folder.toString()));
+        if (snippet.isPreview()) {
+            options.addAll(List.of("--enable-preview", "--release", "25"));
+        }
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        StringWriter messages = new StringWriter();
+        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
+            boolean compiled = compiler.getTask(messages, files, null, options, null, files.getJavaFileObjects(source)).call();
+            assertThat(compiled).as(messages.toString()).isTrue();
+        }
+    }
+
+    /** Calls {@code main} as the launcher does, and returns what it prints. */
+    private static String printedBy(Class<?> program) throws ReflectiveOperationException {
+        Constructor<?> constructor = program.getDeclaredConstructor();
+        constructor.setAccessible(true);
+        Method main = program.getDeclaredMethod("main");
+        main.setAccessible(true);
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream before = System.out;
+        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            main.invoke(constructor.newInstance());
+        } finally {
+            System.setOut(before);
+        }
+        return printed.toString(StandardCharsets.UTF_8);
+    }
+
+    private List<String> classNames() throws IOException {
+        try (var files = Files.list(folder)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith("Test.class"))
+                    .map(name -> name.substring(0, name.length() - ".class".length()))
+                    .toList();
+        }
+    }
+
+    private static void runTests(Class<?> type) {
+        SummaryGeneratingListener listener = new SummaryGeneratingListener();
+        LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(selectClass(type)).build(), listener);
+
+        TestExecutionSummary summary = listener.getSummary();
+        assertThat(summary.getFailures()).extracting(TestExecutionSummary.Failure::getException).isEmpty();
+        assertThat(summary.getTestsSucceededCount()).isPositive();
+    }
+}

@@ -1,0 +1,52 @@
+package dev.braid.examples.race;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.io.BufferedReader;
+import java.lang.management.ManagementFactory;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+class ManyRacersTest {
+
+    private static final int MANY = 10_000;
+
+    /** The number of file descriptors that a process needs for other purposes. */
+    private static final int OTHERS = 1_000;
+
+    @Test
+    void P10_ten_thousand_racers_run_at_once_and_the_losers_close_their_connections() throws Exception {
+        assumeThat(descriptors()).as("file descriptors").isGreaterThanOrEqualTo(MANY + OTHERS);
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        ManyRacersServer.class.getName(),
+                        Integer.toString(MANY))
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try (BufferedReader server = process.inputReader()) {
+            URI uri = URI.create(server.readLine());
+            try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+                var race = BackgroundRace.start(() -> new Races(client).manyRacers(uri, MANY));
+
+                assertThat(server.readLine()).isEqualTo(MANY + " at once");
+                assertThat(race.answer()).isEqualTo("won");
+                assertThat(server.readLine()).isEqualTo(MANY - 1 + " have left");
+            }
+            assertThat(server.readLine()).isEqualTo("all are closed");
+            assertThat(process.waitFor()).isZero();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    /** Returns the maximum for this process, which is also that of its child, the server. */
+    private static long descriptors() {
+        return ManagementFactory.getPlatformMXBean(UnixOperatingSystemMXBean.class).getMaxFileDescriptorCount();
+    }
+}

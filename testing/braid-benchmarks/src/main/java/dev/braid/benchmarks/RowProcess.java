@@ -1,0 +1,83 @@
+package dev.braid.benchmarks;
+
+import dev.braid.benchmarks.measure.Row;
+import dev.braid.benchmarks.measure.RowRunner;
+import dev.braid.benchmarks.measure.Sample;
+import dev.braid.benchmarks.row.GoProcess;
+import dev.braid.benchmarks.row.Sections;
+import dev.braid.benchmarks.row.Size;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Measures one row in a process of its own, so that the JIT compiler's work for one row does not affect another. The process writes each
+ * sample as a line to its standard output.
+ */
+final class RowProcess {
+
+    /** Keep messages of the JVM out of the samples on standard output. */
+    private static final List<String> JVM_OPTIONS =
+            List.of("-XX:+AlwaysPreTouch", "-Xlog:disable", "-Xlog:all=warning:stderr", "--enable-preview");
+
+    /** The system property with the folder of this module. */
+    static final String HOME = "braid.benchmarks.home";
+
+    private RowProcess() {}
+
+    /** The amount of measuring: the size of the work, processes per row, and rounds per process. */
+    record Plan(Size size, int processes, int warmUps, int rounds) {}
+
+    /** Measures {@code row} in a new process and passes on its samples, whose rounds are numbered from {@code first} on. */
+    static void run(Row row, Plan plan, int first, Optional<Path> go, Consumer<Sample> to)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        // The heap has its full size and all its pages from the start; else the first candidate would pay for its growth.
+        String heap = plan.size() == Size.FULL ? "4g" : "1g";
+        command.addAll(List.of("-Xms" + heap, "-Xmx" + heap));
+        command.addAll(JVM_OPTIONS);
+        command.add("-D" + HOME + "=" + System.getProperty(HOME, "testing/braid-benchmarks"));
+        go.ifPresent(program -> command.add("-D" + GoProcess.PROGRAM + "=" + program));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), RowProcess.class.getName()));
+        command.addAll(List.of(
+                plan.size().name(), row.id(), "" + plan.warmUps(), "" + first, "" + plan.rounds()));
+        Process process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try (BufferedReader samples = process.inputReader()) {
+            for (String line = samples.readLine(); line != null; line = samples.readLine()) {
+                to.accept(Sample.ofLine(line));
+            }
+        } catch (IllegalArgumentException e) {
+            throw new IOException("row " + row.id() + " could not be measured: " + e.getMessage(), e);
+        } finally {
+            process.destroy(); // it has ended already, unless this thread was interrupted
+        }
+        int status = process.waitFor();
+        if (status != 0) {
+            throw new IOException("row " + row.id() + " could not be measured: its process ended with status " + status);
+        }
+    }
+
+    /** The main method of the process. Arguments: size, row, warm-up rounds, number of the first round, rounds. */
+    public static void main(String[] args) throws Exception {
+        PrintStream out = System.out;
+        System.setOut(System.err); // for peers that print something
+        Row row = Sections.row(Size.valueOf(args[0]), args[1]);
+        RowRunner.run(
+                row,
+                Integer.parseInt(args[2]),
+                Integer.parseInt(args[3]),
+                Integer.parseInt(args[4]),
+                sample -> out.println(sample.toLine()));
+        GoProcess.stop();
+        out.flush();
+        System.exit(0); // some peers leave threads running
+    }
+}

@@ -1,0 +1,216 @@
+package dev.braid.benchmarks;
+
+import dev.braid.benchmarks.measure.Result;
+import dev.braid.benchmarks.measure.Row;
+import dev.braid.benchmarks.measure.Sample;
+import dev.braid.benchmarks.report.Machine;
+import dev.braid.benchmarks.report.Plot;
+import dev.braid.benchmarks.report.ResultsPage;
+import dev.braid.benchmarks.report.Summary;
+import dev.braid.benchmarks.report.TextTable;
+import dev.braid.benchmarks.row.Page;
+import dev.braid.benchmarks.row.Section;
+import dev.braid.benchmarks.row.Size;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.DefaultParser;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
+import org.apache.commons.cli.ParseException;
+import org.apache.commons.cli.help.HelpFormatter;
+
+/** The command that runs Braid and its peers side by side, prints medians and ratios, and writes them to files. */
+public final class SideBySide {
+
+    private static final RowProcess.Plan FULL = new RowProcess.Plan(Size.FULL, 1, 1, 3);
+    private static final RowProcess.Plan QUICK = new RowProcess.Plan(Size.QUICK, 1, 0, 1);
+
+    private static final Options OPTIONS = new Options()
+            .addOption(null, "quick", false, "little work and one round, as a test; checks no targets, writes no files")
+            .addOption(number("processes", "how many processes measure each row, one after the other"))
+            .addOption(number("rounds", "measured rounds in each process"))
+            .addOption(number("warm-ups", "rounds in each process before the measured ones"))
+            .addOption(Option.builder()
+                    .longOpt("page")
+                    .hasArg()
+                    .argName("PAGE")
+                    .desc("only the rows of one page of results: " + Page.ids())
+                    .get())
+            .addOption(null, "summary", false, "measure nothing; write the table in the docs again, from the results that are there")
+            .addOption(null, "list", false, "print all rows")
+            .addOption("h", "help", false, "print this help");
+
+    private final RowProcess.Plan plan;
+    private final List<Section> sections;
+    private final Map<String, List<Sample>> samples = new HashMap<>();
+
+    private SideBySide(RowProcess.Plan plan, List<Section> sections) {
+        this.plan = plan;
+        this.sections = sections;
+    }
+
+    private static Option number(String name, String description) {
+        return Option.builder().longOpt(name).hasArg().argName("N").converter(Integer::valueOf).desc(description).get();
+    }
+
+    /** Arguments: see {@code --help}. */
+    public static void main(String[] args) throws Exception {
+        try {
+            CommandLine line = new DefaultParser().parse(OPTIONS, args);
+            if (line.hasOption("help")) {
+                HelpFormatter.builder().setShowSince(false).get().printHelp(
+                        "side-by-side [options] [ROW…]", "Measures Braid and its peers in the given rows, or in all.", OPTIONS, "", false);
+            } else if (line.hasOption("list")) {
+                rows(pages(line), Size.FULL).forEach(row -> System.out.printf("%-24s %s%n", row.id(), row.title()));
+            } else if (line.hasOption("summary")) {
+                summary(home()).write();
+            } else {
+                run(line);
+            }
+        } catch (ParseException | IllegalArgumentException e) {
+            System.err.println("side-by-side: " + e.getMessage());
+            System.exit(2);
+        }
+    }
+
+    private static void run(CommandLine line) throws Exception {
+        RowProcess.Plan defaults = line.hasOption("quick") ? QUICK : FULL;
+        var plan = new RowProcess.Plan(
+                defaults.size(),
+                atLeast(1, line, "processes", defaults.processes()),
+                atLeast(0, line, "warm-ups", defaults.warmUps()),
+                atLeast(1, line, "rounds", defaults.rounds()));
+        List<Page> pages = pages(line);
+        List<String> ids = checkIds(line.getArgList(), rows(pages, plan.size()).map(Row::id).toList());
+        Path home = home();
+        Optional<GoProgram.Binary> go = GoProgram.build(home.resolve("src/main/go"), home.resolve("target"));
+        Machine machine = Machine.here(go.map(GoProgram.Binary::version));
+        // A page holds the results of one complete run.
+        boolean writesResults = !line.hasOption("quick") && ids.isEmpty();
+        boolean complete = true;
+        for (Page page : pages) {
+            var command = new SideBySide(plan, select(page.sections(plan.size()), ids));
+            boolean measured = command.measure(go.map(GoProgram.Binary::program));
+            List<ResultsPage.Part> parts = command.print();
+            if (!measured) {
+                System.err.println("side-by-side: some rows could not be measured (see above), so the results of this page are unchanged");
+                complete = false;
+            } else if (writesResults) {
+                write(page, results(home), machine, plan, parts);
+            }
+        }
+        if (writesResults) {
+            summary(home).write();
+        }
+        if (!complete) {
+            System.exit(1);
+        }
+    }
+
+    private static Path home() {
+        return Path.of(System.getProperty(RowProcess.HOME, "testing/braid-benchmarks"));
+    }
+
+    private static Path results(Path home) {
+        return home.resolve("results");
+    }
+
+    private static Summary summary(Path home) {
+        return new Summary(home.resolve("../../docs/benchmarks.md"), results(home));
+    }
+
+    private static void write(Page page, Path results, Machine machine, RowProcess.Plan plan, List<ResultsPage.Part> parts)
+            throws IOException {
+        for (ResultsPage.Part part : parts) {
+            Plot.write(part, results.resolve(part.section().id() + ".svg"));
+        }
+        Path file = results.resolve(page.file());
+        new ResultsPage(file).write(page.id(), machine, plan.processes() * plan.rounds(), parts);
+        System.out.println("written: " + file + " and its plots");
+    }
+
+    private static List<Page> pages(CommandLine line) {
+        return line.hasOption("page") ? List.of(Page.withId(line.getOptionValue("page"))) : List.of(Page.values());
+    }
+
+    private static int atLeast(int min, CommandLine line, String option, int defaultValue) throws ParseException {
+        Integer value = line.getParsedOptionValue(option, defaultValue);
+        if (value < min) {
+            throw new ParseException("--" + option + " " + value + ": must be at least " + min);
+        }
+        return value;
+    }
+
+    private static Stream<Row> rows(List<Page> pages, Size size) {
+        return pages.stream().flatMap(page -> page.sections(size).stream()).flatMap(section -> section.rows().stream());
+    }
+
+    private static List<String> checkIds(List<String> ids, List<String> known) {
+        for (String id : ids) {
+            if (!known.contains(id)) {
+                throw new IllegalArgumentException("no row is called " + id + "; the rows are " + String.join(", ", known));
+            }
+        }
+        return ids;
+    }
+
+    /** Returns the sections with only the given rows, or all sections if no row is given. */
+    private static List<Section> select(List<Section> all, List<String> ids) {
+        if (ids.isEmpty()) {
+            return all;
+        }
+        return all.stream()
+                .map(section -> new Section(
+                        section.id(),
+                        section.title(),
+                        section.text(),
+                        section.rows().stream().filter(row -> ids.contains(row.id())).toList()))
+                .filter(section -> !section.rows().isEmpty())
+                .toList();
+    }
+
+    /**
+     * Measures all rows once, then all again in new processes, so that each row's samples are spread over the whole time.
+     *
+     * @return false if a row could not be measured
+     */
+    private boolean measure(Optional<Path> go) throws InterruptedException {
+        List<Row> rows = sections.stream().flatMap(section -> section.rows().stream()).toList();
+        boolean complete = true;
+        for (int process = 0; process < plan.processes(); process++) {
+            for (Row row : rows) {
+                System.err.printf("process %d of %d: %s%n", process + 1, plan.processes(), row.title());
+                List<Sample> rowSamples = samples.computeIfAbsent(row.id(), _ -> new ArrayList<>());
+                try {
+                    RowProcess.run(row, plan, process * plan.rounds(), go, rowSamples::add);
+                } catch (IOException e) {
+                    System.err.println("side-by-side: " + e.getMessage());
+                    complete = false;
+                }
+            }
+        }
+        return complete;
+    }
+
+    private List<ResultsPage.Part> print() {
+        List<ResultsPage.Part> parts = new ArrayList<>();
+        for (Section section : sections) {
+            List<Result> results = section.rows().stream()
+                    .map(row -> new Result(row, samples.getOrDefault(row.id(), List.of())))
+                    .toList();
+            for (Result result : results) {
+                System.out.print(TextTable.of(result));
+                System.out.println(plan.size() == Size.FULL ? TextTable.targetsOf(result) : "");
+            }
+            parts.add(new ResultsPage.Part(section, results));
+        }
+        return parts;
+    }
+}

@@ -1,0 +1,225 @@
+package dev.braid.benchmarks.row;
+
+import com.hazelcast.client.HazelcastClient;
+import com.hazelcast.client.config.ClientConfig;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.IExecutorService;
+import dev.braid.FanOut;
+import dev.braid.benchmarks.measure.Candidate;
+import dev.braid.benchmarks.measure.Row;
+import dev.braid.benchmarks.measure.Target;
+import dev.braid.benchmarks.measure.Turns;
+import dev.braid.benchmarks.peer.Braid;
+import dev.braid.engine.Engine;
+import dev.braid.engine.RemoteTask;
+import dev.braid.fixtures.members.MemberProcess;
+import dev.braid.hazelcast.HazelcastEngine;
+import java.io.IOException;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+
+/** Measures tasks on the members of a Hazelcast cluster, which are processes on this machine. */
+final class Clusters {
+
+    private static final String NAME = "benchmarks";
+    static final String RAW = "IExecutorService";
+    private static final String LOCAL = "Braid, in this JVM";
+    private static final int MEMBERS = 3;
+    private static final int SLOTS = 8;
+
+    private Clusters() {}
+
+    static Section section(Size size) {
+        int trivial = size.of(200_000);
+        int rawTrivial = size.of(4_000);
+        int sleeping = size.of(40_000);
+        return new Section(
+                "cluster",
+                "Tasks on a cluster",
+                "One caller, a client, with three members that have " + SLOTS + " slots each. All four are processes of this machine, so they"
+                        + " share its processors. The peer is Hazelcast's own executor with `submitToMember`, one member after the other. \"Braid,"
+                        + " in this JVM\" is the same work in this JVM, with as many tasks at once as the members have slots.",
+                List.of(
+                        new Row("cluster-trivial", "tasks that do next to nothing", "µs per task", Turns.ONE, () -> {
+                            HazelcastInstance client = start(MEMBERS);
+                            Engine cluster = HazelcastEngine.of(client);
+                            return List.of(
+                                    new Candidate(Braid.NAME, () -> microsPerTask(trivial, () -> trivial(cluster, trivial))),
+                                    new Candidate(RAW, () -> microsPerTask(rawTrivial, () -> raw(client, rawTrivial))));
+                        }, List.of(Target.faster(30, RAW))),
+                        new Row("cluster-sleep", "tasks that sleep 1 ms", "µs per task", Turns.ONE, () -> {
+                            Engine cluster = HazelcastEngine.of(start(MEMBERS));
+                            warmUp(cluster, 8 * sleeping);
+                            return List.of(
+                                    new Candidate(Braid.NAME, () -> microsPerTask(sleeping, () -> sleep(cluster, sleeping))),
+                                    new Candidate(LOCAL, () -> microsPerTask(sleeping, () -> FanOut.limit(MEMBERS * SLOTS)
+                                            .forEach(numbers(sleeping), Clusters::sleep))));
+                        }, List.of(new Target.Ratio(LOCAL, 1 / 0.9))),
+                        new Row("cluster-few", "a call with 8 tasks that do next to nothing, one member", "µs per call", Turns.ONE, () -> {
+                            Engine cluster = HazelcastEngine.of(start(1));
+                            int calls = size.of(2_000);
+                            return List.of(
+                                    new Candidate(Braid.NAME, () -> microsPerTask(calls, () -> {
+                                        for (int i = 0; i < calls; i++) {
+                                            trivial(cluster, 8);
+                                        }
+                                    })),
+                                    new Candidate(LOCAL, () -> microsPerTask(calls, () -> {
+                                        for (int i = 0; i < calls; i++) {
+                                            FanOut.limit(8).map(numbers(8), Clusters::next);
+                                        }
+                                    })));
+                        }, List.of()),
+                        new Row("cluster-failure", "from a failure until the call has thrown, and nothing runs at any member", "ms", Turns.ONE, () -> {
+                            Engine cluster = HazelcastEngine.of(start(MEMBERS));
+                            return List.of(new Candidate(Braid.NAME, () -> millisToStop(cluster)));
+                        }, List.of(new Target.Value(100))),
+                        new Row("cluster-killed", "from kill -9 of a member until its tasks run at others", "ms", Turns.ONE, () ->
+                                List.of(new Candidate(Braid.NAME, Clusters::millisToRunAgain)), List.of(new Target.Value(2_000)))));
+    }
+
+    /** Starts members, which end with this process. */
+    private static HazelcastInstance start(int members) {
+        return connect(startProcesses(members));
+    }
+
+    private static List<MemberProcess> startProcesses(int count) {
+        return MemberProcess.startAll(NAME, count, Member.class);
+    }
+
+    /** The main class of a member process. */
+    static final class Member {
+
+        private Member() {}
+
+        public static void main(String[] args) throws IOException {
+            MemberProcess.serve(args, member -> HazelcastEngine.of(member, SLOTS));
+        }
+    }
+
+    private static HazelcastInstance connect(List<MemberProcess> members) {
+        var config = new ClientConfig();
+        config.setClusterName(NAME);
+        config.setProperty("hazelcast.logging.type", "none");
+        config.getNetworkConfig().addAddress(members.getFirst().address());
+        return HazelcastClient.newHazelcastClient(config);
+    }
+
+    private static List<Integer> numbers(int count) {
+        return IntStream.range(0, count).boxed().toList();
+    }
+
+    private interface Work {
+        void run() throws Exception;
+    }
+
+    private static double microsPerTask(int tasks, Work work) throws Exception {
+        long start = System.nanoTime();
+        work.run();
+        return (System.nanoTime() - start) / 1e3 / tasks;
+    }
+
+    private static void trivial(Engine cluster, int tasks) throws InterruptedException {
+        List<Integer> results = FanOut.unlimited().on(cluster).map(numbers(tasks), Clusters::next);
+        if (results.getLast() != tasks) {
+            throw new AssertionError(results.getLast());
+        }
+    }
+
+    private static void sleep(Engine cluster, int tasks) throws InterruptedException {
+        FanOut.unlimited().on(cluster).forEach(numbers(tasks), Clusters::sleep);
+    }
+
+    /** Lets members run tasks before the first round: four JIT compilers share the processors, and so need longer than one. */
+    private static void warmUp(Engine cluster, int tasks) {
+        try {
+            sleep(cluster, tasks);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static int next(int i) {
+        return i + 1;
+    }
+
+    private static void sleep(int task) throws InterruptedException {
+        Thread.sleep(1);
+    }
+
+    private record Next(int number) implements Callable<Integer>, Serializable {
+
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public Integer call() {
+            return next(number);
+        }
+    }
+
+    private static void raw(HazelcastInstance hazelcast, int tasks) throws Exception {
+        IExecutorService executor = hazelcast.getExecutorService("raw");
+        var members = List.copyOf(hazelcast.getCluster().getMembers());
+        List<Future<Integer>> futures = new ArrayList<>(tasks);
+        for (int i = 0; i < tasks; i++) {
+            futures.add(executor.submitToMember(new Next(i), members.get(i % members.size())));
+        }
+        for (int i = 0; i < tasks; i++) {
+            if (futures.get(i).get() != i + 1) {
+                throw new AssertionError(i);
+            }
+        }
+    }
+
+    /** The first task fails a second after the others have begun to wait. */
+    private static double millisToStop(Engine cluster) throws InterruptedException {
+        try {
+            FanOut.unlimited().on(cluster).forEach(numbers(MEMBERS * SLOTS), Clusters::failOrWait);
+            throw new AssertionError("no failure");
+        } catch (IllegalStateException failed) {
+            return System.currentTimeMillis() - Long.parseLong(String.valueOf(failed.getMessage()));
+        }
+    }
+
+    private static void failOrWait(int task) throws InterruptedException {
+        Thread.sleep(task == 0 ? 1_000 : 60_000);
+        throw new IllegalStateException(String.valueOf(System.currentTimeMillis()));
+    }
+
+    private static double millisToRunAgain() throws Exception {
+        List<MemberProcess> members = startProcesses(MEMBERS);
+        HazelcastInstance client = connect(members);
+        Engine cluster = HazelcastEngine.of(client);
+        try {
+            trivial(cluster, 1_000); // so that all members are known, and each gets some of the tasks below
+            AtomicLong killedAt = new AtomicLong();
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> {
+                killedAt.set(System.currentTimeMillis());
+                members.getLast().kill();
+            });
+            int tasks = MEMBERS * SLOTS / 2; // so that the other members have free slots
+            List<Long> begun = FanOut.unlimited().on(cluster).map(numbers(tasks), Clusters::beginAgain);
+            return begun.stream().mapToLong(Long::longValue).max().orElseThrow() - killedAt.get();
+        } finally {
+            client.shutdown();
+            members.forEach(MemberProcess::kill);
+        }
+    }
+
+    /** Returns when the task has begun if it was at another member before; waits there until the other member has died. */
+    private static long beginAgain(int task) throws InterruptedException {
+        int attempt = RemoteTask.current().orElseThrow().attempt();
+        if (attempt == 1) {
+            Thread.sleep(5_000);
+            return 0;
+        }
+        return System.currentTimeMillis();
+    }
+}

@@ -1,0 +1,114 @@
+package dev.braid.benchmarks.row;
+
+import dev.braid.benchmarks.measure.Candidate;
+import dev.braid.benchmarks.measure.Row;
+import dev.braid.benchmarks.measure.Target;
+import dev.braid.benchmarks.measure.Turns;
+import dev.braid.benchmarks.peer.Braid;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** Measures a page of a web shop in Spring Boot, whose twelve sections come from twelve calls. */
+final class ShopPages {
+
+    static final String FUTURES = "CompletableFuture and Resilience4j";
+    private static final String PLAIN = Braid.NAME + ", without telemetry";
+    private static final List<Version> VERSIONS = List.of(
+            new Version(Braid.NAME, "/products/7", "shop/ProductPageController"),
+            new Version(FUTURES, "/futures/products/7", "comparison/FuturePageController"),
+            new Version(PLAIN, "/plain/products/7", "comparison/PlainPageController"));
+    private static final List<Target> LEVEL = List.of(new Target.Ratio(FUTURES, 1.05), new Target.VariantRatio(PLAIN, FUTURES, 1.05));
+    private static final int MILLIS = 2;
+
+    private ShopPages() {}
+
+    /** One way to write the page. */
+    private record Version(String name, String path, String controller) {}
+
+    /** Measures one page, or many. */
+    private interface Measurement {
+        double of(ShopProcess shop, String page) throws IOException, InterruptedException;
+    }
+
+    static Section section(Size size) {
+        int pages = size.of(1_000);
+        int uncounted = size.of(5_000);
+        return new Section(
+                "shop",
+                "A page of a web shop",
+                "The [shop](../../../examples/braid-examples-service) runs in Spring Boot, with its security, traces and metrics. Each section of the page is a"
+                        + " call over HTTP that takes " + MILLIS + " ms, with a time-out and a retry. With Braid, each section also has a"
+                        + " span, metrics, the caller's MDC and a place on the live page; the version without telemetry passes on what that with"
+                        + " futures does. The lines are those of the controllers.",
+                List.of(
+                        row("page-latency", "ms per page", LEVEL, uncounted, millisPerPage(pages, _ -> System.nanoTime())),
+                        row("page-cpu", "ms of processor time per page", LEVEL, uncounted, millisPerPage(pages, ShopProcess::cpuNanos)),
+                        row("page-spans", "spans per page", List.of(), 1, (shop, page) -> {
+                            long first = shop.spans();
+                            long second = shop.spans();
+                            shop.get(page);
+                            return shop.spans() - second - (second - first); // each question has spans, too
+                        }),
+                        new Row("page-lines", "a page of 12 calls", "lines", Turns.ONE, ShopPages::lines, List.of(Target.ahead(FUTURES)))));
+    }
+
+    /** Gets the page many times, and measures that by a clock that counts nanoseconds. */
+    private static Measurement millisPerPage(int pages, ToLongFunction<ShopProcess> clock) {
+        return (shop, page) -> {
+            long start = clock.applyAsLong(shop);
+            for (int i = 0; i < pages; i++) {
+                shop.get(page);
+            }
+            return (clock.applyAsLong(shop) - start) / 1e6 / pages;
+        };
+    }
+
+    /** @param uncounted the number of pages of each version that the shop serves before: the JIT compiler needs thousands */
+    private static Row row(String id, String unit, List<Target> targets, int uncounted, Measurement measurement) {
+        return new Row(
+                id,
+                "a page of 12 calls",
+                unit,
+                Turns.ONE,
+                () -> {
+                    ShopProcess shop = ShopProcess.start(MILLIS);
+                    warmUp(shop, uncounted);
+                    return VERSIONS.stream()
+                            .map(version -> new Candidate(version.name, () -> measurement.of(shop, version.path)))
+                            .toList();
+                },
+                targets);
+    }
+
+    private static void warmUp(ShopProcess shop, int pages) {
+        try {
+            for (int i = 0; i < pages; i++) {
+                for (Version version : VERSIONS) {
+                    shop.get(version.path);
+                }
+            }
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException("the shop does not answer", e);
+        }
+    }
+
+    private static List<Candidate> lines() {
+        return VERSIONS.stream().map(version -> new Candidate(version.name, () -> linesOf(version.controller))).toList();
+    }
+
+    /** Counts the lines of a class with code, without imports. */
+    private static double linesOf(String type) {
+        Path source = Path.of(System.getProperty("braid.benchmarks.home", "testing/braid-benchmarks"),
+                "../../examples/braid-examples-service/src/main/java/dev/braid/examples", type + ".java");
+        try (Stream<String> lines = Files.lines(source)) {
+            return lines.map(String::strip).filter(line -> !line.isEmpty() && !line.matches("(import|package|/\\*\\*|\\*).*")).count();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

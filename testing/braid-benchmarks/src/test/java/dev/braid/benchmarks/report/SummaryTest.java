@@ -1,0 +1,45 @@
+package dev.braid.benchmarks.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.benchmarks.measure.Row;
+import dev.braid.benchmarks.row.Claim;
+import dev.braid.benchmarks.row.Section;
+import dev.braid.benchmarks.row.Sections;
+import dev.braid.benchmarks.row.Size;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SummaryTest {
+
+    private static final Path RESULTS = Path.of("results");
+
+    @Test
+    void the_table_in_the_docs_says_what_the_results_say() throws IOException {
+        Path page = Path.of("../../docs/benchmarks.md");
+
+        assertThat(page).content().as("bench/side-by-side --summary writes it again").isEqualTo(new Summary(page, RESULTS).text());
+    }
+
+    @Test
+    void each_claim_has_a_row_that_measures_it() {
+        assertThat(Sections.all(Size.FULL))
+                .flatExtracting(Section::rows)
+                .extracting(Row::id)
+                .containsAll(Claim.ALL.stream().map(Claim::row).toList());
+        assertThat(Claim.ALL).extracting(Claim::row).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void a_page_without_markers_is_left_unchanged(@TempDir Path folder) throws IOException {
+        Path page = Files.writeString(folder.resolve("benchmarks.md"), "# By hand\n");
+
+        assertThatThrownBy(() -> new Summary(page, RESULTS).write()).isInstanceOf(IOException.class).hasMessageContaining("lacks the lines");
+
+        assertThat(page).content().isEqualTo("# By hand\n");
+    }
+}
