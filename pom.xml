@@ -120,9 +120,8 @@
     <!-- Virtual time needs java.lang opened, to run virtual threads on its own scheduler. The other flags silence warnings about libraries. -->
     <test.jvm.flags>--add-opens java.base/java.lang=ALL-UNNAMED -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dslf4j.internal.verbosity=ERROR</test.jvm.flags>
 
-    <!-- JaCoCo puts its agent here; empty when it is skipped. -->
+    <!-- JaCoCo puts its agent here; empty without -Pcoverage. -->
     <jacoco.agent/>
-    <jacoco.skip>true</jacoco.skip>
   </properties>
 
   <dependencyManagement>
@@ -670,30 +669,6 @@ Import-Package: ${osgi.imports}, *
           </plugin>
 
           <plugin>
-            <groupId>org.jacoco</groupId>
-            <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.15</version>
-            <configuration>
-              <propertyName>jacoco.agent</propertyName>
-            </configuration>
-            <executions>
-              <execution>
-                <id>agent</id>
-                <goals>
-                  <goal>prepare-agent</goal>
-                </goals>
-              </execution>
-              <execution>
-                <id>report</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>report</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-
-          <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
             <version>3.11.0</version>
@@ -1072,9 +1047,33 @@ Import-Package: ${osgi.imports}, *
     <profile>
       <!-- Measures which lines the tests run; they take longer then. -->
       <id>coverage</id>
-      <properties>
-        <jacoco.skip>false</jacoco.skip>
-      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.15</version>
+            <configuration>
+              <propertyName>jacoco.agent</propertyName>
+            </configuration>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+              </execution>
+              <execution>
+                <id>report</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>
