@@ -78,8 +78,14 @@ class ShopShutdownTest {
      */
     private static Socket startUpload(ShopProcess service) throws Exception {
         var socket = new Socket("localhost", URI.create(service.address()).getPort());
-        socket.getOutputStream().write(("POST /customers/1/orders HTTP/1.1\r\nHost: localhost\r\nContent-Type: text/plain\r\n"
-                + "Content-Length: 4\r\nExpect: 100-continue\r\n\r\n").getBytes(US_ASCII));
+        socket.getOutputStream().write("""
+                POST /customers/1/orders HTTP/1.1\r
+                Host: localhost\r
+                Content-Type: text/plain\r
+                Content-Length: 4\r
+                Expect: 100-continue\r
+                \r
+                """.getBytes(US_ASCII));
         assertThat(socket.getInputStream().readNBytes(12)).asString(US_ASCII).isEqualTo("HTTP/1.1 100");
         return socket;
     }
