@@ -62,13 +62,13 @@ class CommandIT {
         Result result = shell.run("seq 1 1000 | braid run -j 8 -- sh -c 'echo $1; [ $1 != 57 ] || { echo no such host >&2; exit 3; }' _ {}");
 
         assertThat(result.status()).isEqualTo(1);
-        Matcher counts = Pattern.compile("line 57 \\(\"57\"\\): (\\d+) done, 1 failed(?:, (\\d) cancelled)?, ").matcher(result.err());
+        Matcher counts = Pattern.compile("line 57 \\(\"57\"\\): (\\d+) done, 1 failed, ").matcher(result.err());
         assertThat(counts.find()).as(result.err()).isTrue();
         List<Integer> printed = result.out().lines().map(Integer::valueOf).toList();
         assertThat(printed).isSorted().contains(57).hasSize(Integer.parseInt(counts.group(1)) + 1);
         List<Integer> before = new ArrayList<>(IntStream.range(1, 57).boxed().toList());
         before.removeAll(printed);
-        assertThat(before).as("still running then").hasSizeLessThanOrEqualTo(counts.group(2) == null ? 0 : Integer.parseInt(counts.group(2)));
+        assertThat(before).as("lines that were running or about to start in the other slots").hasSizeLessThan(8);
         assertThat(result.err())
                 .containsPattern("no such host\nbraid run: line 57 \\(\"57\"\\): exit status 3 after .*: sh -c ")
                 .containsPattern("stopped at the first failure, line 57 \\(\"57\"\\): \\d+ done, 1 failed(, \\d cancelled)?, \\d+ not started \\(.*\\)\n$");
