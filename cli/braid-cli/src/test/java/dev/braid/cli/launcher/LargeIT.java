@@ -28,7 +28,7 @@ class LargeIT {
     void the_output_of_one_task_may_be_larger_than_the_memory(String size, String options) throws Exception {
         String pattern = "yes 'a line of text that says nothing' | head -c " + size;
         boolean isJson = options.contains("--jsonl");
-        String own = isJson ? " | tr -d '\\n' | sed -E 's/.*\"stdout\":\"([^\"]*)\".*/\\1/; s/\\\\n/\\n/g'" : "";
+        String own = isJson ? " | tr -d '\\n' | LC_ALL=C sed 's/.*\"stdout\":\"//; s/\".*//; s/\\\\n/\\n/g'" : "";
         String last = options.contains("--line-buffer") ? "; echo" : ""; // an unfinished last line gets a newline
         Shell shell = new Shell(folder);
 

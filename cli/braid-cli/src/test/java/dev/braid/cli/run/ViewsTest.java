@@ -319,9 +319,10 @@ class ViewsTest {
 
         assertThat(compare(old, page).out()).isEqualTo(compared + "\n");
 
-        assertThat(Files.readString(compared))
-                .containsSubsequence("{\"file\":\"" + old + "\"}\n{\"braid\":1", "\"gone\"", "{\"file\":\"" + page + "\"}\n" + reported)
-                .doesNotContain("</script><b>");
+        String html = Files.readString(compared);
+        assertThat(html.substring(html.indexOf("{\"file\":\"" + old))) // containsSubsequence takes quadratic time in what it skips
+                .containsSubsequence("{\"file\":\"" + old + "\"}\n{\"braid\":1", "\"gone\"", "{\"file\":\"" + page + "\"}\n" + reported);
+        assertThat(html).doesNotContain("</script><b>");
         assertThat(Files.getPosixFilePermissions(compared)).hasToString("[OWNER_READ, OWNER_WRITE]");
         assertThatThrownBy(() -> compare(old, page)).hasMessageEndingWith("to replace it, say braid report --compare " + old + " " + page + " " + compared);
         assertThatThrownBy(() -> compare(old, compared, folder.resolve("x"))).hasMessage(compared + ": cannot be read: it is a page, but not the report of one run");
