@@ -15,8 +15,6 @@
   <description>Tests of the kernel by jcstress (bench/jcstress), a soak (bench/soak) and Lincheck (the unit tests), and of clusters by a chaos run (bench/chaos); not deployed</description>
 
   <properties>
-    <!-- Lincheck computes for minutes. -->
-    <jit.tier>4</jit.tier>
     <errorprone.more>-XepExcludedPaths:.*/generated-sources/.*</errorprone.more>
     <jar.directory>${project.build.directory}/app</jar.directory>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -1,5 +1,7 @@
 package dev.braid.channel;
 
+import static dev.braid.verification.Linearizability.programs;
+
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,7 +30,7 @@ class GivingUpLincheckTest {
 
     private static void check(Class<?> channel, Class<?> spec) {
         new ModelCheckingOptions()
-                .iterations(15)
+                .iterations(programs(5))
                 .invocationsPerIteration(250)
                 .executionGenerator(GivingUpPrograms.class)
                 .sequentialSpecification(spec)

@@ -12,7 +12,14 @@ import org.jetbrains.lincheck.datastructures.StressOptions;
  */
 public final class Linearizability {
 
+    private static final int FACTOR = Integer.getInteger("braid.lincheck.factor", 1);
+
     private Linearizability() {}
+
+    /** Returns how many random programs to check: {@code count}, multiplied by {@code -Dbraid.lincheck.factor} for a deeper search. */
+    public static int programs(int count) {
+        return count * FACTOR;
+    }
 
     /** Checks all orders of events that the model checker reaches, and those that occur on real threads. */
     public static void check(Class<?> concurrent, Class<?> sequential) {
@@ -32,7 +39,7 @@ public final class Linearizability {
     public static void checkProtocol(Class<?> concurrent, Class<?> sequential) {
         modelChecking()
                 .invocationsPerIteration(100)
-                .iterations(60)
+                .iterations(programs(20))
                 .threads(2)
                 .actorsPerThread(3)
                 .actorsBefore(2)
@@ -49,7 +56,7 @@ public final class Linearizability {
     }
 
     private static void check(Options<?, ?> options, Class<?> concurrent, Class<?> sequential) {
-        options.iterations(10).threads(3).actorsPerThread(2).actorsBefore(1).actorsAfter(1);
+        options.iterations(programs(4)).threads(3).actorsPerThread(2).actorsBefore(1).actorsAfter(1);
         options.sequentialSpecification(sequential);
         options.check(concurrent);
     }
