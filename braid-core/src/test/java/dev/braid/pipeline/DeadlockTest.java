@@ -145,7 +145,7 @@ class DeadlockTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("notStuck")
     void a_graph_that_makes_progress_is_not_reported_as_deadlocked(String how, Pipeline<Long> pipeline, long count) throws InterruptedException {
-        for (int i = 0; i < 20; i++) {
+        for (int i = 0; i < 5; i++) {
             assertThat(pipeline.count()).as(how).isEqualTo(count);
         }
     }

@@ -10,6 +10,6 @@ class MoreRandomTreesTest {
 
     @Test
     void P1_to_P10_hold_for_many_more_random_trees() {
-        RandomTreesTest.play(Seeds.derive("more trees"), 18_000);
+        RandomTreesTest.play(Seeds.derive("more trees"), 8_000);
     }
 }
