@@ -110,15 +110,15 @@
 
     <!-- For a module that has generated sources. -->
     <errorprone.more/>
-    <!-- The highest JIT tier in the JVMs that test: most of them exit before tier 4 has paid off. -->
+    <!-- The highest JIT tier in the JVMs that test: most of them exit before tier 4 has paid off, and Lincheck keeps discarding its code. -->
     <jit.tier>1</jit.tier>
     <!-- Each further test JVM must load and compile the same classes again, so modules are built in parallel instead. -->
     <test.forks>1</test.forks>
     <!-- Whether the log has only failures and totals. What tests print, expected warnings included, then goes to the reports. -->
     <test.quiet>true</test.quiet>
 
-    <!-- Virtual time needs java.lang opened, to run virtual threads on its own scheduler. The other flags silence warnings about libraries. -->
-    <test.jvm.flags>--add-opens java.base/java.lang=ALL-UNNAMED -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dslf4j.internal.verbosity=ERROR</test.jvm.flags>
+    <!-- Virtual time needs java.lang opened, to run virtual threads on its own scheduler. The flags after that silence warnings about libraries. -->
+    <test.jvm.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${jit.tier} --add-opens java.base/java.lang=ALL-UNNAMED -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dslf4j.internal.verbosity=ERROR</test.jvm.flags>
 
     <!-- JaCoCo puts its agent here; empty without -Pcoverage. -->
     <jacoco.agent/>
@@ -350,7 +350,7 @@
               <configuration>
                 <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                 <useModulePath>false</useModulePath>
-                <argLine>-Xmx1g -XX:TieredStopAtLevel=${jit.tier} ${test.jvm.flags}</argLine>
+                <argLine>${test.jvm.flags}</argLine>
                 <!-- With it the command prints progress, which tests that compare its messages do not expect. -->
                 <excludedEnvironmentVariables>CI</excludedEnvironmentVariables>
                 <groups>${test.tags}</groups>
@@ -399,6 +399,7 @@
             <bottom>Apache License, Version 2.0</bottom>
             <!-- Makes each command differ from the one before. The plugin skips an equal one, although sources may have changed. -->
             <additionalJOption>-J-Dstarted=${maven.build.timestamp}</additionalJOption>
+            <additionalJOptions>-J-XX:TieredStopAtLevel=1</additionalJOptions>
             <!-- These options name the sources: those of all modules, so that none has to be compiled, and the modules that get pages. -->
             <additionalOptions>
               <additionalOption>--module=${javadoc.modules}</additionalOption>
@@ -487,6 +488,10 @@
         <version>3.16.0</version>
         <configuration>
           <fork>true</fork>
+          <!-- javac exits before the optimizing compiler has paid off. -->
+          <compilerArgs>
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+          </compilerArgs>
         </configuration>
       </plugin>
 
@@ -627,11 +632,15 @@ Import-Package: ${osgi.imports}, *
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <showWarnings>true</showWarnings>
-              <compilerArgs>
+              <compilerArgs combine.children="append">
                 <arg>-Xlint:all,-exports,-processing,-requires-automatic,-requires-transitive-automatic</arg>
                 <arg>-Werror</arg>
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
+                <!-- Huge pages save a tenth of the time. Where the system has none, the JVM ignores the option without a warning. -->
+                <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+                <arg>-J-XX:+UseTransparentHugePages</arg>
+                <arg>-J-Xlog:pagesize=off</arg>
+                <arg>-J-Xms256m</arg>
               </compilerArgs>
             </configuration>
             <executions>
@@ -651,7 +660,7 @@ Import-Package: ${osgi.imports}, *
               <!-- On the class path, so that tests reach what a module hides. -->
               <useModulePath>false</useModulePath>
               <forkCount>${test.forks}</forkCount>
-              <argLine>${jacoco.agent} -Xmx1g -XX:TieredStopAtLevel=${jit.tier} ${test.jvm.flags}</argLine>
+              <argLine>${jacoco.agent} ${test.jvm.flags}</argLine>
               <forkedProcessTimeoutInSeconds>7200</forkedProcessTimeoutInSeconds>
               <groups>${test.tags}</groups>
               <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>

@@ -87,6 +87,7 @@ class TracedProgramTest {
     private static void run(Implementation implementation, OtlpReceiver receiver, String address) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
                 implementation.option,
                 "-Dotel.exporter.otlp.endpoint=" + receiver.endpoint(),
                 "-Dotel.exporter.otlp.protocol=http/protobuf",

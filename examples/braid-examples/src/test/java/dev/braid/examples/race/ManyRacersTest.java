@@ -23,6 +23,7 @@ class ManyRacersTest {
         assumeThat(descriptors()).as("file descriptors").isGreaterThanOrEqualTo(MANY + OTHERS);
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         ManyRacersServer.class.getName(),
