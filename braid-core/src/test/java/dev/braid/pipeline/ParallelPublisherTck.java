@@ -10,7 +10,7 @@ import org.testng.annotations.Test;
 public class ParallelPublisherTck extends FlowPublisherVerification<Long> {
 
     public ParallelPublisherTck() {
-        super(Subscribers.tckEnvironment(), 2_000);
+        super(new TckEnvironment(), 2_000);
     }
 
     @Override

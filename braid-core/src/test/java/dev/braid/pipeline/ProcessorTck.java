@@ -14,7 +14,7 @@ public class ProcessorTck extends IdentityFlowProcessorVerification<Integer> {
     private final ExecutorService publishers = Executors.newVirtualThreadPerTaskExecutor();
 
     public ProcessorTck() {
-        super(Subscribers.tckEnvironment(), 2_000);
+        super(new TckEnvironment(), 2_000);
     }
 
     @AfterClass

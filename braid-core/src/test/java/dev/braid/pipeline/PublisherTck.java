@@ -9,7 +9,7 @@ import org.testng.annotations.Test;
 public class PublisherTck extends FlowPublisherVerification<Long> {
 
     public PublisherTck() {
-        super(Subscribers.tckEnvironment(), 2_000);
+        super(new TckEnvironment(), 2_000);
     }
 
     @Override

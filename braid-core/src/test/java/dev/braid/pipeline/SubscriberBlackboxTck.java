@@ -9,7 +9,7 @@ import org.testng.annotations.Test;
 public class SubscriberBlackboxTck extends FlowSubscriberBlackboxVerification<Integer> {
 
     public SubscriberBlackboxTck() {
-        super(Subscribers.tckEnvironment());
+        super(new TckEnvironment());
     }
 
     @Override

@@ -11,7 +11,7 @@ import org.testng.annotations.Test;
 public class SubscriberWhiteboxTck extends FlowSubscriberWhiteboxVerification<Integer> {
 
     public SubscriberWhiteboxTck() {
-        super(Subscribers.tckEnvironment());
+        super(new TckEnvironment());
     }
 
     @Override

@@ -3,18 +3,12 @@ package dev.braid.pipeline;
 import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
-import org.reactivestreams.tck.TestEnvironment;
 import org.testng.Assert.ThrowingRunnable;
 
 /** Creates the subscribers and publishers that the Reactive Streams test kit checks. */
 final class Subscribers {
 
     private Subscribers() {}
-
-    /** Expected signals may take minutes, and are polled for every 10 ms. A signal that must not come is awaited for 100 ms. */
-    static TestEnvironment tckEnvironment() {
-        return new TestEnvironment(120_000, 100, 10);
-    }
 
     /**
      * Starts a pipeline in a thread of its own, which runs until the publisher ends it or the thread is interrupted, and returns its
