@@ -239,7 +239,7 @@ class CommandIT {
 
     @Test
     void the_command_timeout_ends_it_gracefully() throws Exception {
-        Result result = shell.run("timeout 1h braid run --grace 1h sh -c 'trap \"echo peace > peace; exit\" TERM; touch ready; sleep " + forever + " & wait' ::: a & p=$!;"
+        Result result = shell.run("timeout 1h braid run --grace 1h sh -c 'trap \"echo peace > peace; exit\" TERM; { touch ready; exec sleep " + forever + "; } & wait' ::: a & p=$!;"
                 + UNTIL_READY + " kill -ALRM $p; wait $p"); // simulates its time-out with an alarm
 
         assertThat(result.status()).isEqualTo(124);

@@ -233,8 +233,8 @@ class ChildProcessTest {
     void output_after_TERM_is_received() throws Exception {
         Path pid = folder.resolve("pid");
         Path go = folder.resolve("go");
-        String script = "trap 'echo going >&2; while [ ! -e " + go + " ]; do :; done; echo bye; exit 0' TERM; echo $$ > " + pid + ".tmp; mv "
-                + pid + ".tmp " + pid + "; sleep 1000 & wait";
+        String script = "trap 'echo going >&2; while [ ! -e " + go + " ]; do :; done; echo bye; exit 0' TERM;"
+                + " { echo $$ > " + pid + ".tmp; mv " + pid + ".tmp " + pid + "; exec sleep 1000; } & wait"; // so that sleep cannot miss the signal
         Sink slow = (bytes, length) -> { // standard output was already read in this turn
             Files.createFile(go);
             awaitEnd(pid);
