@@ -120,7 +120,7 @@
     <!-- Virtual time needs java.lang opened, to run virtual threads on its own scheduler. The flags after that silence warnings about libraries. -->
     <test.jvm.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${jit.tier} --add-opens java.base/java.lang=ALL-UNNAMED -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dslf4j.internal.verbosity=ERROR</test.jvm.flags>
 
-    <!-- JaCoCo puts its agent here; empty without -Pcoverage. -->
+    <!-- JaCoCo puts its agent here; empty without -Pcoverage. It does so during the build, so Surefire must read it late, as @{jacoco.agent}. -->
     <jacoco.agent/>
   </properties>
 
@@ -660,7 +660,7 @@ Import-Package: ${osgi.imports}, *
               <!-- On the class path, so that tests reach what a module hides. -->
               <useModulePath>false</useModulePath>
               <forkCount>${test.forks}</forkCount>
-              <argLine>${jacoco.agent} ${test.jvm.flags}</argLine>
+              <argLine>@{jacoco.agent} ${test.jvm.flags}</argLine>
               <forkedProcessTimeoutInSeconds>7200</forkedProcessTimeoutInSeconds>
               <groups>${test.tags}</groups>
               <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>

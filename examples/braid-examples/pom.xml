@@ -56,7 +56,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Preview: for StructuredTaskScope, beside which the manual shows Braid. -->
-          <argLine>${jacoco.agent} ${test.jvm.flags} --enable-preview</argLine>
+          <argLine>@{jacoco.agent} ${test.jvm.flags} --enable-preview</argLine>
         </configuration>
       </plugin>
       <plugin>
