@@ -74,7 +74,7 @@ class WordCountsTest {
         writeWords(folder.resolve("file"), RandomGenerator.of("L64X128MixRandom"), new HashMap<>());
         Path large = folder.resolve("large");
         try (OutputStream out = Files.newOutputStream(large)) {
-            for (long written = 0; written < 2_000_000; written += Files.size(folder.resolve("file"))) {
+            for (long written = 0; written < 8_000_000; written += Files.size(folder.resolve("file"))) {
                 Files.copy(folder.resolve("file"), out);
             }
         }
@@ -84,8 +84,7 @@ class WordCountsTest {
         }
         Process program = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx16m",
-                        "-XX:+UseSerialGC",
+                        "-Xmx64m",
                         "-cp",
                         System.getProperty("java.class.path"),
                         WordCounts.class.getName(),
