@@ -110,7 +110,7 @@
 
     <!-- For a module that has generated sources. -->
     <errorprone.more/>
-    <!-- The highest JIT tier in the JVMs that test: most of them exit before tier 4 has paid off, and Lincheck keeps discarding its code. -->
+    <!-- The highest JIT tier in test JVMs. Most of them exit before tier 4 has paid off, and it more than doubles Lincheck's CPU time. -->
     <jit.tier>1</jit.tier>
     <!-- Each further test JVM must load and compile the same classes again, so modules are built in parallel instead. -->
     <test.forks>1</test.forks>
@@ -120,7 +120,7 @@
     <!-- Virtual time needs java.lang opened, to run virtual threads on its own scheduler. The flags after that silence warnings about libraries. -->
     <test.jvm.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${jit.tier} --add-opens java.base/java.lang=ALL-UNNAMED -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dslf4j.internal.verbosity=ERROR</test.jvm.flags>
 
-    <!-- JaCoCo puts its agent here; empty without -Pcoverage. It does so during the build, so Surefire must read it late, as @{jacoco.agent}. -->
+    <!-- With -Pcoverage, JaCoCo sets this during the build, so Surefire must read it late, as @{jacoco.agent}. -->
     <jacoco.agent/>
   </properties>
 
