@@ -155,6 +155,23 @@ class RandomPipelinesRegressionTest {
         });
     }
 
+    /** The deadlock detector failed a stage that only waited behind the cycle. Nobody read that failure, and no second check followed. */
+    @ParameterizedTest
+    @MethodSource("readingAhead")
+    void P4_a_stuck_graph_fails_even_if_a_stage_outside_of_the_cycle_waits_too(UnaryOperator<Pipeline<Integer>> stage) {
+        Simulation.inManySchedules(_ -> {
+            Pipeline<Integer> stuck = Pipeline.from(many()).broadcast(2, all -> all.get(0)
+                    .<Integer>partition(_ -> true, (accepted, none) -> stage.apply(accepted).zip(none, Integer::sum))
+                    .zip(all.get(1), Integer::sum));
+
+            assertThatThrownBy(stuck::count).isInstanceOf(IllegalStateException.class).hasMessageStartingWith("the pipeline is stuck");
+        });
+    }
+
+    static Stream<UnaryOperator<Pipeline<Integer>>> readingAhead() {
+        return Stream.of(all -> all.sample(ofMillis(5)), all -> all.map(x -> x).buffer(1_000));
+    }
+
     /** The deadlock detector took a stage that starts with the first request for one that can continue by itself. */
     @ParameterizedTest
     @MethodSource("lagging")

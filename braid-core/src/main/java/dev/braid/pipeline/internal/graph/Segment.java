@@ -188,6 +188,7 @@ public final class Segment {
             String message = deadlock;
             if (message != null) {
                 deadlock = null; // its thread may pull here again, for another element
+                deadlocks.scheduleCheck(); // this segment may only have waited behind the cycle, which then remains
                 throw new IllegalStateException(message);
             }
         }
