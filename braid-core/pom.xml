@@ -80,8 +80,10 @@
             <artifactId>maven-jar-plugin</artifactId>
             <executions>
               <execution>
-                <!-- The test helpers that other modules use too. -->
+                <!-- The test helpers that other modules use too. The jar must exist before the test phase. Otherwise mvn test gives those
+                     modules all of the core's test classes instead, including the logger that swallows messages. -->
                 <id>test-jar</id>
+                <phase>process-test-classes</phase>
                 <goals>
                   <goal>test-jar</goal>
                 </goals>

@@ -61,8 +61,8 @@ public final class LogRecorder implements BeforeEachCallback, AfterEachCallback 
         }
 
         @Override
-        public void log(Level level, @Nullable ResourceBundle bundle, String format, Object... values) {
-            log(values.length == 0 ? format : MessageFormat.format(format, values));
+        public void log(Level level, @Nullable ResourceBundle bundle, String format, Object @Nullable ... values) {
+            log(values == null || values.length == 0 ? format : MessageFormat.format(format, values));
         }
 
         private void log(String message) {
