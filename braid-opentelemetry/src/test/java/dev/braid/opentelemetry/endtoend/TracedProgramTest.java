@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpServer;
+import dev.braid.fixtures.jvm.ChildJvm;
 import dev.braid.fixtures.otlp.OtlpReceiver;
 import dev.braid.fixtures.otlp.Values;
 import io.opentelemetry.proto.trace.v1.Span;
@@ -12,8 +13,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -85,19 +84,15 @@ class TracedProgramTest {
     }
 
     private static void run(Implementation implementation, OtlpReceiver receiver, String address) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                implementation.option,
-                "-Dotel.exporter.otlp.endpoint=" + receiver.endpoint(),
-                "-Dotel.exporter.otlp.protocol=http/protobuf",
-                "-Dotel.metrics.exporter=none",
-                "-Dotel.service.name=program",
-                "-cp",
-                System.getProperty("java.class.path"),
-                TracedProgram.class.getName(),
-                address));
-        Process program = new ProcessBuilder(command).redirectErrorStream(true).start();
+        Process program = ChildJvm.shortLived()
+                .options(
+                        implementation.option,
+                        "-Dotel.exporter.otlp.endpoint=" + receiver.endpoint(),
+                        "-Dotel.exporter.otlp.protocol=http/protobuf",
+                        "-Dotel.metrics.exporter=none",
+                        "-Dotel.service.name=program")
+                .command(TracedProgram.class, address)
+                .start();
         String output = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(program.waitFor()).as(output).isZero();
     }

@@ -7,6 +7,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import dev.braid.FanOut;
+import dev.braid.fixtures.jvm.ChildJvm;
 import dev.braid.hazelcast.HazelcastEngine;
 import java.io.BufferedReader;
 import java.util.ArrayList;
@@ -94,11 +95,7 @@ class MemberShutdownTest {
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
     void SIGTERM_lets_the_tasks_of_a_replica_end() throws Exception {
-        Process replica = new ProcessBuilder(
-                        System.getProperty("java.home") + "/bin/java", "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-                        "-cp", System.getProperty("java.class.path"), ReplicaProcess.class.getName())
-                .redirectErrorStream(true)
-                .start();
+        Process replica = ChildJvm.shortLived().options("-Xmx128m").command(ReplicaProcess.class).start();
         List<String> lines = new ArrayList<>();
         try (BufferedReader output = replica.inputReader()) {
             for (String line; (line = output.readLine()) != null; lines.add(line)) {

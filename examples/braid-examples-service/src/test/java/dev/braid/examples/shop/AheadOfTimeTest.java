@@ -2,6 +2,7 @@ package dev.braid.examples.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.fixtures.jvm.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,19 +16,15 @@ class AheadOfTimeTest {
 
     @Test
     void a_native_image_has_the_live_page_and_the_exceptions_that_retries_name(@TempDir Path folder) throws Exception {
-        Process process = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElseThrow(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        SpringApplicationAotProcessor.class.getName(),
+        Process process = ChildJvm.shortLived()
+                .command(
+                        SpringApplicationAotProcessor.class,
                         ShopApplication.class.getName(),
                         folder.resolve("sources").toString(),
                         folder.resolve("resources").toString(),
                         folder.resolve("classes").toString(),
                         "dev.braid",
                         "shop")
-                .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile())
                 .start();
 

@@ -2,6 +2,7 @@ package dev.braid.examples.shop;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.braid.fixtures.jvm.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,17 +24,9 @@ final class ShopProcess implements AutoCloseable {
     private final Thread reader;
 
     ShopProcess(String... properties) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                ShopApplication.class.getName(),
-                "--server.address=localhost",
-                "--server.port=0"));
-        command.addAll(List.of(properties));
-        process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        ProcessBuilder shop = ChildJvm.shortLived().options("-Xmx256m").command(ShopApplication.class, properties);
+        shop.command().addAll(List.of("--server.address=localhost", "--server.port=0"));
+        process = shop.start();
         reader = Thread.ofPlatform().daemon().start(this::read);
     }
 

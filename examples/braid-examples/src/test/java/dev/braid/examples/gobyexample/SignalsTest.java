@@ -10,9 +10,9 @@ import dev.braid.CancellableContext;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.channel.Channel;
+import dev.braid.fixtures.jvm.ChildJvm;
 import dev.braid.test.VirtualTime;
 import java.io.BufferedReader;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -28,15 +28,10 @@ class SignalsTest {
     /** The exit status after SIGTERM: 128 plus the number of the signal. */
     private static final int ENDED_BY_TERM = 143;
 
-    private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-
     @ParameterizedTest
     @CsvSource({"channel, served guest 1, swept up", "context, stall 1 closed; stall 2 closed, swept up"})
     void after_SIGTERM_a_program_cleans_up_before_it_ends(String how, String before, String last) throws Exception {
-        Process program = new ProcessBuilder(
-                        JAVA, "-cp", System.getProperty("java.class.path"), Signals.class.getName(), how)
-                .redirectErrorStream(true)
-                .start();
+        Process program = ChildJvm.shortLived().command(Signals.class, how).start();
         try (BufferedReader output = program.inputReader()) {
             List<String> lines = new ArrayList<>();
             lines.add(output.readLine()); // the program is running

@@ -4,6 +4,7 @@ import static dev.braid.test.BraidAssertions.assertNothingLeaks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.fixtures.jvm.ChildJvm;
 import java.io.BufferedWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -82,16 +83,7 @@ class WordCountsTest {
         for (int i = 0; i < 8; i++) {
             Files.createLink(folder.resolve("again" + i), large);
         }
-        Process program = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx64m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        WordCounts.class.getName(),
-                        folder.toString(),
-                        "1")
-                .redirectErrorStream(true)
-                .start();
+        Process program = ChildJvm.standard().options("-Xmx64m", "-XX:+UseSerialGC").command(WordCounts.class, folder.toString(), "1").start();
 
         try {
             assertThat(new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).matches("\\s*\\d+ \\w+\\s*");

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.braid.fixtures.jvm.ChildJvm;
 import java.io.BufferedReader;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class ManyRacersTest {
@@ -21,13 +21,9 @@ class ManyRacersTest {
     @Test
     void P10_ten_thousand_racers_run_at_once_and_the_losers_close_their_connections() throws Exception {
         assumeThat(descriptors()).as("file descriptors").isGreaterThanOrEqualTo(MANY + OTHERS);
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        ManyRacersServer.class.getName(),
-                        Integer.toString(MANY))
+        Process process = ChildJvm.shortLived()
+                .command(ManyRacersServer.class, Integer.toString(MANY))
+                .redirectErrorStream(false)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try (BufferedReader server = process.inputReader()) {
