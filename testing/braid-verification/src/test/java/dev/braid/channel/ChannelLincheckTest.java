@@ -1,6 +1,6 @@
 package dev.braid.channel;
 
-import static dev.braid.verification.Linearizability.programs;
+import static dev.braid.verification.Linearizability.scenarios;
 
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Options;
@@ -32,8 +32,8 @@ class ChannelLincheckTest {
 
     private static void check(Class<?> channel, Class<?> spec) {
         // Short programs, so that the model checker covers many interleavings of each. The stress test has time for longer ones.
-        check(new ModelCheckingOptions().invocationsPerIteration(120).iterations(programs(5)).threads(2).actorsPerThread(2), channel, spec);
-        check(new StressOptions().invocationsPerIteration(100).iterations(programs(4)).threads(3).actorsPerThread(3), channel, spec);
+        check(new ModelCheckingOptions().invocationsPerIteration(120).iterations(scenarios(5)).threads(2).actorsPerThread(2), channel, spec);
+        check(new StressOptions().invocationsPerIteration(100).iterations(scenarios(4)).threads(3).actorsPerThread(3), channel, spec);
     }
 
     private static void check(Options<?, ?> options, Class<?> channel, Class<?> spec) {

@@ -1,6 +1,6 @@
 package dev.braid.channel;
 
-import static dev.braid.verification.Linearizability.programs;
+import static dev.braid.verification.Linearizability.scenarios;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ class GivingUpLincheckTest {
 
     private static void check(Class<?> channel, Class<?> spec) {
         new ModelCheckingOptions()
-                .iterations(programs(5))
+                .iterations(scenarios(5))
                 .invocationsPerIteration(250)
                 .executionGenerator(GivingUpPrograms.class)
                 .sequentialSpecification(spec)

@@ -1,6 +1,6 @@
 package dev.braid.channel;
 
-import static dev.braid.verification.Linearizability.programs;
+import static dev.braid.verification.Linearizability.scenarios;
 
 import org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
@@ -40,13 +40,13 @@ class SelectLincheckTest {
     }
 
     private static void check(int invocations, Class<?> channels, Class<?> spec) {
-        var model = new ModelCheckingOptions().iterations(programs(4)).invocationsPerIteration(invocations).threads(2).actorsPerThread(2);
+        var model = new ModelCheckingOptions().iterations(scenarios(4)).invocationsPerIteration(invocations).threads(2).actorsPerThread(2);
         model.loopBound(LONGEST_SPIN);
         // Other threads never see a select under construction.
         model.addGuarantee(ManagedStrategyGuaranteeKt.forClasses(Select.class.getName()).methods("of", "<init>").ignore());
         check(model, channels, spec);
         // In the model checker a parked thread may wake up spuriously; in the stress test a thread that is never woken hangs.
-        check(new StressOptions().iterations(programs(5)).invocationsPerIteration(100).threads(3).actorsPerThread(2), channels, spec);
+        check(new StressOptions().iterations(scenarios(5)).invocationsPerIteration(100).threads(3).actorsPerThread(2), channels, spec);
     }
 
     private static void check(Options<?, ?> options, Class<?> channels, Class<?> spec) {

@@ -16,8 +16,8 @@ public final class Linearizability {
 
     private Linearizability() {}
 
-    /** Returns how many random programs to check: {@code count}, multiplied by {@code -Dbraid.lincheck.factor} for a deeper search. */
-    public static int programs(int count) {
+    /** Returns how many random scenarios to check: {@code count}, multiplied by {@code -Dbraid.lincheck.factor} for a deeper search. */
+    public static int scenarios(int count) {
         return count * FACTOR;
     }
 
@@ -33,13 +33,13 @@ public final class Linearizability {
     }
 
     /**
-     * Checks a protocol of two threads with the model checker. Runs more programs than {@link #checkModel}, because few short ones go
+     * Checks a protocol of two threads with the model checker. Runs more scenarios than {@link #checkModel}, because few short ones go
      * through all steps of the protocol, and fewer orders of each, because two threads have fewer.
      */
     public static void checkProtocol(Class<?> concurrent, Class<?> sequential) {
         modelChecking()
                 .invocationsPerIteration(100)
-                .iterations(programs(20))
+                .iterations(scenarios(20))
                 .threads(2)
                 .actorsPerThread(3)
                 .actorsBefore(2)
@@ -56,7 +56,7 @@ public final class Linearizability {
     }
 
     private static void check(Options<?, ?> options, Class<?> concurrent, Class<?> sequential) {
-        options.iterations(programs(4)).threads(3).actorsPerThread(2).actorsBefore(1).actorsAfter(1);
+        options.iterations(scenarios(4)).threads(3).actorsPerThread(2).actorsBefore(1).actorsAfter(1);
         options.sequentialSpecification(sequential);
         options.check(concurrent);
     }
