@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { after } from 'node:test';
+import { after, afterEach } from 'node:test';
 import { chromium } from 'playwright-core';
 
 /** Only guards against a hang. */
@@ -11,8 +11,9 @@ const TIMEOUT = 240_000;
 
 const browser = await chromium.launch({
   executablePath: process.env.BROWSER,
-  args: ['--disable-background-networking', '--disable-component-update', '--disable-sync'],
+  args: ['--disable-background-networking', '--disable-component-update', '--disable-gpu', '--disable-sync'],
 });
+afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
 after(() => browser.close());
 
 /** Opens a page, which collects its errors. `prepare` is called with it before it loads. */

@@ -49,7 +49,8 @@ final class NodeTests {
     /** Runs a test in a browser, which is skipped if there is none. */
     static void runInBrowser(String test, Map<String, String> variables, Consumer<String> onLine) throws Exception {
         var all = new HashMap<>(variables);
-        all.put("BROWSER", require("chromium", "chromium-browser", "google-chrome"));
+        // The headless shell needs less CPU time than the whole browser.
+        all.put("BROWSER", require("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"));
         run(FOLDER, List.of("node", test), all, onLine);
     }
 
