@@ -42,6 +42,7 @@ final class Jdk {
     static ProcessBuilder command(String tool, String... args) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", tool).toString());
+        command.add((tool.equals("java") ? "" : "-J") + "-XX:TieredStopAtLevel=1"); // the optimizing compiler does not pay off here
         command.addAll(List.of(args));
         return new ProcessBuilder(command).redirectErrorStream(true);
     }

@@ -31,7 +31,7 @@ class JshellTest {
         Path classes = Path.of(FanOut.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         Process jshell = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "jshell").toString(),
-                        "-s", "--execution", "local", "--class-path", classes.toString(), "-")
+                        "-J-XX:TieredStopAtLevel=1", "-s", "--execution", "local", "--class-path", classes.toString(), "-")
                 .redirectErrorStream(true)
                 .start();
         try (var input = jshell.outputWriter()) {

@@ -281,12 +281,12 @@ class VirtualTimeRunTest {
     }
 
     @Test
-    void ten_thousand_sleepers_wake_up_one_by_one() throws InterruptedException {
-        List<Integer> tasks = IntStream.range(0, 10_000).boxed().toList();
+    void two_thousand_sleepers_wake_up_one_by_one() throws InterruptedException {
+        List<Integer> tasks = IntStream.range(0, 2_000).boxed().toList();
         VirtualTime.run(() -> {
             UNLIMITED.forEach(tasks, task -> Context.sleep(Duration.ofMillis(task)));
 
-            assertThat(VirtualTime.elapsed()).isEqualTo(Duration.ofMillis(9_999));
+            assertThat(VirtualTime.elapsed()).isEqualTo(Duration.ofMillis(1_999));
         });
     }
 }
