@@ -40,6 +40,7 @@
     <module>braid-micrometer</module>
     <module>braid-opentelemetry</module>
     <module>braid-hazelcast</module>
+    <module>braid-kotlin</module>
     <module>braid-view</module>
     <module>braid-spring-boot-starter</module>
   </modules>
@@ -715,18 +716,6 @@ Import-Package: ${osgi.imports}, *
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- The slow tier leaves this module out: it has no slow tests, and no Java code for Error Prone to check. -->
-      <id>kotlin</id>
-      <activation>
-        <property>
-          <name>!slow</name>
-        </property>
-      </activation>
-      <modules>
-        <module>braid-kotlin</module>
-      </modules>
     </profile>
     <profile>
       <!-- The modules that only the slow tier builds. With -Pextras and -pl, one of them can be built without Error Prone. -->
