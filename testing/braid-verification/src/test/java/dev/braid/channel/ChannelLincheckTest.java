@@ -31,7 +31,7 @@ class ChannelLincheckTest {
     }
 
     private static void check(Class<?> channel, Class<?> spec) {
-        // Short programs, so that the model checker covers many interleavings of each. The stress test has time for longer ones.
+        // Short scenarios, so that the model checker covers many interleavings of each. The stress test has time for longer ones.
         check(new ModelCheckingOptions().invocationsPerIteration(120).iterations(scenarios(5)).threads(2).actorsPerThread(2), channel, spec);
         check(new StressOptions().invocationsPerIteration(100).iterations(scenarios(4)).threads(3).actorsPerThread(3), channel, spec);
     }
