@@ -20,6 +20,15 @@
     <osgi.exports>dev.braid.internal.host;x-friends:="braid-test";-noimport:=true, !*.internal.*, *;-noimport:=true</osgi.exports>
     <osgi.imports>javax.management.*;jdk.jfr;org.jspecify.*;resolution:=optional</osgi.imports>
   </properties>
+  <dependencies>
+    <!-- For @GuardedBy, which Error Prone checks. Users need it neither to compile nor to run. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <version>${errorprone.version}</version>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
 
   <build>
     <plugins>

@@ -55,6 +55,13 @@
       <version>${lincheck.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- The core's internal classes have @GuardedBy. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <version>${errorprone.version}</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>

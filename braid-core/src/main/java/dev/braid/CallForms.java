@@ -3,7 +3,7 @@ package dev.braid;
 import dev.braid.internal.form.Forms;
 import dev.braid.internal.form.PartsRun;
 import dev.braid.internal.form.ScopeRun;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.plan.Policy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface CallForms extends TaskForms permits FanOut {
 
     /**
-     * Runs {@code block} as a single task, with the retries, time-outs, permits and other options of this policy, and returns its result.
+     * Runs {@code block} as a single task, with the retries, timeouts, permits and other options of this policy, and returns its result.
      * Blocking. Options that concern several tasks have no effect: limits, also {@linkplain FanOut#withLimitPer per key}, and tolerated
      * failures.
      *
@@ -21,13 +21,13 @@ public sealed interface CallForms extends TaskForms permits FanOut {
      */
     default <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> block)
             throws X, InterruptedException {
-        return Forms.<R>call("call", Policy.of(this), Objects.requireNonNull(block, "block"));
+        return Forms.<R>call(Policy.planOf(this), "call", Objects.requireNonNull(block, "block"));
     }
 
     /** Like {@link #call}, without a result. */
     default <X extends Exception> void run(TaskRunnable<X> block) throws X, InterruptedException {
         Objects.requireNonNull(block, "block");
-        Forms.<@Nullable Object>call("run", Policy.of(this), () -> {
+        Forms.<@Nullable Object>call(Policy.planOf(this), "run", () -> {
             block.run();
             return null;
         });
@@ -41,28 +41,29 @@ public sealed interface CallForms extends TaskForms permits FanOut {
      */
     default <R extends @Nullable Object, X extends Exception> R scope(ScopeFunction<? extends R, X> block)
             throws X, InterruptedException {
-        return new ScopeRun<X>("scope", Policy.of(this)).<R>call(Objects.requireNonNull(block, "block"));
+        return ScopeRun.<X>of("scope", Policy.planOf(this)).<R>call(Objects.requireNonNull(block, "block"));
     }
 
     /** Like {@link #scope}, without a result. */
     default <X extends Exception> void scopeRun(ScopeConsumer<X> block) throws X, InterruptedException {
         Objects.requireNonNull(block, "block");
-        new ScopeRun<X>("scopeRun", Policy.of(this)).<@Nullable Object>call(scope -> {
+        ScopeRun.<X>of("scopeRun", Policy.planOf(this)).<@Nullable Object>call(scope -> {
             block.accept(scope);
             return null;
         });
     }
 
     /**
-     * Runs {@code block} in the caller, which names the {@link Parts} of an answer and puts them together. The parts run in parallel; some of
-     * them may be missing at the {@linkplain FanOut#withTimeout deadline}. Blocking. Tolerated failures are not an option of this policy
-     * here: each part is required or optional.
+     * Runs {@code block} in the caller, which names the {@link Parts} of an answer and puts them together. The parts run in parallel; some
+     * of them may be missing at the {@linkplain FanOut#withTimeout deadline}. Blocking. Tolerated failures have no effect, because each
+     * part is required or optional. Parts are not elements either, so {@link FanOut#withLimitPer} and {@link FanOut#handlingUnstarted} do
+     * not apply.
      *
      * @throws X the first failure of a required part, or the exception of the block
      * @throws DeadlineExceededException if a required part was late
      */
     default <R extends @Nullable Object, X extends Exception> R parts(PartsFunction<? extends R, X> block) throws X, InterruptedException {
-        return PartsRun.<R>call(Policy.of(this), Objects.requireNonNull(block, "block"));
+        return PartsRun.<R>call(Policy.planOf(this), Objects.requireNonNull(block, "block"));
     }
 
     /**
@@ -78,7 +79,7 @@ public sealed interface CallForms extends TaskForms permits FanOut {
             Combiner.Of2<? super A, ? super B, ? extends R, ? extends Y> combiner)
             throws X1, X2, Y, InterruptedException {
         Objects.requireNonNull(combiner, "combiner");
-        List<?> results = Forms.all(Policy.of(this), Arrays.asList(a, b));
+        List<?> results = Forms.all(Policy.planOf(this), Arrays.asList(a, b));
         return combiner.apply(Forms.<A>resultAt(results, 0), Forms.<B>resultAt(results, 1));
     }
 
@@ -90,7 +91,7 @@ public sealed interface CallForms extends TaskForms permits FanOut {
             Combiner.Of3<? super A, ? super B, ? super C, ? extends R, ? extends Y> combiner)
             throws X1, X2, X3, Y, InterruptedException {
         Objects.requireNonNull(combiner, "combiner");
-        List<?> results = Forms.all(Policy.of(this), Arrays.asList(a, b, c));
+        List<?> results = Forms.all(Policy.planOf(this), Arrays.asList(a, b, c));
         return combiner.apply(Forms.<A>resultAt(results, 0), Forms.<B>resultAt(results, 1), Forms.<C>resultAt(results, 2));
     }
 
@@ -103,7 +104,7 @@ public sealed interface CallForms extends TaskForms permits FanOut {
             Combiner.Of4<? super A, ? super B, ? super C, ? super D, ? extends R, ? extends Y> combiner)
             throws X1, X2, X3, X4, Y, InterruptedException {
         Objects.requireNonNull(combiner, "combiner");
-        List<?> results = Forms.all(Policy.of(this), Arrays.asList(a, b, c, d));
+        List<?> results = Forms.all(Policy.planOf(this), Arrays.asList(a, b, c, d));
         return combiner.apply(
                 Forms.<A>resultAt(results, 0),
                 Forms.<B>resultAt(results, 1),
@@ -121,7 +122,7 @@ public sealed interface CallForms extends TaskForms permits FanOut {
             Combiner.Of5<? super A, ? super B, ? super C, ? super D, ? super E, ? extends R, ? extends Y> combiner)
             throws X1, X2, X3, X4, X5, Y, InterruptedException {
         Objects.requireNonNull(combiner, "combiner");
-        List<?> results = Forms.all(Policy.of(this), Arrays.asList(a, b, c, d, e));
+        List<?> results = Forms.all(Policy.planOf(this), Arrays.asList(a, b, c, d, e));
         return combiner.apply(
                 Forms.<A>resultAt(results, 0),
                 Forms.<B>resultAt(results, 1),
@@ -138,7 +139,7 @@ public sealed interface CallForms extends TaskForms permits FanOut {
             TaskCallable<? extends R, ? extends X1> a,
             TaskCallable<? extends R, ? extends X2> b)
             throws X1, X2, InterruptedException {
-        return Forms.<R>race(Policy.of(this), Arrays.asList(a, b));
+        return Forms.<R>race(Policy.planOf(this), Arrays.asList(a, b));
     }
 
     /** Like {@link #race(TaskCallable, TaskCallable)}, for three calls. */
@@ -147,7 +148,7 @@ public sealed interface CallForms extends TaskForms permits FanOut {
             TaskCallable<? extends R, ? extends X2> b,
             TaskCallable<? extends R, ? extends X3> c)
             throws X1, X2, X3, InterruptedException {
-        return Forms.<R>race(Policy.of(this), Arrays.asList(a, b, c));
+        return Forms.<R>race(Policy.planOf(this), Arrays.asList(a, b, c));
     }
 
     /** Like {@link #race(TaskCallable, TaskCallable)}, for four calls. */
@@ -157,7 +158,7 @@ public sealed interface CallForms extends TaskForms permits FanOut {
             TaskCallable<? extends R, ? extends X3> c,
             TaskCallable<? extends R, ? extends X4> d)
             throws X1, X2, X3, X4, InterruptedException {
-        return Forms.<R>race(Policy.of(this), Arrays.asList(a, b, c, d));
+        return Forms.<R>race(Policy.planOf(this), Arrays.asList(a, b, c, d));
     }
 
     /** Like {@link #race(TaskCallable, TaskCallable)}, for five calls. */
@@ -168,6 +169,6 @@ public sealed interface CallForms extends TaskForms permits FanOut {
             TaskCallable<? extends R, ? extends X4> d,
             TaskCallable<? extends R, ? extends X5> e)
             throws X1, X2, X3, X4, X5, InterruptedException {
-        return Forms.<R>race(Policy.of(this), Arrays.asList(a, b, c, d, e));
+        return Forms.<R>race(Policy.planOf(this), Arrays.asList(a, b, c, d, e));
     }
 }

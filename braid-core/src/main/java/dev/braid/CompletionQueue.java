@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The first failure ends the loop with that exception, as {@link Scope#join()} would; failures that the policy {@linkplain
  * FanOut#tolerating tolerates} are left out. At the deadline the loop ends with an exception or, {@linkplain FanOut#withPartialOnDeadline()
- * with partial results}, after the last result.
+ * with partial results}, after the last result. A failure, a cancellation or an interrupt ends the loop even if results are still queued.
  *
  * @param <R> the results, which may be null
  * @param <X> the exceptions of the scope's tasks
@@ -36,8 +36,8 @@ public sealed interface CompletionQueue<R extends @Nullable Object, X extends Ex
     <T> void fork(T task, TaskFunction<? super T, ? extends R, ? extends X> function);
 
     /**
-     * Waits until a further result is there, or all forks of this queue have ended. Returns whether there is one. Only the scope's block may
-     * call this.
+     * Waits until a further result is there, or all forks of this queue have ended. Returns whether there is one. Only the scope's block
+     * may call this.
      *
      * @throws X the first failure of a fork, of this queue or not; the others have been cancelled and have ended
      * @throws CancelledException if the scope was cancelled, or a surrounding context

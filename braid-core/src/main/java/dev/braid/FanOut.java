@@ -3,9 +3,9 @@ package dev.braid;
 import dev.braid.engine.Engine;
 import dev.braid.engine.RemoteFanOut;
 import dev.braid.internal.executor.FanOutExecutor;
+import dev.braid.internal.plan.Policy;
 import dev.braid.internal.remote.RemoteAccess;
-import dev.braid.internal.run.LiveRun;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.run.LiveRuns;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -76,7 +76,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Ends.</b> When a call returns or throws, none of its tasks is running. A fail-fast form throws the first failure unchanged, with
  * the type that the function declares; only {@code stream} throws a checked exception as the cause of a {@link FanOutException}. Later
- * failures, those of cancelled tasks' clean-up and the place of the call are {@linkplain Throwable#getSuppressed() suppressed} in it; these
+ * failures, those of cancelled tasks' cleanup and the place of the call are {@linkplain Throwable#getSuppressed() suppressed} in it; these
  * name the {@linkplain #withTaskNames tasks} that failed.
  * {@link #tolerating} allows some failures before that. All blocking forms also throw
  * <ul>
@@ -134,10 +134,10 @@ public sealed interface FanOut extends CallForms permits Policy {
      * Otherwise a thread that runs short tasks reads the clock once in up to 64 tasks. The age of a task then includes the tasks since that
      * reading, and the time spent in an iterator. The stack may be that of the task before.
      *
-     * <p>Does not block. Each running task costs some microseconds, in which its thread is stopped to take its stack.
+     * <p>Does not block. Each running task costs a few microseconds, in which its thread is stopped to take its stack.
      */
     static List<RunInfo> running() {
-        return LiveRun.all();
+        return LiveRuns.describeAll();
     }
 
     /**
@@ -154,7 +154,7 @@ public sealed interface FanOut extends CallForms permits Policy {
      * @throws InterruptedException if the calling thread is interrupted
      */
     static List<RunInfo> joinRuns(Context context, Duration timeout) throws InterruptedException {
-        return LiveRun.join(context, timeout);
+        return LiveRuns.join(context, timeout);
     }
 
     // Other machines
@@ -187,7 +187,7 @@ public sealed interface FanOut extends CallForms permits Policy {
      * <li><b>Limits.</b> The {@linkplain #limit limit} and the {@linkplain #withLimitPer limit for each key} hold for all tasks of this
      *     executor together; the key function receives the submitted object.
      * <li><b>Other options</b> apply to each task by itself, which is a run of its own for observers. Its {@linkplain #withTimeout
-     *     time-out} begins when it is submitted. Tolerance, partial results and {@link #interruptingBlock()} have no effect.
+     *     timeout} begins when it is submitted. Tolerance, partial results and {@link #interruptingBlock()} have no effect.
      * <li><b>Context.</b> A task gets the scoped values and the propagated state of the thread that submits it, but not its cancellation
      *     and deadline, because the task may outlast that thread's work. See {@link Propagator#captureDetached()}.
      * <li><b>Cancelling.</b> {@code Future.cancel(true)} and {@code shutdownNow()} cancel running tasks. A future that is cancelled before
@@ -201,7 +201,7 @@ public sealed interface FanOut extends CallForms permits Policy {
      *     throws. The same holds for tasks that wait when the {@linkplain #withBaseContext base context} is cancelled; later ones are
      *     rejected, until all these have ended and the policy has another one.
      * <li><b>The queue</b> is unbounded unless this policy has a {@linkplain #withWindow window}. Then {@code submit} and {@code execute}
-     *     wait while the queue is full, except in tasks of this executor. An interrupt, a cancel or a shutdown ends that wait with a
+     *     wait while the queue is full, except in tasks of this executor. An interrupt, a cancellation or a shutdown ends that wait with a
      *     {@link java.util.concurrent.RejectedExecutionException}; an interrupt leaves the flag set. {@code invokeAll} and {@code
      *     invokeAny} wait for their tasks only.
      * <li><b>Closing.</b> {@code close()} joins all tasks. If it is interrupted, it cancels them first, and those that wait never run. An
@@ -210,7 +210,7 @@ public sealed interface FanOut extends CallForms permits Policy {
      * </ul>
      */
     default ExecutorService executor() {
-        return new FanOutExecutor(Policy.of(this));
+        return new FanOutExecutor(Policy.planOf(this));
     }
 
     // Settings
@@ -228,12 +228,12 @@ public sealed interface FanOut extends CallForms permits Policy {
      * a {@link DeadlineExceededException} once its tasks have ended. The call also waits for the block of a {@link Scope}; {@link
      * #interruptingBlock()} ends that in time.
      *
-     * @throws IllegalArgumentException if the time-out is not longer than zero
+     * @throws IllegalArgumentException if the timeout is not longer than zero
      */
     FanOut withTimeout(Duration timeout);
 
     /**
-     * Returns this policy with a deadline at an instant. The earliest of this deadline, the {@linkplain #withTimeout time-out} and the
+     * Returns this policy with a deadline at an instant. The earliest of this deadline, the {@linkplain #withTimeout timeout} and the
      * deadline of the context applies.
      */
     FanOut withDeadline(Instant deadline);
@@ -254,10 +254,10 @@ public sealed interface FanOut extends CallForms permits Policy {
     FanOut withBaseContext(Supplier<? extends Context> context);
 
     /**
-     * Returns this policy with a time-out for each attempt of a task. An attempt that exceeds it is cancelled, and fails with a {@link
+     * Returns this policy with a timeout for each attempt of a task. An attempt that exceeds it is cancelled, and fails with a {@link
      * TaskTimeoutException} unless it still returns a result.
      *
-     * @throws IllegalArgumentException if the time-out is not longer than zero
+     * @throws IllegalArgumentException if the timeout is not longer than zero
      */
     FanOut withTaskTimeout(Duration timeout);
 
@@ -286,10 +286,10 @@ public sealed interface FanOut extends CallForms permits Policy {
 
     /**
      * Returns this policy with a window: how many results {@code collect} and {@code stream} may hold back for order or for a slow reader,
-     * and how many tasks {@link #withLimitPer} may set aside. No task starts while the window is full of results. Under a limit,
+     * and how many tasks {@link #withLimitPer} may defer. No task starts while the window is full of results. Under a limit,
      * running tasks count too: with a window of 2, these two forms run at most two tasks at once. The default is twice the limit, 256 if
-     * unlimited; for the forks of a scope it is unbounded. For tasks {@linkplain #forComputing() that compute} it is up to 8,192, as long as
-     * each takes microseconds. It also bounds the queue of an {@linkplain #executor() executor}, which is unbounded by default.
+     * unlimited; for the forks of a scope it is unbounded. For tasks {@linkplain #forComputing() that compute} it is up to 8,192, as long
+     * as each takes microseconds. It also bounds the queue of an {@linkplain #executor() executor}, which is unbounded by default.
      *
      * @throws IllegalArgumentException if {@code window} is less than 1
      */
@@ -306,7 +306,7 @@ public sealed interface FanOut extends CallForms permits Policy {
     /**
      * Returns this policy with a time for cancelled tasks to clean up, as in a {@code finally}: after a task has consumed its interrupt,
      * the next interrupt comes when this time has passed, or up to a second later. The default is one second. Use a {@linkplain
-     * Context#shielded() shield} for clean-up that may take longer.
+     * Context#shielded() shield} for cleanup that may take longer.
      *
      * @throws IllegalArgumentException if the time is not longer than zero
      */
@@ -321,8 +321,8 @@ public sealed interface FanOut extends CallForms permits Policy {
      * threads. Beyond 256 platform threads in this JVM, further tasks run on virtual threads. Starting platform threads costs time: where
      * many concurrent calls compute for less than a millisecond each, a {@linkplain #limit limit} alone is faster.
      *
-     * <p>Short tasks are taken many at a time. If such tasks wait after all, and all running ones do, tasks that were taken before them begin
-     * beyond a limit of n, so that none waits for ever: at most 2n - 1 run then.
+     * <p>Short tasks are taken many at a time. If such tasks wait after all, and all running ones do, tasks that were taken before them
+     * begin beyond a limit of n, so that none waits forever: at most 2n - 1 run then.
      */
     FanOut forComputing();
 
@@ -395,11 +395,11 @@ public sealed interface FanOut extends CallForms permits Policy {
     FanOut toleratingAll();
 
     /**
-     * Returns this policy with partial results at the deadline, its own or a surrounding one: {@code outcomes} and scopes then return instead
-     * of throwing. Tasks that have ended keep their outcomes; each other task is an {@link Outcome.Cancelled} with the {@link
-     * DeadlineExceededException} as its cause, which {@link Fork#get} throws. Running tasks are still joined, and one that returns a
-     * result nevertheless is an {@link Outcome.Success}. Tasks not yet taken from an iterator or a stream have no outcome. A scope that
-     * starts after the deadline throws without running its block.
+     * Returns this policy with partial results at the deadline, its own or a surrounding one: {@code outcomes} and scopes then return
+     * instead of throwing. Tasks that have ended keep their outcomes; each other task is an {@link Outcome.Cancelled} with the {@link
+     * DeadlineExceededException} as its cause, which {@link Fork#get} throws. Running tasks are still joined, and one that returns a result
+     * nevertheless is an {@link Outcome.Success}. Tasks not yet taken from an iterator or a stream have no outcome. A scope that starts
+     * after the deadline throws without running its block.
      *
      * <p>An interrupt of the caller and any other cancellation are still thrown. A caller that is itself a task, interrupted because a
      * surrounding deadline passed, gets the partial results and stays interrupted. Other forms throw as without this.
@@ -407,23 +407,24 @@ public sealed interface FanOut extends CallForms permits Policy {
     FanOut withPartialOnDeadline();
 
     /**
-     * Returns this policy with a limit for tasks that have equal keys: per host, per tenant. A task whose key is at its limit is set aside,
-     * and later tasks pass it. At most a {@linkplain #withWindow window} of tasks is set aside at a time; while it is full, no more tasks
-     * are taken. A task that was set aside runs as soon as its key has a free slot, before tasks that were not, and in order among those of
+     * Returns this policy with a limit for tasks that have equal keys: per host, per tenant. A task whose key is at its limit is deferred,
+     * and later tasks pass it. At most a {@linkplain #withWindow window} of tasks is deferred at a time; while it is full, no more tasks
+     * are taken. A task that was deferred runs as soon as its key has a free slot, before tasks that were not, and in order among those of
      * its key. Ordered results stay ordered. There is one such limit: it replaces an earlier one.
      *
-     * <p>When a run is cancelled, elements of an iterator, a stream or a channel that were set aside still reach their tasks, one at a time
+     * <p>When a run is cancelled, elements of an iterator, a stream or a channel that were deferred still reach their tasks, one at a time
      * for each key. Tasks that do not check for cancellation delay the end of the run by that, and do work that nobody needs. So if tasks
      * cost something, such as paid calls, add {@link #handlingUnstarted}: then none of them begins after a failure.
      *
-     * <p>In {@code collect} and {@code stream} with a limit, tasks that are set aside share the window with the results that are held back,
+     * <p>In {@code collect} and {@code stream} with a limit, tasks that are deferred share the window with the results that are held back,
      * because these results may be waiting for those tasks.
      *
      * <p>The key function receives the task; for tasks in a map, the value; for a {@linkplain Scope#fork(Object, TaskFunction) fork}, its
      * argument. It is called once for each task, in order, by one of the run's threads at a time; so are {@code equals} and {@code
      * hashCode} of the keys. A task whose key is null has no such limit. If the function throws, the task fails with that exception; if it
      * does not accept the task's type, with a {@link ClassCastException} that says so. Calls without a task, those of {@code all}, {@code
-     * race} and {@link Scope#fork(TaskCallable)}, fail in the same way.
+     * race} and {@link Scope#fork(TaskCallable)}, fail in the same way. The limit does not apply to {@code call}, {@code run} and {@code
+     * parts}.
      *
      * @param key the key function; it must be quick, since other tasks wait for it
      * @throws IllegalArgumentException if {@code limit} is less than 1
@@ -431,14 +432,21 @@ public sealed interface FanOut extends CallForms permits Policy {
     <T> FanOut withLimitPer(Function<? super T, ? extends @Nullable Object> key, int limit);
 
     /**
-     * Returns this policy with a function for the text by which people recognise a task: {@code withTaskNames(Order::id)}. It stands beside
-     * the task's index where a failure, a time-out, a deadline or a stuck task is reported, and names the task in reports.
+     * Returns this policy with a function for the text by which people recognize a task: {@code withTaskNames(Order::id)}. It stands beside
+     * the task's index where a failure, a timeout, a deadline or a stuck task is reported, and names the task in reports.
      *
-     * <p>Without such a function, the key of a task in a map is shown, and otherwise the task itself, if it is a string, a number, a date, a
-     * path, a URI or a constant of an enum. Other objects are not shown, because their text may hold secrets.
+     * <p>Without such a function, the key of a task in a map is shown, and otherwise the task itself, if it is a string, a number, a date,
+     * a path, a URI or a constant of an enum. Other objects are not shown, because their text may hold secrets.
      *
-     * <p>Messages have the first 80 characters, with escaped control characters. URIs, and texts that are one, lose their user and query.
-     * Names of threads and spans, and tags of metrics, have no such text.
+     * <p>As a best effort, strings and URIs are shown with {@code ***} in place of what looks like a secret: a value whose name suggests
+     * one, such as {@code password=…}; 13 to 19 digits that pass the Luhn check for card numbers; and an unbroken run of 24 or more letters
+     * and digits that is not plain hex. What {@code name} returns is not masked. A URI always loses its user information and query.
+     *
+     * <p>This option does not reach nested calls. To turn the text of elements off in the whole process, set the system property {@code
+     * braid.element-text} to {@code false}. If unrelated calls throw the same exception instance, its notes lose their text too.
+     *
+     * <p>Messages have the first 80 characters, with escaped control characters. Names of threads and spans, and tags of metrics, have no
+     * such text.
      *
      * @param name receives what the function of {@link #withLimitPer} does; returns an object whose text is shown, or null for none. It is
      *     called only when a task is reported. Tasks of another type are shown as without it
@@ -457,8 +465,9 @@ public sealed interface FanOut extends CallForms permits Policy {
      * <li>all results of a call that throws, except those that a collector, a {@link Combiner} or the reader of a stream has received,
      * <li>the results of {@code race}, {@code firstSuccess} and {@code quorum} beyond those that are returned,
      * <li>the results that a stream's reader has not taken when the stream is closed,
-     * <li>when a {@link Scope} throws: the result of its block, and those that nobody has asked a {@link Fork} for. To ask afterwards is an
+     * <li>when a {@link Scope} throws: the result of its block, and those that nobody has asked a {@link Fork} for. To ask afterward is an
      *     {@link IllegalStateException}. Until its end, the scope keeps these results in memory,
+     * <li>after {@link Parts#cancelOptional()}: the results that neither the block nor a part has asked for,
      * <li>the result of the slower attempt of a {@linkplain #withHedge hedge},
      * <li>each result that is {@linkplain Retry#onResult retried}, before the delay, so the next attempt must return another object,
      * <li>the results of a pipeline's parallel stages that {@code drop}, {@code distinct}, {@code sample} or {@code debounce} leaves out,
@@ -483,14 +492,14 @@ public sealed interface FanOut extends CallForms permits Policy {
      * <p>Each such task is passed to the action once, before the call returns or throws, in order except for forks. A run has taken
      * <ul>
      * <li>all elements of a collection, and the values of a map,
-     * <li>the elements that it got from an iterator, a stream or a channel: some are {@linkplain #withLimitPer set aside}, some wait for
+     * <li>the elements that it got from an iterator, a stream or a channel: some are {@linkplain #withLimitPer deferred}, some wait for
      *     {@linkplain #withPermits permits} or a {@linkplain #withRate rate}. The others are still there,
      * <li>the arguments of a {@linkplain Scope#fork(Object, TaskFunction) scope's forks}, or the calls themselves,
      * <li>the elements that have reached a pipeline's parallel stage.
      * </ul>
      *
-     * <p>Without such an action, elements that were taken from an iterator, a stream or a channel still reach their functions, in a
-     * cancelled context. Use one where a function does not check that, and costs something: calls that are paid for, say.
+     * <p>Without an action for their type, elements that were taken from an iterator, a stream or a channel still reach their functions, in
+     * a cancelled context. Use one where a function does not check that, and costs something: calls that are paid for, say.
      *
      * <p>The action runs in a {@linkplain Context#shielded() shield}, on the thread of the caller or of a stream's reader. Its exceptions
      * are logged and have no other effect. On {@linkplain #on other machines}, a task has begun once it was sent. An {@linkplain

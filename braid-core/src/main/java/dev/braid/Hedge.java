@@ -12,7 +12,7 @@ import java.time.Duration;
  * href="https://doi.org/10.1145/2408776.2408794">The Tail at Scale</a>, 2013.
  *
  * <p>If the first attempt fails before the second begins, the task fails. Once both run, the task fails only when both have failed, with
- * the earlier failure, in which the later one is suppressed. Each attempt has its own permits, turn in a rate, time-out and thread; the
+ * the earlier failure, in which the later one is suppressed. Each attempt has its own permits, turn in a rate, timeout and thread; the
  * second attempt takes no slot of the run's limit. The delay includes waiting for permits and for a rate, so it should be longer than these
  * waits.
  */
@@ -48,7 +48,7 @@ public final class Hedge {
      */
     public static Hedge afterP95(Duration initial) {
         Durations.requirePositive(initial, "delay", "Hedge.afterP95");
-        return new Hedge(new HedgeDelay(new Latencies.Window(), Durations.nanos(initial)));
+        return new Hedge(new HedgeDelay(new Latencies.Recent(), Durations.nanos(initial)));
     }
 
     /** Returns the delay after which an attempt that started now would be hedged. */

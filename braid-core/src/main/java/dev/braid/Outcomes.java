@@ -76,15 +76,13 @@ public final class Outcomes {
     /** Returns the value of each outcome of the given kind, under its key. */
     private static <K, O, V extends @Nullable Object> Map<K, V> select(
             Map<? extends K, ? extends O> outcomes, Class<?> kind, Function<? super O, ? extends V> value) {
-        List<Map.Entry<K, O>> entries = new ArrayList<>();
         List<Map.Entry<K, V>> selected = new ArrayList<>();
         Objects.requireNonNull(outcomes, "outcomes").forEach((key, outcome) -> {
-            entries.add(new SimpleImmutableEntry<>(key, outcome));
             if (isInstance(kind, outcome)) {
                 selected.add(new SimpleImmutableEntry<>(key, value.apply(outcome)));
             }
         });
-        return ResultMap.of(outcomes, entries, selected);
+        return ResultMap.of(outcomes, selected);
     }
 
     /**

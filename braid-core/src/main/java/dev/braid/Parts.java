@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of one answer, which are fetched in parallel: required ones, and optional ones that have a substitute. {@link FanOut#parts} runs
- * a block with them.
+ * The parts of one answer, which are fetched in parallel: required ones, and optional ones that have a substitute. {@link FanOut#parts}
+ * runs a block with them.
  *
  * <pre>{@code
  * static final FanOut PAGE = FanOut.unlimited().withName("page").withTimeout(ofMillis(800));
@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>The deadline</b> cancels the parts that are still running. If all required ones are there by then, the answer is given without the
  * others.
+ *
+ * <p><b>Leaving early.</b> The call waits for all parts, even those that the block has not asked for, because they may have side effects.
+ * A block that does not need them calls {@link #cancelOptional()} before it returns.
  */
 public sealed interface Parts permits PartsRun {
 
@@ -48,8 +51,26 @@ public sealed interface Parts permits PartsRun {
      */
     <R extends @Nullable Object> Optional<R> optional(String name, TaskCallable<? extends R, ?> call);
 
-    /** Waits for all optional parts, and returns the names of those that have failed or were late, in the order in which they began. */
+    /** Waits for all optional parts, and returns the names of those that have no result, in the order in which they started. */
     List<String> missing() throws InterruptedException;
+
+    /**
+     * Cancels the optional parts that are still running or have not started. They are missing from then on, unless they return a result
+     * all the same. Required parts continue, and so do parts that start later. Does not wait; the call still joins all parts before it
+     * returns.
+     *
+     * <pre>{@code
+     * if (product.get().isSoldOut()) {
+     *     page.cancelOptional();
+     *     return Page.soldOut();
+     * }
+     * }</pre>
+     *
+     * <p>When the call ends, results that neither the block nor a part has asked for are {@linkplain FanOut#handlingDiscarded discarded}.
+     *
+     * @throws IllegalStateException if the caller is neither the block nor a part, or the call has ended
+     */
+    void cancelOptional();
 
     /** A part without which there is no answer. */
     sealed interface Required<R extends @Nullable Object> permits PartFork {

@@ -1,9 +1,9 @@
 package dev.braid;
 
-import dev.braid.internal.form.EntryAdapters;
 import dev.braid.internal.form.Forms;
+import dev.braid.internal.form.MapForms;
 import dev.braid.internal.form.ResultMap;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.plan.Policy;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.internal.stream.StreamForm;
 import java.util.Collection;
@@ -30,34 +30,34 @@ public sealed interface TaskForms permits CallForms {
     default <T, R extends @Nullable Object, X extends Exception> List<R> map(
             Collection<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
-        return Forms.map(this, TaskInput.<T>of(tasks), function);
+        return Forms.map(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
     /** Like {@link #map(Collection, TaskFunction)}, for tasks from an iterator. */
     default <T, R extends @Nullable Object, X extends Exception> List<R> map(
             Iterator<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
-        return Forms.map(this, TaskInput.<T>of(tasks), function);
+        return Forms.map(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
     /** Like {@link #map(Collection, TaskFunction)}, for tasks from a stream, which the run's threads read, not the caller. */
     default <T, R extends @Nullable Object, X extends Exception> List<R> map(
             Stream<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
-        return Forms.map(this, TaskInput.<T>of(tasks), function);
+        return Forms.map(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
     /**
      * Like {@link #map(Collection, TaskFunction)}, for tasks in a map. The results have the same keys in the same order, and are looked up
-     * by that map's rule: by identity, with a comparator, or ignoring case. If the map is not one of the JDK's, looking up a key that
-     * equals none of the results' keys asks that map, so do not change it while you use the results.
+     * by that map's rule: by identity, with a comparator, or ignoring case. A key that the map gains after the call is never found.
+     *
+     * <p>A wrapper such as {@code unmodifiableMap} hides its rule, and so may a third-party map. The results then keep a reference to the
+     * map, and search it for a key that is in the map but equals none of their own keys. That search takes linear time.
      */
     default <K, T, R extends @Nullable Object, X extends Exception> Map<K, R> map(
             Map<? extends K, ? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
-        List<Map.Entry<K, T>> entries = TaskInput.entries(tasks);
-        return ResultMap.of(
-                tasks, entries, Forms.map(Policy.forEntries(this), TaskInput.of(entries), EntryAdapters.<K, T, R, X>withKey(function)));
+        return ResultMap.of(tasks, MapForms.<K, T, R>map(Policy.planOf(this), TaskInput.ofEntries(tasks), function));
     }
 
     /**
@@ -67,13 +67,13 @@ public sealed interface TaskForms permits CallForms {
      */
     default <T, X extends Exception> void forEach(Collection<? extends T> tasks, TaskConsumer<? super T, X> consumer)
             throws X, InterruptedException {
-        Forms.forEach(this, TaskInput.<T>of(tasks), consumer);
+        Forms.forEach(Policy.planOf(this), TaskInput.<T>of(tasks), consumer);
     }
 
     /** Like {@link #forEach(Collection, TaskConsumer)}, for tasks from an iterator. Memory use does not grow with their number. */
     default <T, X extends Exception> void forEach(Iterator<? extends T> tasks, TaskConsumer<? super T, X> consumer)
             throws X, InterruptedException {
-        Forms.forEach(this, TaskInput.<T>of(tasks), consumer);
+        Forms.forEach(Policy.planOf(this), TaskInput.<T>of(tasks), consumer);
     }
 
     /**
@@ -82,14 +82,14 @@ public sealed interface TaskForms permits CallForms {
      */
     default <T, X extends Exception> void forEach(Stream<? extends T> tasks, TaskConsumer<? super T, X> consumer)
             throws X, InterruptedException {
-        Forms.forEach(this, TaskInput.<T>of(tasks), consumer);
+        Forms.forEach(Policy.planOf(this), TaskInput.<T>of(tasks), consumer);
     }
 
     /** Like {@link #forEach(Collection, TaskConsumer)}, for tasks in a map. */
     default <K, T, X extends Exception> void forEach(
             Map<? extends K, ? extends T> tasks, TaskConsumer<? super T, X> consumer)
             throws X, InterruptedException {
-        Forms.forEach(Policy.forEntries(this), TaskInput.of(TaskInput.<K, T>entries(tasks)), EntryAdapters.<K, T, X>toValue(consumer));
+        MapForms.<K, T>forEach(Policy.planOf(this), TaskInput.ofEntries(tasks), consumer);
     }
 
     /**
@@ -100,21 +100,21 @@ public sealed interface TaskForms permits CallForms {
     default <T, R extends @Nullable Object> List<Outcome<R>> outcomes(
             Collection<? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function)
             throws InterruptedException {
-        return Forms.outcomes(this, TaskInput.<T>of(tasks), function);
+        return Forms.outcomes(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
     /** Like {@link #outcomes(Collection, TaskFunction)}, for tasks from an iterator. */
     default <T, R extends @Nullable Object> List<Outcome<R>> outcomes(
             Iterator<? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function)
             throws InterruptedException {
-        return Forms.outcomes(this, TaskInput.<T>of(tasks), function);
+        return Forms.outcomes(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
     /** Like {@link #outcomes(Collection, TaskFunction)}, for tasks from a stream. */
     default <T, R extends @Nullable Object> List<Outcome<R>> outcomes(
             Stream<? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function)
             throws InterruptedException {
-        return Forms.outcomes(this, TaskInput.<T>of(tasks), function);
+        return Forms.outcomes(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
     /** Like {@link #outcomes(Collection, TaskFunction)}, for tasks in a map. The outcomes have the same keys in the same order. */
@@ -122,8 +122,7 @@ public sealed interface TaskForms permits CallForms {
             Map<? extends K, ? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function)
             throws InterruptedException {
         List<Map.Entry<K, T>> entries = TaskInput.entries(tasks);
-        List<Outcome<R>> outcomes = Forms.outcomes(Policy.forEntries(this), TaskInput.of(entries), EntryAdapters.ofValue(function));
-        return ResultMap.of(tasks, entries, EntryAdapters.withValues(entries, outcomes));
+        return ResultMap.byIndex(tasks, entries, MapForms.<K, T, R>outcomes(Policy.planOf(this), TaskInput.of(entries), function));
     }
 
     /**
@@ -136,29 +135,28 @@ public sealed interface TaskForms permits CallForms {
     default <T, R extends @Nullable Object, X extends Exception> R firstSuccess(
             Collection<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
-        return Forms.<T, R>firstSuccess(this, TaskInput.<T>of(tasks), function);
+        return Forms.<T, R>firstSuccess(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
     /** Like {@link #firstSuccess(Collection, TaskFunction)}, for tasks from an iterator. */
     default <T, R extends @Nullable Object, X extends Exception> R firstSuccess(
             Iterator<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
-        return Forms.<T, R>firstSuccess(this, TaskInput.<T>of(tasks), function);
+        return Forms.<T, R>firstSuccess(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
     /** Like {@link #firstSuccess(Collection, TaskFunction)}, for tasks from a stream. */
     default <T, R extends @Nullable Object, X extends Exception> R firstSuccess(
             Stream<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
-        return Forms.<T, R>firstSuccess(this, TaskInput.<T>of(tasks), function);
+        return Forms.<T, R>firstSuccess(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
     /** Like {@link #firstSuccess(Collection, TaskFunction)}, for tasks in a map. The result is returned with its key. */
     default <K, T, R extends @Nullable Object, X extends Exception> Map.Entry<K, R> firstSuccess(
             Map<? extends K, ? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
-        return EntryAdapters.plain(Forms.firstSuccess(
-                Policy.forEntries(this), TaskInput.of(TaskInput.<K, T>entries(tasks)), EntryAdapters.<K, T, R, X>withKey(function)));
+        return MapForms.<K, T, R>firstSuccess(Policy.planOf(this), TaskInput.ofEntries(tasks), function);
     }
 
     /**
@@ -171,32 +169,28 @@ public sealed interface TaskForms permits CallForms {
     default <T, R extends @Nullable Object, X extends Exception> List<R> quorum(
             int k, Collection<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
-        return Forms.quorum(this, "quorum", k, TaskInput.<T>of(tasks), function);
+        return Forms.quorum(Policy.planOf(this), k, TaskInput.<T>of(tasks), function);
     }
 
     /** Like {@link #quorum(int, Collection, TaskFunction)}, for tasks from an iterator. */
     default <T, R extends @Nullable Object, X extends Exception> List<R> quorum(
             int k, Iterator<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
-        return Forms.quorum(this, "quorum", k, TaskInput.<T>of(tasks), function);
+        return Forms.quorum(Policy.planOf(this), k, TaskInput.<T>of(tasks), function);
     }
 
     /** Like {@link #quorum(int, Collection, TaskFunction)}, for tasks from a stream. */
     default <T, R extends @Nullable Object, X extends Exception> List<R> quorum(
             int k, Stream<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
-        return Forms.quorum(this, "quorum", k, TaskInput.<T>of(tasks), function);
+        return Forms.quorum(Policy.planOf(this), k, TaskInput.<T>of(tasks), function);
     }
 
     /** Like {@link #quorum(int, Collection, TaskFunction)}, for tasks in a map. The results have the keys of their tasks, as completed. */
     default <K, T, R extends @Nullable Object, X extends Exception> Map<K, R> quorum(
             int k, Map<? extends K, ? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
-        List<Map.Entry<K, T>> entries = TaskInput.entries(tasks);
-        return ResultMap.of(
-                tasks,
-                entries,
-                Forms.quorum(Policy.forEntries(this), "quorum", k, TaskInput.of(entries), EntryAdapters.<K, T, R, X>withKey(function)));
+        return ResultMap.of(tasks, MapForms.<K, T, R>quorum(Policy.planOf(this), k, TaskInput.ofEntries(tasks), function));
     }
 
     /**
@@ -210,7 +204,7 @@ public sealed interface TaskForms permits CallForms {
     default <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(
             Collection<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function, Collector<? super R, ?, ? extends C> collector)
             throws X, InterruptedException {
-        return Forms.<T, R, C>collect(this, TaskInput.<T>of(tasks), function, collector);
+        return Forms.<T, R, C>collect(Policy.planOf(this), TaskInput.<T>of(tasks), function, collector);
     }
 
     /**
@@ -219,14 +213,14 @@ public sealed interface TaskForms permits CallForms {
     default <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(
             Iterator<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function, Collector<? super R, ?, ? extends C> collector)
             throws X, InterruptedException {
-        return Forms.<T, R, C>collect(this, TaskInput.<T>of(tasks), function, collector);
+        return Forms.<T, R, C>collect(Policy.planOf(this), TaskInput.<T>of(tasks), function, collector);
     }
 
     /** Like {@link #collect(Collection, TaskFunction, Collector)}, for tasks from a stream. Memory use does not grow with their number. */
     default <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(
             Stream<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function, Collector<? super R, ?, ? extends C> collector)
             throws X, InterruptedException {
-        return Forms.<T, R, C>collect(this, TaskInput.<T>of(tasks), function, collector);
+        return Forms.<T, R, C>collect(Policy.planOf(this), TaskInput.<T>of(tasks), function, collector);
     }
 
     /** Like {@link #collect(Collection, TaskFunction, Collector)}, for tasks in a map. The collector receives each result with its key. */
@@ -235,11 +229,7 @@ public sealed interface TaskForms permits CallForms {
             TaskFunction<? super T, ? extends R, X> function,
             Collector<? super Map.Entry<K, R>, ?, ? extends C> collector)
             throws X, InterruptedException {
-        return Forms.<Map.Entry<K, T>, Map.Entry<K, R>, C>collect(
-                Policy.forEntries(this),
-                TaskInput.of(TaskInput.<K, T>entries(tasks)),
-                EntryAdapters.<K, T, R, X>withKey(function),
-                EntryAdapters.ofPlain(collector));
+        return MapForms.<K, T, R, C>collect(Policy.planOf(this), TaskInput.ofEntries(tasks), function, collector);
     }
 
     /**
@@ -255,26 +245,24 @@ public sealed interface TaskForms permits CallForms {
      */
     default <T, R extends @Nullable Object> Stream<R> stream(
             Collection<? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function) {
-        return StreamForm.stream(this, TaskInput.<T>of(tasks), function);
+        return StreamForm.stream(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
     /** Like {@link #stream(Collection, TaskFunction)}, for tasks from an iterator. */
     default <T, R extends @Nullable Object> Stream<R> stream(
             Iterator<? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function) {
-        return StreamForm.stream(this, TaskInput.<T>of(tasks), function);
+        return StreamForm.stream(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
     /** Like {@link #stream(Collection, TaskFunction)}, for tasks from a stream. */
     default <T, R extends @Nullable Object> Stream<R> stream(
             Stream<? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function) {
-        return StreamForm.stream(this, TaskInput.<T>of(tasks), function);
+        return StreamForm.stream(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
     /** Like {@link #stream(Collection, TaskFunction)}, for tasks in a map. Each result comes with its key. */
     default <K, T, R extends @Nullable Object, X extends Exception> Stream<Map.Entry<K, R>> stream(
             Map<? extends K, ? extends T> tasks, TaskFunction<? super T, ? extends R, X> function) {
-        return StreamForm.stream(
-                        Policy.forEntries(this), TaskInput.of(TaskInput.<K, T>entries(tasks)), EntryAdapters.<K, T, R, X>withKey(function))
-                .map(EntryAdapters::plain);
+        return StreamForm.<K, T, R>streamEntries(Policy.planOf(this), TaskInput.ofEntries(tasks), function);
     }
 }

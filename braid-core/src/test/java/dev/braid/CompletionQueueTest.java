@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -184,5 +185,72 @@ class CompletionQueueTest {
                 }))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("called by a task of the scope");
+    }
+
+    /** Forks 300 tasks that return at once, then takes one result per second. Expects the loop to end after the third. */
+    private static void takeSlowly(Scope<RuntimeException> scope, Runnable afterThird) throws InterruptedException {
+        CompletionQueue<Integer, RuntimeException> queue = scope.completionQueue();
+        IntStream.range(0, 300).forEach(i -> queue.fork(() -> i));
+        for (int taken = 1; queue.hasNext(); taken++) {
+            assertThat(taken).as("results taken").isLessThanOrEqualTo(3);
+            queue.next();
+            if (taken < 3) {
+                Simulation.sleep(1);
+            } else {
+                afterThird.run();
+            }
+        }
+    }
+
+    @Test
+    void P9_the_deadline_ends_the_loop_while_results_are_queued() {
+        Simulation.inFewSchedules(simulation -> assertThatThrownBy(() -> FanOut.limit(8)
+                        .withTimeout(ofSeconds(5))
+                        .scopeRun((Scope<RuntimeException> scope) -> takeSlowly(scope, () -> simulation.sleepUninterruptibly(9))))
+                .isInstanceOf(DeadlineExceededException.class));
+    }
+
+    @Test
+    void a_cancellation_ends_the_loop_while_results_are_queued() {
+        Simulation.inFewSchedules(_ -> {
+            CancellableContext request = Context.current().withCancel();
+
+            assertThatThrownBy(() -> request.run(
+                            () -> FanOut.limit(8).scopeRun((Scope<RuntimeException> scope) -> takeSlowly(scope, request::cancel))))
+                    .isInstanceOf(CancelledException.class);
+        });
+    }
+
+    @Test
+    void an_interrupt_ends_the_loop_while_results_are_queued() {
+        Simulation.inFewSchedules(_ -> assertThatThrownBy(() -> FanOut.limit(8)
+                        .scopeRun((Scope<RuntimeException> scope) -> takeSlowly(scope, () -> Thread.currentThread().interrupt())))
+                .isInstanceOf(InterruptedException.class));
+    }
+
+    @Test
+    void P2_a_failure_ends_the_loop_while_results_are_queued() {
+        Simulation.inFewSchedules(simulation -> {
+            assertThatThrownBy(() -> FanOut.limit(8).scopeRun((Scope<RuntimeException> scope) -> takeSlowly(scope, () -> {
+                        scope.forkRun(() -> {
+                            throw new IllegalStateException("disk on fire");
+                        });
+                        simulation.sleepUninterruptibly(1);
+                    })))
+                    .hasMessage("disk on fire");
+        });
+    }
+
+    @Test
+    void P8_a_scope_does_not_retain_a_queue_that_the_block_has_dropped() throws Exception {
+        FanOut.limit(1).closingDiscarded().scopeRun((Scope<RuntimeException> scope) -> {
+            var queue = new WeakReference<>(scope.completionQueue());
+
+            for (int tries = 0; tries < 100 && queue.get() != null; tries++) {
+                System.gc();
+            }
+
+            assertThat(queue.get()).isNull();
+        });
     }
 }

@@ -222,4 +222,31 @@ class MapKeysTest {
 
         assertThat(new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject()).isEqualTo(results);
     }
+
+    @Test
+    void a_key_that_a_wrapped_map_gains_later_is_never_found() throws InterruptedException {
+        for (Map<String, Integer> order : List.<Map<String, Integer>>of(new HashMap<>(), new TreeMap<>())) {
+            order.putAll(Map.of("apple", 1, "pear", 1, "quince", 2));
+            List<Map<String, ?>> all = List.of(run(Collections.synchronizedMap(order)), run(Collections.unmodifiableMap(order)));
+
+            order.putAll(Map.of("plum", 1, "APPLE", 1, "fig", 2));
+
+            for (Map<String, ?> results : all) {
+                assertThat(Stream.of("plum", "APPLE", "fig")).noneMatch(key -> results.containsKey(key) || results.get(key) != null);
+            }
+        }
+    }
+
+    @Test
+    void a_wrapped_case_insensitive_map_keeps_its_lookup_after_it_has_changed() throws InterruptedException {
+        Map<String, Integer> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        headers.putAll(Map.of("Accept", 1, "Via", 2));
+        Map<String, ?> results = run(Collections.unmodifiableMap(headers));
+
+        headers.putAll(Map.of("Date", 1, "Via", 1));
+
+        assertThat(results.get("DATE")).isNull();
+        assertThat(results.get("ACCEPT")).isEqualTo(resultOf(1));
+        assertThat(results.get("via")).isEqualTo(resultOf(2));
+    }
 }

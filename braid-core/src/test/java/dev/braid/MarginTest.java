@@ -69,4 +69,24 @@ class MarginTest {
     void a_margin_must_be_longer_than_zero() {
         assertThatThrownBy(() -> CALLS.withMargin(Duration.ZERO)).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("withMargin");
     }
+
+    @Test
+    void P9_a_margin_does_not_shorten_the_timeout_of_an_executor() {
+        Simulation.inFewSchedules(_ -> {
+            try (var executor = FanOut.limit(4).withTimeout(ofSeconds(4)).withMargin(ofSeconds(2)).executor()) {
+                assertThat(executor.submit(() -> Context.current().remaining()).get()).contains(ofSeconds(4));
+            }
+        });
+    }
+
+    @Test
+    void P9_an_executor_applies_the_margin_to_its_base_context_once() {
+        Simulation.inFewSchedules(_ -> {
+            Context base = Context.current().withTimeout(ofSeconds(60));
+            FanOut policy = FanOut.limit(4).withBaseContext(() -> base).withMargin(ofSeconds(2)).withRetry(Retry.times(1));
+            try (var executor = policy.executor()) {
+                assertThat(executor.submit(() -> Context.current().remaining()).get()).contains(ofSeconds(58));
+            }
+        });
+    }
 }

@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -304,5 +306,22 @@ class PartsTest {
                 }))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("Parts.optional(\"price\", …): there is a part of this name already; give each part a name of its own");
+    }
+
+    @Test
+    void the_options_for_elements_do_not_receive_the_names_of_parts() throws Exception {
+        List<String> unstarted = new CopyOnWriteArrayList<>();
+        FanOut policy = FanOut.limit(1).withLimitPer(URI::getHost, 2).handlingUnstarted(String.class, unstarted::add);
+
+        assertThat(policy.<String, RuntimeException>parts(page -> page.optional("reviews", () -> "good").or("missing"))).isEqualTo("good");
+        assertThatThrownBy(() -> policy.parts(page -> {
+                    page.required("price", () -> {
+                        throw new IOException("no price");
+                    });
+                    return page.optional("reviews", () -> "good").or("missing");
+                }))
+                .hasMessage("no price");
+
+        assertThat(unstarted).isEmpty();
     }
 }

@@ -2,6 +2,7 @@ package dev.braid;
 
 import static java.time.Duration.ofHours;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.internal.crew.UninterruptibleWait;
@@ -13,6 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicReference;
@@ -153,5 +155,25 @@ class TakenElementsTest {
 
         assertThat(thrown).isInstanceOf(CancelledException.class);
         return received;
+    }
+
+    @Test
+    void P3_an_element_that_no_action_for_unstarted_tasks_accepts_still_reaches_its_task() {
+        Simulation.inManySchedules(_ -> {
+            List<Object> started = new CopyOnWriteArrayList<>();
+            List<Object> unstarted = new CopyOnWriteArrayList<>();
+            Iterator<Object> elements = List.<Object>of("fails", 1, "text", 2).iterator();
+            FanOut policy = FanOut.limit(4).withLimitPer(_ -> "same key", 1).handlingUnstarted(String.class, unstarted::add);
+
+            assertThatThrownBy(() -> policy.forEach(elements, element -> {
+                        started.add(element);
+                        Simulation.sleep(1);
+                        throw new IOException("disk on fire");
+                    }))
+                    .hasMessage("disk on fire");
+
+            assertThat(started).containsExactly("fails", 1, 2);
+            assertThat(unstarted).containsExactly("text");
+        });
     }
 }

@@ -43,14 +43,14 @@ class ChannelWaiter {
 
     ChannelWaiter() {
         if (cancellation != null) {
-            // The first call registers this thread to be woken by a cancel. That may take memory, or park for a lock, which would consume
-            // the wake-up of a claimer: so it is done before the waiter can be claimed.
-            cancellation.isCancelled();
+            // Registering may take memory, or park for a lock, which would consume the wake-up of a claimer. So it is done before the
+            // waiter can be claimed.
+            cancellation.registerWakeUp();
         }
     }
 
     /** The result of a claim. */
-    enum Claim {
+    enum ClaimResult {
 
         /** Another thread was first, or the waiter has given up. */
         FAILED,
@@ -63,14 +63,14 @@ class ChannelWaiter {
     }
 
     /** Claims this waiter for one of its cases. */
-    Claim claim(int index) {
+    ClaimResult claim(int index) {
         while (true) {
             int current = state;
             if (current != AWAKE && current != PARKED) {
-                return Claim.FAILED;
+                return ClaimResult.FAILED;
             }
             if (STATE.compareAndSet(this, current, index)) {
-                return current == PARKED ? Claim.PARKED : Claim.AWAKE;
+                return current == PARKED ? ClaimResult.PARKED : ClaimResult.AWAKE;
             }
         }
     }
@@ -89,7 +89,7 @@ class ChannelWaiter {
      *
      * @param nanos the longest wait; {@link Exchange#FOREVER} for no limit
      * @param start the {@linkplain Exchange#startTime start} of the wait
-     * @return whether it was claimed; if not, it never will be, and {@link #throwIfStopped} tells an interrupt or cancel from a time-out
+     * @return whether it was claimed; if not, it never will be, and {@link #throwIfStopped} tells an interrupt or cancel from a timeout
      */
     boolean await(Object blocker, long nanos, long start) {
         if (!STATE.compareAndSet(this, AWAKE, PARKED)) {

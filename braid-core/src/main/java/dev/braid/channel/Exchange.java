@@ -33,7 +33,7 @@ final class Exchange {
     // While a thread waits to send, the buffer is full; while a thread waits to receive, it is empty. (A select that was claimed through
     // another channel may still be in the queue. It does not count: it cannot be claimed again.)
 
-    /** The {@code nanos} of a wait without a time-out. */
+    /** The {@code nanos} of a wait without a timeout. */
     static final long FOREVER = Long.MAX_VALUE;
 
     /** Shorter waits do not spin: the longest spin takes about as long as this. */
@@ -79,7 +79,7 @@ final class Exchange {
     /** Set once, by the first close, under both locks; never cleared. */
     private volatile boolean closed;
 
-    /** The claimed thread to wake after the locks are released. Guarded by both locks. */
+    /** The claimed thread to wake after the locks are released. Used only while both spin locks are held. */
     private @Nullable ChannelWaiter toWake;
 
     private Exchange(Buffer buffer) {
@@ -211,7 +211,7 @@ final class Exchange {
         }
     }
 
-    /** Returns an element, {@link #DRAINED}, or {@link #NOTHING} after a time-out. */
+    /** Returns an element, {@link #DRAINED}, or {@link #NOTHING} after a timeout. */
     Object receive(long nanos) throws InterruptedException {
         if (Interrupts.interrupted()) {
             throw new InterruptedException();
@@ -333,7 +333,7 @@ final class Exchange {
      */
     private static @Nullable WaitEntry claimForClose(WaitEntry entry, @Nullable WaitEntry toWake) {
         entry.element = DRAINED;
-        if (entry.waiter.claim(entry.index) != ChannelWaiter.Claim.PARKED) {
+        if (entry.waiter.claim(entry.index) != ChannelWaiter.ClaimResult.PARKED) {
             return toWake;
         }
         entry.next = toWake;
@@ -367,11 +367,11 @@ final class Exchange {
     }
 
     private boolean claim(WaitEntry entry) {
-        ChannelWaiter.Claim claim = entry.waiter.claim(entry.index);
-        if (claim == ChannelWaiter.Claim.PARKED) {
+        ChannelWaiter.ClaimResult claim = entry.waiter.claim(entry.index);
+        if (claim == ChannelWaiter.ClaimResult.PARKED) {
             toWake = entry.waiter;
         }
-        return claim != ChannelWaiter.Claim.FAILED;
+        return claim != ChannelWaiter.ClaimResult.FAILED;
     }
 
     private void remove(ChannelWaitQueue queue, WaitEntry entry) {

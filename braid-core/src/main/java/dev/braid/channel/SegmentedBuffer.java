@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** An unbounded buffer: a linked list of arrays. An array becomes garbage once its last element has been received. */
 final class SegmentedBuffer extends Buffer {
 
-    /** Slots in a segment. */
+    /** Slots in a chunk. */
     static final int LENGTH = 64;
 
     private static final VarHandle SLOTS = MethodHandles.arrayElementVarHandle(Object[].class);
@@ -15,14 +15,14 @@ final class SegmentedBuffer extends Buffer {
     /** The next slot to write, or to read. */
     private static final class Cursor extends CacheLinePadding {
 
-        Segment segment;
+        Chunk chunk;
         int index;
 
-        /** How many segments lie before this one, including those that are garbage. */
+        /** How many chunks lie before this one, including those that are garbage. */
         long passedSegments;
 
-        Cursor(Segment segment) {
-            this.segment = segment;
+        Cursor(Chunk chunk) {
+            this.chunk = chunk;
         }
 
         long position() {
@@ -30,19 +30,19 @@ final class SegmentedBuffer extends Buffer {
         }
     }
 
-    private static final class Segment {
+    private static final class Chunk {
 
         final @Nullable Object[] slots = new Object[LENGTH];
 
         /** Written by a sender once all slots have been used; null for a receiver means that nothing follows yet. */
-        volatile @Nullable Segment next;
+        volatile @Nullable Chunk next;
     }
 
     private final Cursor tail;
     private final Cursor head;
 
     SegmentedBuffer() {
-        var first = new Segment();
+        var first = new Chunk();
         tail = new Cursor(first);
         head = new Cursor(first);
     }
@@ -50,30 +50,30 @@ final class SegmentedBuffer extends Buffer {
     @Override
     boolean offer(Object element) {
         if (tail.index == LENGTH) {
-            var next = new Segment();
-            tail.segment.next = next;
-            tail.segment = next;
+            var next = new Chunk();
+            tail.chunk.next = next;
+            tail.chunk = next;
             tail.index = 0;
             tail.passedSegments++;
         }
-        SLOTS.setRelease(tail.segment.slots, tail.index++, element);
+        SLOTS.setRelease(tail.chunk.slots, tail.index++, element);
         return true;
     }
 
     @Override
     @Nullable Object poll() {
         if (head.index == LENGTH) {
-            Segment next = head.segment.next;
+            Chunk next = head.chunk.next;
             if (next == null) {
                 return null;
             }
-            head.segment = next;
+            head.chunk = next;
             head.index = 0;
             head.passedSegments++;
         }
-        Object element = SLOTS.getAcquire(head.segment.slots, head.index);
+        Object element = SLOTS.getAcquire(head.chunk.slots, head.index);
         if (element != null) {
-            head.segment.slots[head.index++] = null;
+            head.chunk.slots[head.index++] = null;
         }
         return element;
     }
@@ -85,9 +85,9 @@ final class SegmentedBuffer extends Buffer {
 
     @Override
     boolean hasElements(int count) {
-        Segment segment = head.segment;
+        Chunk chunk = head.chunk;
         int index = head.index;
-        return index == LENGTH ? segment.next != null : SLOTS.getOpaque(segment.slots, index) != null;
+        return index == LENGTH ? chunk.next != null : SLOTS.getOpaque(chunk.slots, index) != null;
     }
 
     @Override
@@ -102,7 +102,7 @@ final class SegmentedBuffer extends Buffer {
 
     @Override
     void release() {
-        // holds no elements, and at most one segment
+        // holds no elements, and at most one chunk
     }
 
     @Override

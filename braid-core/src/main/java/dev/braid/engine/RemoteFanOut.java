@@ -3,13 +3,12 @@ package dev.braid.engine;
 import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.internal.context.Durations;
-import dev.braid.internal.form.EntryAdapters;
 import dev.braid.internal.form.Forms;
+import dev.braid.internal.form.MapForms;
 import dev.braid.internal.form.ResultMap;
 import dev.braid.internal.remote.RemoteAccess;
 import dev.braid.internal.remote.RemoteForms;
 import dev.braid.internal.remote.RemoteOptions;
-import dev.braid.internal.run.Policy;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.internal.stream.StreamForm;
 import java.time.Duration;
@@ -31,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * List<Page> pages = CRAWL.on(cluster).map(urls, Crawler::fetch);
  * }</pre>
  *
- * <p><b>What travels.</b> The function, the elements and the results are serialised, so each task works on copies. What cannot be
- * serialised is rejected with an {@link dev.braid.EngineException} that names the class and the field, if possible before anything is
+ * <p><b>What travels.</b> The function, the elements and the results are serialized, so each task works on copies. What cannot be
+ * serialized is rejected with an {@link dev.braid.EngineException} that names the class and the field, if possible before anything is
  * sent.
  *
  * <p><b>The policy</b> holds for the whole cluster. The limit counts tasks that members have, also while they are on their way; each member
@@ -43,9 +42,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>A task may run more than once</b>, because the tasks of a member that is lost run elsewhere, and so do those whose result has
  * another version of its class. Each has one outcome all the same. See {@link RemoteTask#attempt()}. After three such members a task fails.
  *
- * <p><b>A cancel</b> reaches the tasks at the members, and the call returns when they have ended. If a member is out of reach, the call
- * waits for at most 12 seconds, or {@linkplain #withJoinTimeout less}; the member cancels tasks by itself after 10 seconds without contact
- * with their caller. An element that was taken from an iterator when the run was cancelled may be lost.
+ * <p><b>A cancellation</b> reaches the tasks at the members, and the call returns when they have ended. If a member is out of reach, the
+ * call waits for at most 12 seconds, or {@linkplain #withJoinTimeout less}; the member cancels tasks by itself after 10 seconds without
+ * contact with their caller. An element that was taken from an iterator when the run was cancelled may be lost.
  */
 public final class RemoteFanOut {
 
@@ -53,7 +52,7 @@ public final class RemoteFanOut {
 
     static {
         RemoteAccess.FAN_OUT.provide(
-                (policy, engine) -> new RemoteFanOut(new RemoteForms(Policy.of(policy), engine.cluster(), RemoteOptions.NONE)));
+                (policy, engine) -> new RemoteFanOut(new RemoteForms(policy, engine.cluster(), RemoteOptions.NONE)));
         RemoteAccess.FORMS.provide(fanOut -> fanOut.forms);
     }
 
@@ -62,8 +61,8 @@ public final class RemoteFanOut {
     }
 
     /**
-     * Returns this policy with a further scoped value that tasks find as it was bound, or not bound, in the caller at the call. Its value must
-     * be serializable.
+     * Returns this policy with a further scoped value that tasks find as it was bound, or not bound, in the caller at the call. Its value
+     * must be serializable.
      *
      * <pre>{@code
      * CRAWL.on(cluster).withScopedValue(() -> Request.USER).map(urls, Crawler::fetch);
@@ -76,8 +75,8 @@ public final class RemoteFanOut {
     }
 
     /**
-     * Returns this policy for members that have a further {@linkplain MemberProfile#withTag tag}. If no member has all its tags for 10 seconds,
-     * the tasks fail with an {@link dev.braid.EngineException}.
+     * Returns this policy for members that have a further {@linkplain MemberProfile#withTag tag}. If no member has all its tags for 10
+     * seconds, the tasks fail with an {@link dev.braid.EngineException}.
      *
      * @throws IllegalArgumentException if the tag is blank
      */
@@ -102,12 +101,12 @@ public final class RemoteFanOut {
 
     /**
      * Returns this policy with a limit that it shares with all calls of all callers that have the same {@code name}, in place of an earlier
-     * one: a task begins when fewer than {@code limit} of them run, in the order of arrival. Calls inside of a task are restricted as by {@link
-     * #withResource}.
+     * one: a task begins when fewer than {@code limit} of them run, in the order of arrival. Calls inside of a task are restricted as by
+     * {@link #withResource}.
      *
      * <p>A task counts from before it has a member, so also while it waits for resources or for the owner of its key. One member counts the
-     * tasks. If it hangs, none begins for 13 seconds. While members come or go, or the network is split, more may run until all callers agree on
-     * a member again.
+     * tasks. If it hangs, none begins for 13 seconds. While members come or go, or the network is split, more may run until all callers
+     * agree on a member again.
      *
      * @throws IllegalArgumentException if the name is blank, or {@code limit} is less than 1
      */
@@ -118,8 +117,8 @@ public final class RemoteFanOut {
     }
 
     /**
-     * Returns this policy with tasks that run at the member that owns the data of their key, and wait for a slot there. If that member cannot
-     * run a task or does not answer, another one does.
+     * Returns this policy with tasks that run at the member that owns the data of their key, and wait for a slot there. If that member
+     * cannot run a task or does not answer, another one does.
      *
      * <pre>{@code
      * TOTALS.on(cluster).withAffinity(Order::customerId).map(orders, Orders::total);
@@ -135,8 +134,8 @@ public final class RemoteFanOut {
 
     /**
      * Returns this policy with a bound on the wait for cancelled tasks, so that a member that hangs does not delay {@code firstSuccess},
-     * {@code quorum}, a hedge, a failure or a deadline. <b>Tasks may then still run when the call has returned.</b> The log names those whose
-     * end was not confirmed in time, and their results are dropped.
+     * {@code quorum}, a hedge, a failure or a deadline. <b>Tasks may then still run when the call has returned.</b> The log names those
+     * whose end was not confirmed in time, and their results are dropped.
      *
      * @param timeout how long after its cancel a task is awaited; zero returns at once
      * @throws IllegalArgumentException if {@code timeout} is negative
@@ -174,13 +173,8 @@ public final class RemoteFanOut {
     public <K, T, R extends @Nullable Object, X extends Exception> Map<K, R> map(
             Map<? extends K, ? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
-        List<Map.Entry<K, T>> entries = TaskInput.entries(tasks);
-        return ResultMap.of(
-                tasks,
-                entries,
-                forms.<Map.Entry<K, T>, R, List<Map.Entry<K, R>>>run(
-                        TaskInput.of(entries), tasks.values(), function, (policy, input, call) ->
-                                Forms.map(Policy.forEntries(policy), input, EntryAdapters.<K, T, R, RuntimeException>withKey(call))));
+        return ResultMap.of(tasks, forms.<Map.Entry<K, T>, R, List<Map.Entry<K, R>>>run(
+                TaskInput.ofEntries(tasks), tasks.values(), function, MapForms::<K, T, R>map));
     }
 
     /** As {@link FanOut#forEach(Collection, dev.braid.TaskConsumer)}. */
@@ -202,8 +196,8 @@ public final class RemoteFanOut {
     }
 
     private <T> void forEach(TaskInput<T> tasks, Collection<?> sent, RemoteConsumer<?, ?> consumer) throws InterruptedException {
-        forms.<T, @Nullable Object, @Nullable Object>run(tasks, sent, consumer, (policy, input, call) -> {
-            Forms.forEach(policy, input, call::apply);
+        forms.<T, @Nullable Object, @Nullable Object>run(tasks, sent, consumer, (plan, input, call) -> {
+            Forms.forEach(plan, input, call::apply);
             return null;
         });
     }
@@ -212,8 +206,8 @@ public final class RemoteFanOut {
     public <K, T, X extends Exception> void forEach(Map<? extends K, ? extends T> tasks, RemoteConsumer<? super T, X> consumer)
             throws X, InterruptedException {
         forms.<Map.Entry<K, T>, @Nullable Object, @Nullable Object>run(
-                TaskInput.of(TaskInput.<K, T>entries(tasks)), tasks.values(), consumer, (policy, input, call) -> {
-                    Forms.forEach(Policy.forEntries(policy), input, EntryAdapters.<K, T, RuntimeException>toValue(call::apply));
+                TaskInput.ofEntries(tasks), tasks.values(), consumer, (plan, input, call) -> {
+                    MapForms.<K, T>forEach(plan, input, call::apply);
                     return null;
                 });
     }
@@ -242,9 +236,8 @@ public final class RemoteFanOut {
             throws InterruptedException {
         List<Map.Entry<K, T>> entries = TaskInput.entries(tasks);
         List<Outcome<R>> outcomes = forms.<Map.Entry<K, T>, R, List<Outcome<R>>>run(
-                TaskInput.of(entries), tasks.values(), function, (policy, input, call) ->
-                        Forms.outcomes(Policy.forEntries(policy), input, EntryAdapters.<K, T, R, RuntimeException>ofValue(call)));
-        return ResultMap.of(tasks, entries, EntryAdapters.withValues(entries, outcomes));
+                TaskInput.of(entries), tasks.values(), function, MapForms::<K, T, R>outcomes);
+        return ResultMap.byIndex(tasks, entries, outcomes);
     }
 
     /** As {@link FanOut#firstSuccess(Collection, dev.braid.TaskFunction)}. */
@@ -270,79 +263,71 @@ public final class RemoteFanOut {
             Map<? extends K, ? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return forms.<Map.Entry<K, T>, R, Map.Entry<K, R>>run(
-                TaskInput.of(TaskInput.<K, T>entries(tasks)), tasks.values(), function, (policy, input, call) ->
-                        EntryAdapters.plain(
-                                Forms.firstSuccess(Policy.forEntries(policy), input, EntryAdapters.<K, T, R, RuntimeException>withKey(call))));
+                TaskInput.ofEntries(tasks), tasks.values(), function, MapForms::<K, T, R>firstSuccess);
     }
 
     /** As {@link FanOut#quorum(int, Collection, dev.braid.TaskFunction)}. */
     public <T, R extends @Nullable Object, X extends Exception> List<R> quorum(int k, Collection<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return forms.<T, R, List<R>>run(
-                TaskInput.of(tasks), tasks, function, (policy, input, call) -> Forms.quorum(policy, "quorum", k, input, call));
+                TaskInput.of(tasks), tasks, function, (plan, input, call) -> Forms.quorum(plan, k, input, call));
     }
 
     /** Like {@link #quorum(int, Collection, RemoteFunction)}, for tasks from an iterator. */
     public <T, R extends @Nullable Object, X extends Exception> List<R> quorum(int k, Iterator<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return forms.<T, R, List<R>>run(
-                TaskInput.of(tasks), List.of(), function, (policy, input, call) -> Forms.quorum(policy, "quorum", k, input, call));
+                TaskInput.of(tasks), List.of(), function, (plan, input, call) -> Forms.quorum(plan, k, input, call));
     }
 
     /** Like {@link #quorum(int, Collection, RemoteFunction)}, for tasks from a stream, which the threads of the run read. */
     public <T, R extends @Nullable Object, X extends Exception> List<R> quorum(int k, Stream<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return forms.<T, R, List<R>>run(
-                TaskInput.of(tasks), List.of(), function, (policy, input, call) -> Forms.quorum(policy, "quorum", k, input, call));
+                TaskInput.of(tasks), List.of(), function, (plan, input, call) -> Forms.quorum(plan, k, input, call));
     }
 
     /** Like {@link #quorum(int, Collection, RemoteFunction)}, for tasks in a map. The results have the keys of their tasks. */
     public <K, T, R extends @Nullable Object, X extends Exception> Map<K, R> quorum(
             int k, Map<? extends K, ? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
-        List<Map.Entry<K, T>> entries = TaskInput.entries(tasks);
-        return ResultMap.of(
-                tasks,
-                entries,
-                forms.<Map.Entry<K, T>, R, List<Map.Entry<K, R>>>run(
-                        TaskInput.of(entries), tasks.values(), function, (policy, input, call) -> Forms.quorum(
-                                Policy.forEntries(policy), "quorum", k, input, EntryAdapters.<K, T, R, RuntimeException>withKey(call))));
+        return ResultMap.of(tasks, forms.<Map.Entry<K, T>, R, List<Map.Entry<K, R>>>run(
+                TaskInput.ofEntries(tasks), tasks.values(), function, (plan, input, call) ->
+                        MapForms.<K, T, R>quorum(plan, k, input, call)));
     }
 
     /** As {@link FanOut#collect(Collection, dev.braid.TaskFunction, Collector)}. The collector runs at the caller. */
     public <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(Collection<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function, Collector<? super R, ?, ? extends C> collector)
             throws X, InterruptedException {
         return forms.<T, R, C>run(
-                TaskInput.of(tasks), tasks, function, (policy, input, call) -> Forms.<T, R, C>collect(policy, input, call, collector));
+                TaskInput.of(tasks), tasks, function, (plan, input, call) -> Forms.<T, R, C>collect(plan, input, call, collector));
     }
 
     /** Like {@link #collect(Collection, RemoteFunction, Collector)}, for tasks from an iterator. */
     public <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(Iterator<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function, Collector<? super R, ?, ? extends C> collector)
             throws X, InterruptedException {
         return forms.<T, R, C>run(
-                TaskInput.of(tasks), List.of(), function, (policy, input, call) -> Forms.<T, R, C>collect(policy, input, call, collector));
+                TaskInput.of(tasks), List.of(), function, (plan, input, call) -> Forms.<T, R, C>collect(plan, input, call, collector));
     }
 
     /** Like {@link #collect(Collection, RemoteFunction, Collector)}, for tasks from a stream, which the threads of the run read. */
     public <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(Stream<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function, Collector<? super R, ?, ? extends C> collector)
             throws X, InterruptedException {
         return forms.<T, R, C>run(
-                TaskInput.of(tasks), List.of(), function, (policy, input, call) -> Forms.<T, R, C>collect(policy, input, call, collector));
+                TaskInput.of(tasks), List.of(), function, (plan, input, call) -> Forms.<T, R, C>collect(plan, input, call, collector));
     }
 
-    /** Like {@link #collect(Collection, RemoteFunction, Collector)}, for tasks in a map. The collector receives each result with its key. */
+    /**
+     * Like {@link #collect(Collection, RemoteFunction, Collector)}, for tasks in a map. The collector receives each result with its key.
+     */
     public <K, T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(
             Map<? extends K, ? extends T> tasks,
             RemoteFunction<? super T, ? extends R, X> function,
             Collector<? super Map.Entry<K, R>, ?, ? extends C> collector)
             throws X, InterruptedException {
         return forms.<Map.Entry<K, T>, R, C>run(
-                TaskInput.of(TaskInput.<K, T>entries(tasks)), tasks.values(), function, (policy, input, call) ->
-                        Forms.<Map.Entry<K, T>, Map.Entry<K, R>, C>collect(
-                                Policy.forEntries(policy),
-                                input,
-                                EntryAdapters.<K, T, R, RuntimeException>withKey(call),
-                                EntryAdapters.ofPlain(collector)));
+                TaskInput.ofEntries(tasks), tasks.values(), function, (plan, input, call) ->
+                        MapForms.<K, T, R, C>collect(plan, input, call, collector));
     }
 
     /** As {@link FanOut#stream(Collection, dev.braid.TaskFunction)}. Close the stream, or read it to its end. */
@@ -364,9 +349,7 @@ public final class RemoteFanOut {
     public <K, T, R extends @Nullable Object> Stream<Map.Entry<K, R>> stream(
             Map<? extends K, ? extends T> tasks, RemoteFunction<? super T, ? extends R, ?> function) {
         return forms.<Map.Entry<K, T>, R, Stream<Map.Entry<K, R>>>prepare(
-                TaskInput.of(TaskInput.<K, T>entries(tasks)), tasks.values(), function, (policy, input, call) ->
-                        StreamForm.stream(Policy.forEntries(policy), input, EntryAdapters.<K, T, R, RuntimeException>withKey(call))
-                                .map(EntryAdapters::plain));
+                TaskInput.ofEntries(tasks), tasks.values(), function, StreamForm::<K, T, R>streamEntries);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.braid.observe;
 
 import dev.braid.FanOut;
-import dev.braid.internal.run.LiveRun;
+import dev.braid.internal.run.LiveRuns;
 import java.lang.management.ManagementFactory;
 import java.util.Objects;
 import javax.management.InstanceAlreadyExistsException;
@@ -29,7 +29,7 @@ public final class Diagnosis {
      * @return whether this call cancelled the run; false if it has ended, or was cancelled before
      */
     public static boolean cancel(long run, Throwable cause) {
-        return LiveRun.cancel(run, Objects.requireNonNull(cause, "cause"));
+        return LiveRuns.cancel(run, Objects.requireNonNull(cause, "cause"));
     }
 
     /**

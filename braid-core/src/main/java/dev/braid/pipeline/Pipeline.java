@@ -8,7 +8,6 @@ import dev.braid.channel.Receiver;
 import dev.braid.pipeline.internal.graph.GraphPrinter;
 import dev.braid.pipeline.internal.graph.PipelineDescription;
 import dev.braid.pipeline.internal.graph.PipelineRun;
-import dev.braid.pipeline.internal.graph.SingleUseGuard;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.UserFunctions;
 import dev.braid.pipeline.internal.sink.GathererRun;
@@ -66,8 +65,8 @@ import java.util.stream.Stream;
  * first missing one, including incomplete batches. Then the sink throws the failure. An exception suppressed in it says for which element a
  * function has thrown it. If a stage downstream handles failed elements ({@link #outcomes}, {@link #recover}, {@link #dropFailed}), an
  * element whose function fails does not end the stream: that stage receives a failed element in its place. Upstream of branches, this holds
- * if all branches handle failed elements, or a stage after the branches does. A branch that a function reads during the run, such as that of
- * {@link #using}, counts as one that does not.
+ * if all branches handle failed elements, or a stage after the branches does. A branch that a function reads during the run, such as that
+ * of {@link #using}, counts as one that does not.
  *
  * <p><b>Elements</b> are never null. What one stage writes while it processes an element is visible to the next.
  *
@@ -132,7 +131,7 @@ public final class Pipeline<T> extends Stages<T> {
 
     /** Emits the elements that the collection has when the pipeline is run. */
     public static <T> Pipeline<T> from(Collection<? extends T> elements) {
-        return of(new CollectionPull.Description(Objects.requireNonNull(elements, "elements")));
+        return of(CollectionPull.of(Objects.requireNonNull(elements, "elements")));
     }
 
     /** Emits the given elements. */
@@ -145,7 +144,7 @@ public final class Pipeline<T> extends Stages<T> {
     /** Emits the elements of an iterator, which may be endless. The pipeline can be run once. */
     public static <T> Pipeline<T> from(Iterator<? extends T> elements) {
         Objects.requireNonNull(elements, "elements");
-        return of(new IteratorPull.Description("iterator", () -> elements, null, new SingleUseGuard()));
+        return of(IteratorPull.of("iterator", () -> elements, null));
     }
 
     /**
@@ -156,14 +155,13 @@ public final class Pipeline<T> extends Stages<T> {
      */
     public static <T> Pipeline<T> from(Stream<? extends T> elements) {
         Objects.requireNonNull(elements, "elements");
-        return of(new IteratorPull.Description(
+        return of(IteratorPull.of(
                 "stream",
                 () -> elements.sequential().iterator(),
                 () -> {
                     elements.close();
                     return true;
-                },
-                new SingleUseGuard()));
+                }));
     }
 
     /**
@@ -179,7 +177,7 @@ public final class Pipeline<T> extends Stages<T> {
      * {@link dev.braid.channel.ChannelClosedException} that has this cause.
      */
     public static <T> Pipeline<T> from(Receiver<? extends T> channel) {
-        return of(new ChannelPull.Description(Objects.requireNonNull(channel, "channel")));
+        return of(ChannelPull.of(Objects.requireNonNull(channel, "channel")));
     }
 
     /**
@@ -187,12 +185,12 @@ public final class Pipeline<T> extends Stages<T> {
      * ends before the publisher does. If the publisher fails, so does the stream, after all elements received until then.
      */
     public static <T> Pipeline<T> from(Flow.Publisher<? extends T> publisher) {
-        return of(new PublisherPull.Description(Objects.requireNonNull(publisher, "publisher")));
+        return of(PublisherPull.of(Objects.requireNonNull(publisher, "publisher")));
     }
 
     /** Emits the integers from {@code first}, inclusive, to {@code end}, exclusive. */
     public static Pipeline<Long> range(long first, long end) {
-        return of(new RangePull.Description(first, end));
+        return of(RangePull.of(first, end));
     }
 
     /** Emits the lines of a UTF-8 file, which each run opens and closes. Fails if the file is not valid UTF-8. */
@@ -212,13 +210,13 @@ public final class Pipeline<T> extends Stages<T> {
     /** Emits the elements that {@code generator} produces in a task of its own. */
     public static <T> Pipeline<T> generate(Generator<T> generator) {
         Objects.requireNonNull(generator, "generator");
-        return of(new GeneratorPull.Description(output -> generator.generate(
+        return of(GeneratorPull.of(output -> generator.generate(
                 element -> output.put(Objects.requireNonNull(element, "Pipeline.generate: emit(null); an element must not be null")))));
     }
 
     /** Emits the current time every {@code period}. If the pipeline is too slow, ticks are skipped. */
     public static Pipeline<Instant> ticks(Duration period) {
-        return of(TickPull.Description.of(period));
+        return of(TickPull.of(period));
     }
 
     /** Emits elements computed from a state: {@code function} returns an element and the next state, or nothing to end the stream. */
@@ -228,7 +226,7 @@ public final class Pipeline<T> extends Stages<T> {
         Objects.requireNonNull(function, "function");
         @SuppressWarnings("unchecked")
         var of = (TaskFunction<Object, Optional<Unfolded<T, S>>, Exception>) function;
-        return of(new UnfoldPull.Description(
+        return of(UnfoldPull.of(
                 first, state -> UserFunctions.requireResult(of.apply(state), UnfoldPull.NULL_STEP).map(next -> new UnfoldPull.Step(next.element(), next.state()))));
     }
 
@@ -244,7 +242,7 @@ public final class Pipeline<T> extends Stages<T> {
             TaskCallable<? extends C, ? extends Exception> open,
             TaskFunction<? super C, ? extends Pipeline<? extends T>, ? extends Exception> elements,
             TaskConsumer<? super C, ? extends Exception> close) {
-        return of(new ResourcePull.Description(
+        return of(ResourcePull.of(
                 "resource",
                 Objects.requireNonNull(open, "open"),
                 stageOf(elements, "elements", "using"),
@@ -304,7 +302,7 @@ public final class Pipeline<T> extends Stages<T> {
     // The whole pipeline
 
     /**
-     * Returns this pipeline with {@code policy} for the run as a whole: its name, deadline and time-out, grace period, observers, whether
+     * Returns this pipeline with {@code policy} for the run as a whole: its name, deadline and timeout, grace period, observers, whether
      * it interrupts, and the values it carries to the threads. Parallel stages carry the values that their own policies name. Settings for
      * the number of tasks, their attempts and their failures have no effect.
      *

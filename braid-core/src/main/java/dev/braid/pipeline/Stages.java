@@ -18,7 +18,6 @@ import dev.braid.pipeline.internal.stage.BranchingStages;
 import dev.braid.pipeline.internal.stage.CollectPull;
 import dev.braid.pipeline.internal.stage.ConcatPull;
 import dev.braid.pipeline.internal.stage.DebouncePull;
-import dev.braid.pipeline.internal.stage.DropFailedPull;
 import dev.braid.pipeline.internal.stage.FilterPull;
 import dev.braid.pipeline.internal.stage.FlatMapAllPull;
 import dev.braid.pipeline.internal.stage.FlatMapPull;
@@ -31,17 +30,13 @@ import dev.braid.pipeline.internal.stage.MapPull;
 import dev.braid.pipeline.internal.stage.MergePull;
 import dev.braid.pipeline.internal.stage.MergeSortedPull;
 import dev.braid.pipeline.internal.stage.NamedStage;
-import dev.braid.pipeline.internal.stage.OutcomesPull;
 import dev.braid.pipeline.internal.stage.ParallelPull;
-import dev.braid.pipeline.internal.stage.PeekPull;
-import dev.braid.pipeline.internal.stage.RecoverPull;
 import dev.braid.pipeline.internal.stage.SamplePull;
-import dev.braid.pipeline.internal.stage.ScanPull;
 import dev.braid.pipeline.internal.stage.SheddingBufferPull;
 import dev.braid.pipeline.internal.stage.SlidingPull;
 import dev.braid.pipeline.internal.stage.StageFunction;
+import dev.braid.pipeline.internal.stage.Steps;
 import dev.braid.pipeline.internal.stage.TakePull;
-import dev.braid.pipeline.internal.stage.TakeWhilePull;
 import dev.braid.pipeline.internal.stage.ThrottlePull;
 import dev.braid.pipeline.internal.stage.TimedBatchPull;
 import dev.braid.pipeline.internal.stage.ZipPull;
@@ -95,7 +90,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      */
     public final <R> Pipeline<R> flatMap(
             TaskFunction<? super T, ? extends Pipeline<? extends R>, ? extends Exception> function) {
-        return then(new FlatMapPull.Description(last(), Pipeline.stageOf(function, "function", "flatMap")));
+        return then(FlatMapPull.of(last(), Pipeline.stageOf(function, "function", "flatMap")));
     }
 
     /** Replaces each element with the elements of the collection that {@code function} returns for it. */
@@ -111,7 +106,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
 
     /** Keeps the elements before the first one that {@code predicate} rejects. */
     public final Pipeline<T> takeWhile(TaskFunction<? super T, Boolean, ? extends Exception> predicate) {
-        return then(TakeWhilePull.of(last(), Objects.requireNonNull(predicate, "predicate")));
+        return then(Steps.takeWhile(last(), Objects.requireNonNull(predicate, "predicate")));
     }
 
     /** Skips the first {@code count} elements. */
@@ -130,7 +125,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      */
     public final <A> Pipeline<A> scan(A first, Combiner.Of2<? super A, ? super T, ? extends A, ? extends Exception> function) {
         Objects.requireNonNull(first, "first");
-        return then(ScanPull.of(last(), first, Objects.requireNonNull(function, "function")));
+        return then(Steps.scan(last(), first, Objects.requireNonNull(function, "function")));
     }
 
     /** Drops elements that equal an earlier one. Keeps all distinct elements in memory. */
@@ -145,7 +140,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
 
     /**
      * Drops elements that equal one of the {@code last} elements before them, dropped ones included: {@code distinctWithin(1)} keeps the
-     * first of equal neighbours. Keeps at most {@code last} elements in memory.
+     * first of equal neighbors. Keeps at most {@code last} elements in memory.
      */
     public final Pipeline<T> distinctWithin(int last) {
         return distinctWithin(last, element -> element);
@@ -161,13 +156,13 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
 
     /** Calls {@code consumer} with each element, then passes the element on. */
     public final Pipeline<T> peek(TaskConsumer<? super T, ? extends Exception> consumer) {
-        return then(PeekPull.of(last(), Objects.requireNonNull(consumer, "consumer")));
+        return then(Steps.peek(last(), Objects.requireNonNull(consumer, "consumer")));
     }
 
     // Many elements at once
 
     /**
-     * Applies {@code function} to many elements at once, under {@code policy}: its limit, its observers, its retries and time-outs for each
+     * Applies {@code function} to many elements at once, under {@code policy}: its limit, its observers, its retries and timeouts for each
      * element. Ordered: a slow element holds back at most the policy's {@linkplain FanOut#withWindow window} of results. Elements whose
      * failure the policy tolerates are left out, unless a stage downstream {@linkplain #outcomes handles} failed elements: that stage then
      * receives all of them.
@@ -183,8 +178,8 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     }
 
     /**
-     * Like {@link #parallelUnordered(FanOut, TaskFunction)}, but processes elements with equal keys one after the other and emits their results in order.
-     * Replaces a {@linkplain FanOut#withLimitPer limit per key} of the policy.
+     * Like {@link #parallelUnordered(FanOut, TaskFunction)}, but processes elements with equal keys one after the other and emits their
+     * results in order. Replaces a {@linkplain FanOut#withLimitPer limit per key} of the policy.
      *
      * @param key returns the key of an element, never null; should be quick, since other elements wait for it
      */
@@ -227,7 +222,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     }
 
     private Stage parallel(ParallelPull.Order order, @Nullable TaskFunction<?, ?, ?> key, StageFunction function) {
-        return new ParallelPull.Description(last(), order, key == null ? null : UserFunctions.untyped(key), function);
+        return ParallelPull.of(last(), order, key == null ? null : UserFunctions.untyped(key), function);
     }
 
     // Grouping
@@ -242,7 +237,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * its own.
      */
     public final Pipeline<List<T>> batch(int size, Duration time) {
-        return then(TimedBatchPull.Description.of(last(), BatchSize.ofElements(size), time));
+        return then(TimedBatchPull.of(last(), BatchSize.ofElements(size), time));
     }
 
     /**
@@ -260,7 +255,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * its first element. Reads ahead in a task of its own.
      */
     public final Pipeline<List<T>> batchByWeight(long most, Duration time, TaskFunction<? super T, Long, ? extends Exception> weight) {
-        return then(TimedBatchPull.Description.of(last(), BatchSize.ofWeight(most, Objects.requireNonNull(weight, "weight")), time));
+        return then(TimedBatchPull.of(last(), BatchSize.ofWeight(most, Objects.requireNonNull(weight, "weight")), time));
     }
 
     /**
@@ -296,7 +291,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     @SafeVarargs
     @SuppressWarnings("varargs") // only read
     public final Pipeline<T> merge(Pipeline<? extends T>... others) {
-        return then(new MergePull.Description(withLast(others)));
+        return then(MergePull.of(withLast(others)));
     }
 
     /**
@@ -309,21 +304,21 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     @SuppressWarnings("varargs") // only read
     public final Pipeline<T> mergeSorted(Comparator<? super T> order, Pipeline<? extends T>... others) {
         Objects.requireNonNull(order, "order");
-        return then(MergeSortedPull.Description.of(withLast(others), order));
+        return then(MergeSortedPull.of(withLast(others), order));
     }
 
     /** Emits the elements of this pipeline, then those of the others. Each pipeline starts when the one before it has ended. */
     @SafeVarargs
     @SuppressWarnings("varargs") // only read
     public final Pipeline<T> concat(Pipeline<? extends T>... others) {
-        return then(new ConcatPull.Description(withLast(others)));
+        return then(ConcatPull.of(withLast(others)));
     }
 
     /** Emits an element of this pipeline and of each other one in turn; when one has ended, continues with the rest. */
     @SafeVarargs
     @SuppressWarnings("varargs") // only read
     public final Pipeline<T> interleave(Pipeline<? extends T>... others) {
-        return then(new InterleavePull.Description(withLast(others)));
+        return then(InterleavePull.of(withLast(others)));
     }
 
     private List<Stage> withLast(Pipeline<? extends T>[] others) {
@@ -338,7 +333,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     /** Combines each element with the one at the same position in {@code other}, until one of the two pipelines ends. */
     public final <U, R> Pipeline<R> zip(Pipeline<U> other, Combiner.Of2<? super T, ? super U, ? extends R, ? extends Exception> function) {
         Objects.requireNonNull(other, "other");
-        return then(ZipPull.Description.of(last(), other.last(), Objects.requireNonNull(function, "function")));
+        return then(ZipPull.of(last(), other.last(), Objects.requireNonNull(function, "function")));
     }
 
     // Branches
@@ -368,7 +363,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
             for (int i = 0; i < each.size(); i++) {
                 ends.add(Pipeline.lastOf(each.get(i).apply(this.<T>then(all.get(i))), "broadcast"));
             }
-            return new MergePull.Description(ends);
+            return MergePull.of(ends);
         }));
     }
 
@@ -418,7 +413,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
             BiFunction<? super K, ? super Pipeline<T>, ? extends Pipeline<? extends R>> perGroup) {
         var of = UserFunctions.untyped(Objects.requireNonNull(key, "key"));
         Objects.requireNonNull(perGroup, "perGroup");
-        return then(new GroupByPull.Description(last(), of, mostOpen, (group, start) -> {
+        return then(GroupByPull.of(last(), of, mostOpen, (group, start) -> {
             @SuppressWarnings("unchecked")
             K ofGroup = (K) group;
             return Pipeline.lastOf(perGroup.apply(ofGroup, this.<T>then(start)), "groupBy");
@@ -429,29 +424,30 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
 
     /** Lets at most {@code most} elements pass in any period of length {@code per}; the others wait. */
     public final Pipeline<T> throttle(int most, Duration per) {
-        return then(ThrottlePull.Description.of(last(), most, per));
+        return then(ThrottlePull.of(last(), most, per));
     }
 
     /** Emits an element when no other has followed it for {@code quiet}. Always emits the last one. */
     public final Pipeline<T> debounce(Duration quiet) {
-        return then(DebouncePull.Description.of(last(), quiet));
+        return then(DebouncePull.of(last(), quiet));
     }
 
     /**
      * Fails with a {@link TaskTimeoutException} if no element comes for {@code silence}, before the first element, between two, or before
-     * the end. The time in which the stages downstream ask for none does not count. Reads ahead in a task of its own, which is then
-     * interrupted, so that a source that blocks ends.
+     * the end. Backpressure does not count as silence: neither the time in which the stages downstream ask for no element, nor the time
+     * in which a slow sibling branch or group holds back the input. Reads ahead in a task of its own, which is interrupted on a timeout,
+     * so that a source that blocks ends.
      */
     public final Pipeline<T> idleTimeout(Duration silence) {
-        return then(IdleTimeoutPull.Description.of(last(), silence));
+        return then(IdleTimeoutPull.of(last(), silence));
     }
 
     /**
      * Reads up to {@code capacity} elements ahead in a task of its own, so that the stages before and after it run concurrently.
      *
      * <p>Where a stage has a buffer already, this sets its size and adds none: before {@link #merge}, {@link #stream} and the timed
-     * {@code batch}, at the beginning and the end of branches and groups, and after {@code merge}, {@code generate} and stages with branches
-     * or groups, for their results.
+     * {@code batch}, at the beginning and the end of branches and groups, and after {@code merge}, {@code generate} and stages with
+     * branches or groups, for their results.
      */
     public final Pipeline<T> buffer(int capacity) {
         return then(new BufferStage(last(), capacity));
@@ -466,7 +462,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     public final Pipeline<T> buffer(int capacity, Overflow overflow, TaskConsumer<? super T, ? extends Exception> onDropped) {
         Objects.requireNonNull(overflow, "overflow");
         var of = UserFunctions.untypedConsumer(Objects.requireNonNull(onDropped, "onDropped"));
-        return then(new SheddingBufferPull.Description(
+        return then(SheddingBufferPull.of(
                 last(),
                 capacity,
                 switch (overflow) {
@@ -478,7 +474,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
 
     /** Emits the last element of each {@code period} at the end of the period, if there was one. Always emits the last element of all. */
     public final Pipeline<T> sample(Duration period) {
-        return then(SamplePull.Description.of(last(), period));
+        return then(SamplePull.of(last(), period));
     }
 
     // Failed elements
@@ -491,12 +487,12 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * <p>{@code outcomes().map(Outcome::getOrThrow)} emits all results before the first failure, in order, and then fails with it.
      */
     public final Pipeline<Outcome<T>> outcomes() {
-        return then(new OutcomesPull.Description(last()));
+        return then(Steps.outcomes(last()));
     }
 
     /** Replaces each failed element with the result of {@code function} for its failure. */
     public final Pipeline<T> recover(TaskFunction<? super Throwable, ? extends T, ? extends Exception> function) {
-        return then(RecoverPull.of(last(), UserFunctions.untyped(Objects.requireNonNull(function, "function"))));
+        return then(Steps.recover(last(), UserFunctions.untyped(Objects.requireNonNull(function, "function"))));
     }
 
     /** Replaces each failure with the result of {@code function}: failures of elements, and the failure that ends the stream. */
@@ -511,7 +507,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      */
     public final Pipeline<T> dropFailed(TaskConsumer<? super Throwable, ? extends Exception> onFailure) {
         var report = UserFunctions.untypedConsumer(Objects.requireNonNull(onFailure, "onFailure"));
-        return then(DropFailedPull.of(last(), (_, failure) -> report.accept(failure)));
+        return then(Steps.dropFailed(last(), (_, failure) -> report.accept(failure)));
     }
 
     /**
@@ -526,7 +522,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
         // With variable arity, because dropFailed(failures::add) could mean either method otherwise: a list has an add with two parameters.
         Objects.requireNonNull(onFailure, "onFailure");
         List<FailureListener> others = Arrays.stream(more).map(each -> Objects.requireNonNull(each, "more")).toList();
-        return then(DropFailedPull.of(last(), (element, failure) -> {
+        return then(Steps.dropFailed(last(), (element, failure) -> {
             onFailure.accept(element, failure);
             for (FailureListener other : others) {
                 other.accept(element, failure);

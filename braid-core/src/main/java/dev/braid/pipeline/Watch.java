@@ -1,6 +1,6 @@
 package dev.braid.pipeline;
 
-import dev.braid.pipeline.internal.graph.GraphPrinter.Node;
+import dev.braid.pipeline.internal.graph.GraphPrinter.NumberedStage;
 import dev.braid.pipeline.internal.graph.PipelineRun;
 import dev.braid.pipeline.internal.graph.StageCounters;
 import java.util.List;
@@ -62,7 +62,7 @@ public final class Watch {
                 : shown.printer().nodes().stream().map(node -> counts(shown, node)).toList();
     }
 
-    private static Counts counts(PipelineRun run, Node node) {
+    private static Counts counts(PipelineRun run, NumberedStage node) {
         StageCounters own = run.counters(node.stage());
         long in = node.inputs().stream()
                 .mapToLong(input -> run.counters(run.printer().nodes().get(input - 1).stage()).emitted())

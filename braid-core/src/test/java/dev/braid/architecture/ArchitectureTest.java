@@ -13,6 +13,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.braid.FanOut;
 import dev.braid.internal.host.Cancellation;
 import dev.braid.internal.host.Host;
@@ -40,6 +42,10 @@ class ArchitectureTest {
 
     private static final String ENGINE = "dev.braid.engine";
 
+    // Annotations for the compiler, which nothing needs at run time.
+    private static final String NULLNESS = "org.jspecify.annotations..";
+    private static final String LOCKS = "com.google.errorprone.annotations.concurrent";
+
     @Test
     void packages_have_no_cycles() {
         slices()
@@ -53,8 +59,8 @@ class ArchitectureTest {
     /** The layers of {@code dev.braid.internal}: each uses those before it in this list, and no other. */
     private static final List<String> LAYERS =
             List.of(
-                    "host", "crew", "flight", "context", "observe", "fanin", "run", "attempt", "form", "executor", "stream", "wire", "member",
-                    "remote");
+                    "host", "crew", "flight", "context", "observe", "fanin", "plan", "run", "attempt", "form", "executor", "stream", "wire",
+                    "member", "remote");
 
     /** The layers that do not use the public types of {@code dev.braid}. */
     private static final Set<String> BELOW_THE_API = Set.of("host", "crew", "flight");
@@ -66,7 +72,7 @@ class ArchitectureTest {
         Stream<String> api = BELOW_THE_API.contains(layer)
                 ? Stream.empty()
                 : layer.equals("remote") ? Stream.of("dev.braid", ENGINE) : Stream.of("dev.braid");
-        Stream<String> jdk = Stream.of("java..", "jdk.jfr", "org.jspecify.annotations..");
+        Stream<String> jdk = Stream.of("java..", "jdk.jfr", NULLNESS, LOCKS);
 
         classes()
                 .that()
@@ -75,6 +81,81 @@ class ArchitectureTest {
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(Stream.of(before, api, jdk).flatMap(names -> names).toArray(String[]::new))
                 .check(CORE);
+    }
+
+    @Test
+    void the_classes_of_a_run_have_no_cycles() {
+        slices().assignedFrom(new SliceAssignment() {
+                    @Override
+                    public SliceIdentifier getIdentifierOf(JavaClass type) {
+                        return type.getPackageName().equals("dev.braid.internal.run")
+                                ? SliceIdentifier.of(topLevelName(type))
+                                : SliceIdentifier.ignore();
+                    }
+
+                    @Override
+                    public String getDescription() {
+                        return "the files of the layer run";
+                    }
+                })
+                .should()
+                .beFreeOfCycles()
+                .check(CORE);
+    }
+
+    /** A type that is nested in the public API, such as {@code Observer.Run}, is always used with the name of its outer type. */
+    @Test
+    void no_two_classes_share_a_name() {
+        assertThat(CORE.stream()
+                        .filter(type -> type.isTopLevelClass() || (type.isMemberClass() && !isPublicApi(type)))
+                        .map(JavaClass::getSimpleName)
+                        .filter(name -> !name.equals("package-info")))
+                .doesNotHaveDuplicates();
+    }
+
+    /** See {@code FullHeap}. The cluster's layers are left out: they catch the error to reject a message that is too large. */
+    @Test
+    void a_full_heap_is_handled_at_its_boundaries_only() {
+        List<String> cancel = List.of(
+                "CancelPropagation.start", "CancellationEnforcer.run", "ContextEnd.of", "ContextState.applyOverdueCancellation",
+                "Exceptions.cancelled");
+        List<String> join = List.of(
+                "CarrierTurns.await", "ComputingThreads.run", "FullHeap.trySchedule", "Joiners.add", "PipelineSubscription.onRunClosed",
+                "SubscriberInbox.onNext", "TimedPark.park", "UninterruptibleWait.await");
+        List<String> release = List.of(
+                "KeyedSource.resolveKey", "PipelineCloser.closeWithRetry", "Segment.tryRunOnEnd", "ShieldedBlock.run",
+                "UndeliveredResults.add");
+        List<String> reports = List.of(
+                "Failures.suppress", "PipelineSubscription.toSignalledFailure", "RunTermination.fail", "RunTermination.withFailures",
+                "WorkerLoop.nameAfterTask");
+
+        assertThat(CORE.stream()
+                        .filter(type -> !type.getPackageName().matches(".*\\.(wire|member|remote)"))
+                        .flatMap(type -> type.getCodeUnits().stream())
+                        .filter(method -> method.getTryCatchBlocks().stream()
+                                .flatMap(block -> block.getCaughtThrowables().stream())
+                                .anyMatch(caught -> caught.isEquivalentTo(OutOfMemoryError.class)))
+                        .map(method -> topLevelName(method.getOwner()) + "." + method.getName()))
+                .containsExactlyInAnyOrderElementsOf(Stream.of(cancel, join, release, reports).flatMap(List::stream).toList());
+    }
+
+    /** javac warns about an annotation with a value that it cannot find, and it loads these classes when it compiles users' code. */
+    @Test
+    void users_need_no_lock_annotations_to_compile() {
+        assertThat(CORE.stream().filter(ArchitectureTest::isSeenByUsers).flatMap(type -> type.getMembers().stream()))
+                .noneMatch(member -> member.isAnnotatedWith(LOCKS + ".GuardedBy"));
+    }
+
+    private static boolean isSeenByUsers(JavaClass type) {
+        return isPublicApi(type) || type.getRawInterfaces().stream().anyMatch(api -> isPublicApi(api) && api.reflect().isSealed());
+    }
+
+    private static boolean isPublicApi(JavaClass type) {
+        return type.getPackageName().matches("dev\\.braid(?!.*internal).*") && type.getModifiers().contains(JavaModifier.PUBLIC);
+    }
+
+    private static String topLevelName(JavaClass type) {
+        return type.getName().substring(type.getPackageName().length() + 1).split("\\$")[0];
     }
 
     @Test
@@ -97,13 +178,13 @@ class ArchitectureTest {
                 .that()
                 .resideInAPackage("dev.braid.channel")
                 .should()
-                .onlyDependOnClassesThat(resideInAnyPackage("dev.braid.channel", "java..", "org.jspecify.annotations..")
+                .onlyDependOnClassesThat(resideInAnyPackage("dev.braid.channel", "java..", NULLNESS, LOCKS)
                         .or(belongToAnyOf(Cancellation.class, Host.class, Interrupts.class, TimedPark.class)))
                 .check(CORE);
     }
 
     @Test
-    void pipelines_use_the_public_api_and_five_layers() {
+    void pipelines_use_the_public_api_and_six_layers() {
         classes()
                 .that()
                 .resideInAPackage("dev.braid.pipeline..")
@@ -116,11 +197,12 @@ class ArchitectureTest {
                         ENGINE,
                         "dev.braid.internal.host",
                         "dev.braid.internal.context",
+                        "dev.braid.internal.plan",
                         "dev.braid.internal.run",
                         "dev.braid.internal.stream",
                         "dev.braid.internal.remote",
                         "java..",
-                        "org.jspecify.annotations..")
+                        NULLNESS, LOCKS)
                 .check(CORE);
     }
 
@@ -149,7 +231,7 @@ class ArchitectureTest {
                         "dev.braid.internal.run",
                         "java..",
                         "javax.management..",
-                        "org.jspecify.annotations..")
+                        NULLNESS, LOCKS)
                 .check(CORE);
     }
 
@@ -160,7 +242,7 @@ class ArchitectureTest {
                 .resideOutsideOfPackage("dev.braid.observe")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("dev.braid..", "java..", "jdk.jfr", "org.jspecify.annotations..")
+                .resideInAnyPackage("dev.braid..", "java..", "jdk.jfr", NULLNESS, LOCKS)
                 .check(CORE);
     }
 

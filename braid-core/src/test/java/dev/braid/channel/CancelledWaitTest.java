@@ -1,6 +1,7 @@
 package dev.braid.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
@@ -9,6 +10,7 @@ import dev.braid.internal.host.Cancellation;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -95,11 +97,15 @@ class CancelledWaitTest {
         var asked = new AtomicBoolean();
         Cancellation context = new Cancellation() {
             @Override
-            public boolean isCancelled() {
+            public void registerWakeUp() {
                 if (asked.compareAndSet(false, true)) {
                     channel.trySend("one");
                     LockSupport.parkNanos(1);
                 }
+            }
+
+            @Override
+            public boolean isCancelled() {
                 return false;
             }
 
@@ -110,5 +116,18 @@ class CancelledWaitTest {
         String received = ScopedValue.where(Cancellation.CALLER, () -> context).call(() -> method.receive(channel));
 
         assertThat(received).isEqualTo("one");
+    }
+
+    @Test
+    void a_call_that_need_not_wait_succeeds_in_a_cancelled_context() throws InterruptedException {
+        Channel<String> channel = Channel.buffered(1);
+        CancellableContext cancelled = Context.current().withCancel();
+        cancelled.cancel();
+
+        cancelled.run(() -> {
+            channel.send("tea");
+            assertThat(channel.receive()).isEqualTo("tea");
+            assertThatThrownBy(channel::receive).isInstanceOf(CancelledException.class);
+        });
     }
 }

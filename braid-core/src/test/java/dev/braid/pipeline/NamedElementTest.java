@@ -175,7 +175,7 @@ class NamedElementTest {
         assertThat(catchThrowable(failing::count)).isSameAs(shared);
         assertThat(catchThrowable(failing::count)).isSameAs(shared);
 
-        assertThat(notes(shared)).containsExactly("peek: element 0 (a) failed");
+        assertThat(notes(shared)).as("the second call found a note of the first").containsExactly("peek: element 0 failed");
     }
 
     @Test

@@ -72,7 +72,7 @@ class PipelinePolicyTest {
 
     /** Returns whether the functions before the boundary run under another policy than the pipeline's. */
     private static boolean hasOwnPolicy(Boundary boundary) {
-        return boundary == Boundary.GENERATE || boundary.name().startsWith("PARALLEL");
+        return boundary == Boundary.GENERATE; // its generator runs a second pipeline
     }
 
     @ParameterizedTest

@@ -14,8 +14,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Sources and stages that depend on time, in virtual time. */
 class TimedStagesTest {
@@ -228,6 +231,83 @@ class TimedStagesTest {
             });
 
             assertThat(simulation.notes()).containsExactly("0 at 0", "1 at 20");
+        });
+    }
+
+    /** Ways to give a slow sibling most of the elements. */
+    enum Split {
+        BROADCAST,
+        PARTITION,
+        GROUP_BY;
+
+        Pipeline<Long> apply(Pipeline<Long> source, UnaryOperator<Pipeline<Long>> watched, UnaryOperator<Pipeline<Long>> sibling) {
+            return switch (this) {
+                case BROADCAST -> source.broadcast(2, all -> watched.apply(all.get(0)).merge(sibling.apply(all.get(1).buffer(2))));
+                case PARTITION -> source.partition(n -> n == 0, (zero, rest) -> watched.apply(zero).merge(sibling.apply(rest.buffer(2))));
+                case GROUP_BY ->
+                        source.groupBy(n -> n == 0, 2, (isZero, group) -> isZero ? watched.apply(group) : sibling.apply(group.buffer(2)));
+            };
+        }
+    }
+
+    private static Pipeline<Long> slowly(Pipeline<Long> elements) {
+        return elements.peek(_ -> Simulation.sleep(10));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void idleTimeout_does_not_count_the_time_in_which_a_slow_sibling_holds_back_the_source(Split split) {
+        Simulation.inFewSchedules(_ -> {
+            Pipeline<Long> all = split.apply(Pipeline.range(0, 12), branch -> branch.idleTimeout(ofSeconds(5)), TimedStagesTest::slowly);
+
+            assertThat(all.count()).isEqualTo(split == Split.BROADCAST ? 24 : 12);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void idleTimeout_in_a_branch_still_notices_a_silent_source(Split split) {
+        Simulation.inFewSchedules(simulation -> {
+            Pipeline<Long> source = Pipeline.range(0, 9).peek(n -> Simulation.sleep(n == 8 ? 1_000 : 0));
+            Pipeline<Long> all = split.apply(source, branch -> branch.idleTimeout(ofSeconds(5)), TimedStagesTest::slowly);
+
+            assertThat(catchThrowable(all::count)).isInstanceOf(TaskTimeoutException.class);
+            assertThat(simulation.seconds()).as("the sibling held the source back at first").isBetween(40L, 90L);
+        });
+    }
+
+    @Test
+    void idleTimeout_notices_a_function_that_hangs_in_its_own_branch() {
+        Simulation.inFewSchedules(simulation -> {
+            Pipeline<Long> all = Split.BROADCAST.apply(
+                    Pipeline.range(0, 1_000),
+                    branch -> branch.peek(_ -> Simulation.sleep(1_000)).idleTimeout(ofSeconds(5)),
+                    branch -> branch);
+
+            assertThat(catchThrowable(all::count)).isInstanceOf(TaskTimeoutException.class);
+            assertThat(simulation.seconds()).isEqualTo(5);
+        });
+    }
+
+    @Test
+    void idleTimeout_notices_that_a_busy_stage_after_a_buffer_drops_everything() {
+        Simulation.inFewSchedules(simulation -> {
+            Pipeline<Long> none = Pipeline.range(0, 1_000)
+                    .peek(n -> Simulation.sleep(n % 4 == 0 ? 1 : 0)) // bursts, so that both sides of the buffer wait
+                    .buffer(1)
+                    .filter(_ -> false);
+
+            assertThat(catchThrowable(none.idleTimeout(ofSeconds(5))::count)).isInstanceOf(TaskTimeoutException.class);
+            assertThat(simulation.seconds()).isEqualTo(5);
+        });
+    }
+
+    @Test
+    void P4_idleTimeout_does_not_wait_forever_for_a_sibling_that_is_read_only_after_it() {
+        Simulation.inFewSchedules(_ -> {
+            Pipeline<Long> all = Pipeline.range(0, 1_000).broadcast(2, both -> both.get(0).idleTimeout(ofSeconds(5)).concat(both.get(1)));
+
+            assertThat(catchThrowable(all::count)).hasMessageContaining("the pipeline is stuck");
         });
     }
 

@@ -3,6 +3,8 @@ package dev.braid.regression;
 import static dev.braid.internal.context.Failures.MAX_SUPPRESSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.FailureNote;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,12 +19,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Several tasks throw one exception instance. Notes used to be added after a check for room that no lock kept true. */
 class FailureNoteRaceTest {
 
+    private static final ContextNode CALL = CurrentContext.root();
+
     private final IOException shared = new IOException("constant");
 
     static Stream<Named<Consumer<Throwable>>> notes() {
         return Stream.of(
-                Named.of("the task", thrown -> FailureNote.addTo(thrown, () -> "run: task 1")),
-                Named.of("the call", thrown -> FailureNote.addPlace(thrown, "run", "called here", new StackTraceElement[0])));
+                Named.of("the task", thrown -> FailureNote.addTo(thrown, CALL, () -> text("run: task 1"))),
+                Named.of("the call", thrown -> FailureNote.addPlace(thrown, CALL, "run", "called here", new StackTraceElement[0])));
     }
 
     @ParameterizedTest
@@ -50,9 +54,9 @@ class FailureNoteRaceTest {
 
     @Test
     void P2_a_note_is_left_out_if_the_last_place_is_taken_while_its_text_is_computed() {
-        FailureNote.addTo(withRoomForOne(shared), () -> {
+        FailureNote.addTo(withRoomForOne(shared), CALL, () -> {
             shared.addSuppressed(new IOException("of another task"));
-            return "run: task 1";
+            return text("run: task 1");
         });
 
         assertThat(shared.getSuppressed()).hasSize(MAX_SUPPRESSED);
@@ -60,9 +64,9 @@ class FailureNoteRaceTest {
 
     @Test
     void P2_a_note_is_left_out_if_the_same_one_is_added_while_its_text_is_computed() {
-        FailureNote.addTo(shared, () -> {
-            FailureNote.addTo(shared, () -> "run: task 1");
-            return "run: task 1";
+        FailureNote.addTo(shared, CALL, () -> {
+            FailureNote.addTo(shared, CALL, () -> text("run: task 1"));
+            return text("run: task 1");
         });
 
         assertThat(shared.getSuppressed()).hasSize(1);
@@ -70,9 +74,13 @@ class FailureNoteRaceTest {
 
     @Test
     void the_text_of_a_note_is_computed_without_the_lock_because_it_calls_user_code() {
-        FailureNote.addTo(shared, () -> "locked: " + Thread.holdsLock(shared));
+        FailureNote.addTo(shared, CALL, () -> text("locked: " + Thread.holdsLock(shared)));
 
         assertThat(shared.getSuppressed()).singleElement().extracting(Throwable::getMessage).isEqualTo("locked: false");
+    }
+
+    private static FailureNote.Text text(String text) {
+        return new FailureNote.Text(text, text);
     }
 
     private static IOException withRoomForOne(IOException thrown) {

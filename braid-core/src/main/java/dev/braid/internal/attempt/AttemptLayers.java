@@ -3,7 +3,7 @@ package dev.braid.internal.attempt;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
-import dev.braid.internal.run.AttemptSettings;
+import dev.braid.internal.plan.AttemptOptions;
 import org.jspecify.annotations.Nullable;
 
 /** Wraps a task's function in the policies for its attempts, in a fixed order; {@code docs/policies.md} has the picture. */
@@ -19,28 +19,28 @@ public final class AttemptLayers {
      */
     @SuppressWarnings("unchecked") // no layer looks at tasks or results
     public static <T, R extends @Nullable Object> TaskFunction<? super T, ? extends R, ?> wrap(
-            TaskFunction<? super T, ? extends R, ?> function, AttemptSettings settings, ContextNode parent) {
-        if (settings == AttemptSettings.NONE) {
+            TaskFunction<? super T, ? extends R, ?> function, AttemptOptions options, ContextNode parent) {
+        if (options.isEmpty()) {
             return function;
         }
         var layered = (TaskFunction<Object, @Nullable Object, Exception>) function;
-        if (settings.timeout() != null) {
-            layered = new TimeoutLayer(settings.timeout(), layered);
+        if (options.timeout() != null) {
+            layered = new TimeoutLayer(options.timeout(), layered);
         }
-        if (settings.rate() != null) {
-            layered = new RateLayer(AttemptAccess.RATE.get().apply(settings.rate()), layered);
+        if (options.rate() != null) {
+            layered = new RateLayer(AttemptAccess.RATE.get().apply(options.rate()), layered);
         }
-        if (settings.permits() != null) {
-            PermitRequest permits = AttemptAccess.PERMITS.get().apply(settings.permits());
+        if (options.permits() != null) {
+            PermitRequest permits = AttemptAccess.PERMITS.get().apply(options.permits());
             permits.requireNoneHeld(parent);
             permits.requireNoneHeld(CurrentContext.node()); // another one than the parent where code reads a stream
             layered = new PermitsLayer(permits, layered);
         }
-        if (settings.hedge() != null) {
-            layered = new HedgeLayer(AttemptAccess.HEDGE.get().apply(settings.hedge()), layered);
+        if (options.hedge() != null) {
+            layered = new HedgeLayer(AttemptAccess.HEDGE.get().apply(options.hedge()), layered);
         }
-        if (settings.retry() != null) {
-            layered = new RetryLayer(AttemptAccess.RETRY.get().apply(settings.retry()), layered);
+        if (options.retry() != null) {
+            layered = new RetryLayer(AttemptAccess.RETRY.get().apply(options.retry()), layered);
         }
         return (TaskFunction<? super T, ? extends R, ?>) layered;
     }

@@ -1,14 +1,15 @@
 package dev.braid.internal.attempt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.HoldingContext;
-import dev.braid.internal.fanin.FanIn;
+import dev.braid.internal.fanin.RacingFanIn;
 import dev.braid.internal.run.TaskWorker;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Fan-in of a hedged task: returns the first success, or the failures of all attempts that began. */
-public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> {
+public final class HedgeFanIn extends RacingFanIn<@Nullable Object, @Nullable Object> {
 
     private static final int BOTH = 2;
 
@@ -17,16 +18,26 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
     /** Whether a success of the task may cancel others. */
     private final boolean successEndsRun;
 
-    // All guarded by this.
+    @GuardedBy("this")
     private final List<Throwable> failures = new ArrayList<>(1);
+
+    @GuardedBy("this")
     private boolean begun;
+
+    @GuardedBy("this")
     private boolean succeeded;
+
+    @GuardedBy("this")
     private @Nullable Object value;
+
+    @GuardedBy("this")
     private @Nullable Object slowerValue;
 
-    /** Runs the attempt that decided how the task ends, if that may cancel other tasks. */
-    private @Nullable TaskWorker deciding;
-
+    /**
+     * The permits of the attempt that decided how the task ends. If that outcome may cancel the outer run, they are held until it is
+     * recorded there, or another task could start with them after the first failure.
+     */
+    @GuardedBy("this")
     private @Nullable HoldingContext held;
 
     HedgeFanIn(HedgeSource attempts, boolean successEndsRun) {
@@ -44,7 +55,9 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
             }
             succeeded = true;
             value = result;
-            deciding = successEndsRun ? TaskWorker.requireCurrent() : null;
+            if (successEndsRun) {
+                held = TaskWorker.requireCurrent().takeHeld();
+            }
         }
         control().cancelRest();
     }
@@ -57,7 +70,7 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
             if (failures.size() < BOTH && !attempts.cancelSecond()) {
                 return; // the other attempt may still succeed
             }
-            deciding = TaskWorker.requireCurrent();
+            held = TaskWorker.requireCurrent().takeHeld();
         }
         failures().forEach(control()::fail);
     }
@@ -68,32 +81,6 @@ public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> 
             begun |= thrown != null && !TaskWorker.requireCurrent().isQueued();
         }
         super.onCancelled(task, index, cause, thrown);
-    }
-
-    @Override
-    public boolean isEndedBySuccess() {
-        return true;
-    }
-
-    @Override
-    public synchronized boolean passesOnHeld() {
-        return deciding != null && deciding == TaskWorker.current();
-    }
-
-    @Override
-    public boolean namesTasks() {
-        return false;
-    }
-
-    @Override
-    public void takeHeld(HoldingContext ended) {
-        if (passesOnHeld()) {
-            synchronized (this) {
-                held = ended;
-            }
-        } else {
-            ended.release();
-        }
     }
 
     /** Returns what the deciding attempt holds until the outcome of the task is recorded; null if nothing. */

@@ -3,10 +3,10 @@ package dev.braid.internal.attempt;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Exceptions;
-import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.observe.TaskObservation;
-import dev.braid.internal.run.Execution;
+import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskWorker;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +38,9 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
         TaskObservation observed = worker.observation();
         worker.setQueued(true);
         HedgeSource source = new HedgeSource(task, worker.index());
-        HedgeFanIn fanIn = new HedgeFanIn(source, worker.execution().isEndedBySuccess());
-        var attempts = new Execution<>(
-                worker.execution().policy().forNestedRun(worker.execution().taskName(worker.index())),
+        HedgeFanIn fanIn = new HedgeFanIn(source, worker.run().isRace());
+        var attempts = LocalRun.<Object, @Nullable Object, @Nullable Object>observedAs(
+                RunPlan.insideOf(worker.plan(), worker.plan().taskName(worker.index())),
                 "hedge",
                 context,
                 source,
@@ -49,14 +49,13 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
                 observed == null ? null : observed.observeHedge(worker.attempts(), Duration.ofNanos(delay), context));
         source.onFirstClaimed(() -> context.host().schedule(delay, () -> {
             if (source.releaseSecond()) {
-                attempts.crew().ensureWorkers();
+                attempts.ensureWorkers();
             }
         }));
-        InterruptedException interrupt;
         try {
-            interrupt = attempts.run();
+            attempts.startAndFinish();
         } catch (InterruptedException e) {
-            interrupt = e;
+            attempts.onCallerInterrupted(e);
         } finally {
             source.cancelTimer();
             worker.setQueued(!fanIn.hasBegun());
@@ -65,8 +64,8 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
                 worker.releaseWhenRecorded(held);
             }
         }
-        if (first && worker.isOver() && !fanIn.hasBegun() && worker.execution().source().consumes()) { // the element would be lost
-            if (interrupt != null) {
+        if (first && worker.isOver() && !fanIn.hasBegun() && worker.run().mustStart(task)) {
+            if (attempts.interrupt() != null) {
                 Thread.currentThread().interrupt();
             }
             return function.apply(task);
@@ -78,11 +77,10 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
             return fanIn.result();
         }
         Throwable failure = attempts.termination().failure();
-        if (failure != null && interrupt == null) {
-            attempts.termination().attachFailures(failure);
-            Failures.suppress(failure, fanIn.failures());
-            throw Exceptions.<Exception>sneakyThrow(failure); // not wrapped, as from a single attempt: users do not see the nested run
+        if (failure != null && attempts.interrupt() == null) {
+            // As from a single attempt: users do not see the nested run.
+            throw Exceptions.<Exception>sneakyThrow(attempts.termination().withFailures(failure));
         }
-        return attempts.answer(interrupt);
+        return attempts.answer();
     }
 }

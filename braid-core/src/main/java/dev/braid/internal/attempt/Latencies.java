@@ -1,5 +1,6 @@
 package dev.braid.internal.attempt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Arrays;
 
 /** The latencies of recent attempts, in nanoseconds. */
@@ -28,7 +29,7 @@ public sealed interface Latencies {
     }
 
     /** Keeps the last {@value #SIZE} latencies. Thread-safe. */
-    final class Window implements Latencies {
+    final class Recent implements Latencies {
 
         static final int SIZE = 256;
         static final int MIN_SAMPLES = 32;
@@ -36,8 +37,10 @@ public sealed interface Latencies {
         /** The percentile is computed once for this many latencies, because sorting takes longer than adding. */
         private static final int UPDATE_INTERVAL = 16;
 
-        // Both guarded by this.
+        @GuardedBy("this")
         private final long[] last = new long[SIZE];
+
+        @GuardedBy("this")
         private long added;
 
         /** Written under the lock, read without it: a slightly old value does no harm. */

@@ -42,9 +42,9 @@ public final class RetryLayer implements TaskFunction<Object, @Nullable Object, 
             Outcome<@Nullable Object> attempt = attempt(worker, task, number);
             if (number > retry.times() || worker.isOver() || !ask(() -> retry.isRetried(attempt), worker, attempt, earlier)) {
                 if (attempt instanceof Outcome.Success<?> && !earlier.isEmpty()) {
-                    // nothing else shows what attempts threw when their time-out cancelled them
-                    Failures.logErrors(
-                            worker.execution().policy().label(), earlier.stream().filter(TaskTimeoutException.class::isInstance).toList(), null);
+                    // nothing else shows what attempts threw when their timeout cancelled them
+                    List<Throwable> timeouts = earlier.stream().filter(TaskTimeoutException.class::isInstance).toList();
+                    Failures.logErrors(worker.plan().label(), timeouts, null);
                 }
                 return result(attempt, earlier);
             }
@@ -69,7 +69,7 @@ public final class RetryLayer implements TaskFunction<Object, @Nullable Object, 
 
     private Outcome<@Nullable Object> attempt(TaskWorker worker, Object task, int number) {
         TaskObservation observation = worker.observation();
-        if (observation == null || worker.execution().policy().attempts().hedge() != null) { // the hedge reports its two attempts itself
+        if (observation == null || worker.plan().attempts().hedge() != null) { // the hedge reports its two attempts itself
             return call(task, number);
         }
         observation.attemptStarted(number);
@@ -139,12 +139,12 @@ public final class RetryLayer implements TaskFunction<Object, @Nullable Object, 
     }
 
     private static void await(TaskWorker worker, long pause, List<Throwable> earlier) throws Exception {
-        worker.endAttempt(); // clears an interrupt that the attempt left behind, which would end the wait; not that of a cancelled run
+        worker.endAttempt(); // clears an interrupt that the attempt left behind, which would end the wait; a cancellation stays
         try {
             worker.context().throwIfCancelled(); // first: the wait would throw an InterruptedException for that interrupt
-            worker.execution().onPause();
+            worker.run().onBackoff();
             new Waiter().awaitNanos(pause);
-            worker.context().throwIfCancelled(); // a cancel may have come at the end of the wait, which does not report it then
+            worker.context().throwIfCancelled(); // the task may have been cancelled at the end of the wait, which does not report it then
         } catch (Throwable thrown) {
             Failures.suppress(thrown, earlier);
             throw thrown;

@@ -2,6 +2,7 @@ package dev.braid.internal.attempt;
 
 import dev.braid.TaskFunction;
 import dev.braid.TaskTimeoutException;
+import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
@@ -9,11 +10,12 @@ import dev.braid.internal.context.SafeText;
 import dev.braid.internal.run.TaskWorker;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each attempt a time-out. An attempt that exceeds it is cancelled alone, not its run. If the cancel comes only after the attempt has
- * ended, it has no effect.
+ * Gives each attempt a timeout. An attempt that exceeds it is cancelled alone, not its run. If the timer goes off only after the attempt
+ * has ended, it has no effect.
  */
 public final class TimeoutLayer implements TaskFunction<Object, @Nullable Object, Exception> {
 
@@ -30,44 +32,44 @@ public final class TimeoutLayer implements TaskFunction<Object, @Nullable Object
     @Override
     public @Nullable Object apply(Object task) throws Exception {
         TaskWorker worker = TaskWorker.requireCurrent();
-        TimedAttempt attempt = new TimedAttempt(worker, timeout, worker.execution().context().host().nanoTime() + nanos);
+        TimedAttempt attempt = new TimedAttempt(worker, timeout, worker.run().context().host().nanoTime() + nanos);
         Object result;
         try {
             attempt.begin();
             result = function.apply(task);
         } catch (Throwable thrown) {
-            throw Exceptions.<Exception>sneakyThrow(failure(worker, attempt.end(), thrown));
+            throw Exceptions.<Exception>sneakyThrow(failure(worker, attempt.finish(), thrown));
         }
-        if (attempt.end() != null) {
+        if (attempt.finish() != null) {
             worker.endAttempt();
         }
         return result;
     }
 
-    /** Ends an attempt that has thrown; returns the failure, which is the time-out if that caused it. */
-    private static Throwable failure(TaskWorker worker, @Nullable AttemptContext cancelled, Throwable thrown) {
-        Throwable exceeded = cancelled == null ? null : cancelled.timeoutFailure();
-        if (cancelled != null && exceeded != null && (worker.isCancelled() || cancelled.isCauseOf(thrown))) {
-            worker.forgetAttempt();
-            copyStack(thrown, exceeded);
-            Failures.suppress(exceeded, List.of(thrown));
-            return exceeded;
+    /** Ends an attempt that has thrown; returns the failure, which is the timeout if that caused it. */
+    private static Throwable failure(TaskWorker worker, @Nullable ContextNode cancelled, Throwable thrown) {
+        if (cancelled == null) {
+            return thrown;
         }
-        if (cancelled != null) {
+        Throwable cause = Objects.requireNonNull(cancelled.ownCause());
+        if (!isOwnTimeout(worker, cause) || !(worker.isCancelled() || cancelled.isCauseOf(thrown))) {
             worker.endAttempt();
+            return thrown;
         }
-        return thrown;
+        worker.forgetAttempt();
+        StackTraceElement[] stack = SafeText.stack(thrown);
+        if (cause instanceof TaskTimeoutException && stack.length > 0) {
+            cause.setStackTrace(stack); // the task's stack says more than the timer's
+        }
+        Failures.suppress(cause, List.of(thrown));
+        return cause;
     }
 
-    /** Gives the time-out the stack of the task, in place of that of the thread that noticed it. */
-    private static void copyStack(Throwable thrown, Throwable exceeded) {
-        try {
-            StackTraceElement[] stack = SafeText.stack(thrown);
-            if (exceeded instanceof TaskTimeoutException && stack.length > 0) {
-                exceeded.setStackTrace(stack);
-            }
-        } catch (OutOfMemoryError full) {
-            // the message is enough
-        }
+    /**
+     * Returns whether an attempt was cancelled by its own timeout. The cause is an {@link OutOfMemoryError} if there was no memory for the
+     * exception. If the timeout belongs to an outer task, the run has the same cause.
+     */
+    private static boolean isOwnTimeout(TaskWorker worker, Throwable cause) {
+        return (cause instanceof TaskTimeoutException || cause instanceof OutOfMemoryError) && cause != worker.run().context().ownCause();
     }
 }

@@ -92,11 +92,15 @@ public final class ContextBinding implements ThreadContext, Cancellation {
     }
 
     @Override
-    public boolean isCancelled() {
+    public void registerWakeUp() {
         if (wakeUp == null) {
-            wakeUp = context.onCancelled(() -> LockSupport.unpark(thread)); // also links the context, so that its own cause is enough
+            wakeUp = context.onCancelled(() -> LockSupport.unpark(thread));
         }
-        return context.ownCause() != null;
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return context.ownCause() != null; // registering has linked the context, so its own cause is enough
     }
 
     @Override

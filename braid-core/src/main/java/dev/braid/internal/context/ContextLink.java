@@ -1,20 +1,29 @@
 package dev.braid.internal.context;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.host.Timer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Links a context to its parent and to its deadline timer, so that a cancel reaches its listeners and tasks. A context without any has no
- * link: it checks parent and deadline when asked. So it needs no closing, and a parent that lives long does not keep it in memory.
+ * Links a context to its parent and to its deadline timer, so that a cancellation reaches its listeners and tasks. A context without any
+ * has no link: it checks parent and deadline when asked. So it needs no closing, and a parent that lives long does not keep it in memory.
  */
 public final class ContextLink extends CancelListener {
 
     private final ContextTreeNode node;
 
-    // All guarded by this. Opening and closing may overlap, because opening calls other objects outside the lock.
+    @GuardedBy("this")
     private @Nullable ContextTreeNode parent;
+
+    @GuardedBy("this")
     private @Nullable Timer timer;
-    private @Nullable ContextLink successor; // to the context around the parent, once that has ended
+
+    /** The link to the context around the parent, once the parent has ended. */
+    @GuardedBy("this")
+    private @Nullable ContextLink successor;
+
+    /** Opening and closing may overlap, because opening calls other objects outside the lock. */
+    @GuardedBy("this")
     private boolean closed;
 
     ContextLink(ContextTreeNode node) {
@@ -22,7 +31,7 @@ public final class ContextLink extends CancelListener {
     }
 
     /**
-     * Links the context, which has just been checked for a cancel; may cancel it before returning. Called without any lock.
+     * Links the context, which has just been checked for a cancellation; may cancel it before returning. Called without any lock.
      *
      * @return the parent's own link, if the caller has to {@linkplain ContextTreeNode#openLinks open} that next; otherwise null
      */
@@ -54,6 +63,7 @@ public final class ContextLink extends CancelListener {
         }
     }
 
+    /** Closes this link, and returns the one to close next. */
     private @Nullable ContextLink close() {
         ContextTreeNode above;
         Timer started;
@@ -70,8 +80,8 @@ public final class ContextLink extends CancelListener {
         if (started != null) {
             started.cancel();
         }
-        close(next);
-        return above == null ? null : above.unregister(this);
+        ContextLink ofParent = above == null ? null : above.unregister(this);
+        return next == null ? ofParent : next; // with a successor, the parent has ended and closes its own link
     }
 
     @Override
@@ -85,12 +95,12 @@ public final class ContextLink extends CancelListener {
         try {
             openSuccessor();
         } catch (Throwable thrown) {
-            node.cancel(thrown); // no later cancel would reach it
+            node.cancel(thrown); // no later cancellation would reach it
         }
     }
 
     private void openSuccessor() {
-        node.causeOrNull(); // the context around the parent may have been cancelled meanwhile
+        node.applyOverdueCancellation(); // the context around the parent may have been cancelled meanwhile
         ContextLink opening = new ContextLink(node);
         synchronized (this) {
             if (closed) {

@@ -9,12 +9,14 @@ import dev.braid.internal.host.Cancellation;
 import dev.braid.internal.host.Host;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A context. This class has the part that users see; the tree of contexts and its cancels are in the superclasses. */
+/** A context. This class has the part that users see; the tree of contexts and their cancellation are in the superclasses. */
 public non-sealed class ContextNode extends ContextTreeNode implements Context, Cancellation, ContextSupplier {
 
     private final @Nullable ContextNode around;
@@ -22,6 +24,9 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
 
     /** The innermost context around this one whose code holds a resource and waits for the code in this one. */
     private final @Nullable HoldingContext holderAround;
+
+    /** Created when an exception first needs it, under the lock of this. */
+    private volatile @Nullable ContextLineage lineage;
 
     /** Creates a context that nothing cancels, on the given machine. */
     public ContextNode(Host host) {
@@ -48,7 +53,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
 
     /**
      * Returns the context around this one; null if there is none. That is the parent or, for a shield or a detached context, which have no
-     * parent, the context that it was made from. It only shows what the code is nested in; cancels do not follow it.
+     * parent, the context that it was made from. It only shows what the code is nested in; cancellation does not follow it.
      */
     public final @Nullable ContextNode around() {
         return around;
@@ -61,6 +66,21 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
             node = node.around;
         }
         return node != null;
+    }
+
+    final ContextLineage lineage() {
+        Deque<ContextNode> missing = new ArrayDeque<>(); // contexts may be nested deeper than a stack allows
+        for (ContextNode node = this; node != null && node.lineage == null; node = node.around) {
+            missing.push(node);
+        }
+        missing.forEach(ContextNode::createLineage);
+        return Objects.requireNonNull(lineage);
+    }
+
+    private synchronized void createLineage() {
+        if (lineage == null) {
+            lineage = new ContextLineage(around == null ? null : around.lineage);
+        }
     }
 
     /** Returns whether no code around this context waits for the code in it. */
@@ -97,7 +117,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     public final void throwIfCancelled() {
         RunningTask task = CurrentContext.task();
         if (task != null) {
-            task.yieldIfDue(); // before the check: a cancel may come while other threads run
+            task.yieldIfDue(); // before the check: the context may be cancelled while other threads run
         }
         throwIfCancelledWithoutYield();
     }

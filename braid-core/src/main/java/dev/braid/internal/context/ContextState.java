@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a context: its deadline, its place in the tree of contexts, and how it ended. A context that is asked whether it is
- * cancelled checks its own cause, its deadline and its parent. Nothing here recurses over the levels of the tree, and nothing that a run
- * does at its start or for a task takes longer the deeper the run is nested.
+ * cancelled checks its own cause, its deadline and its parent. Contexts may be nested deeper than a stack allows, so every walk up the
+ * tree is a loop. Nothing that a run does at its start or for a task takes longer the deeper the run is nested.
  */
 abstract class ContextState {
 
@@ -38,11 +38,15 @@ abstract class ContextState {
     /** The outermost cancellable context above this one, or this one itself. */
     private final ContextState top;
 
-    /** In the top context: how many cancels are on their way down, and how many links are being opened that a cancel might miss. */
+    /**
+     * In the top context: how many cancellations are on their way down, and how many links are being opened that a cancellation might miss.
+     */
     @SuppressWarnings("UnusedVariable") // by its VarHandle
     private volatile int inProgress;
 
-    /** Whether a cancel from above is complete only when it has reached this context; written before anything runs in this context. */
+    /**
+     * Whether a cancellation from above is complete only when it has reached this context; written before anything runs in this context.
+     */
     private volatile boolean linked;
 
     /** How this context ended, null until then; set once, by CAS: by the first thread that cancels it, or by its run at its end. */
@@ -100,12 +104,12 @@ abstract class ContextState {
     }
 
     /**
-     * Returns whether this context or one above is recorded as cancelled; cancels nothing itself. A cancel counts as soon as its context
-     * has a cause, however far down it has come. The tree is searched to the top only while a cancel is on its way: otherwise a linked
-     * context without an end has been reached by every cancel above, and answers for all contexts above it.
+     * Returns whether this context or one above is recorded as cancelled; cancels nothing itself. A cancellation counts as soon as its
+     * context has a cause, however far down it has come. The tree is searched to the top only while a cancellation is on its way: otherwise
+     * a linked context without an end has been reached by every cancellation above, and answers for all contexts above it.
      */
     public final boolean isCancelledHereOrAbove() {
-        boolean allReached = top.inProgress == 0; // read before any end: a cancel that is complete by now has set the ends below it
+        boolean allReached = top.inProgress == 0; // read before any end: a cancellation that is complete by now has set the ends below it
         for (ContextState node = this; node != null && isCancellable(node); node = node.parent) {
             ContextEnd known = node.end;
             if (known == null && allReached && node.linked) {
@@ -119,8 +123,8 @@ abstract class ContextState {
     }
 
     /**
-     * Changes the number of cancels on their way down, and of links being opened, from this context or one below. To be raised before a
-     * cause is set.
+     * Changes the number of cancellations on their way down, and of links being opened, from this context or one below. To be raised before
+     * a cause is set.
      */
     final void addInProgress(int delta) {
         IN_PROGRESS.getAndAdd(top, delta);
@@ -129,26 +133,26 @@ abstract class ContextState {
     // Queries
 
     final @Nullable Throwable causeOrNull() {
-        refresh(Runnable::run);
+        applyOverdueCancellation();
         return ownCause();
     }
 
     /**
-     * Cancels this context if its deadline has passed or a context above was cancelled, whichever was first: without a link, nothing else
-     * does.
+     * Cancels this context if its deadline has passed or a context above was cancelled, whichever was first. Without a link nothing else
+     * does that, and with one the timer or the cancelling thread may be late.
      */
-    final void refresh(Executor actionExecutor) {
+    public final void applyOverdueCancellation() {
         if (end != null || (!isDeadlinePassed() && !isCancelledHereOrAbove())) { // no deadline above is sooner than the one here
             return;
         }
         try {
-            refreshFromTop(actionExecutor);
+            cancelFromTop();
         } catch (OutOfMemoryError full) {
-            cancel(ContextEnd.cancelled(full, host.nanoTime()), actionExecutor); // it is cancelled, or about to be
+            cancel(ContextEnd.cancelled(full, host.nanoTime()), Runnable::run); // it is cancelled, or about to be
         }
     }
 
-    private void refreshFromTop(Executor actionExecutor) {
+    private void cancelFromTop() {
         Deque<ContextState> undecided = new ArrayDeque<>();
         for (ContextState node = this; node != null && node.end == null; node = node.activeParent()) {
             undecided.push(node);
@@ -156,7 +160,7 @@ abstract class ContextState {
         for (ContextState node : undecided) { // outermost first
             ContextEnd newEnd = node.pendingEnd();
             if (newEnd != null) {
-                node.cancel(newEnd, actionExecutor);
+                node.cancel(newEnd, Runnable::run);
             }
         }
     }
@@ -165,7 +169,9 @@ abstract class ContextState {
         return deadline != NO_DEADLINE && deadline - host.nanoTime() <= 0;
     }
 
-    /** Returns the end that this context gets from its parent's cancel or its own deadline, whichever was first; null if from neither. */
+    /**
+     * Returns the end that this context gets from its parent's cancellation or its own deadline, whichever was first; null if from neither.
+     */
     final @Nullable ContextEnd pendingEnd() {
         ContextState above = activeParent();
         ContextEnd parentEnd = above == null ? null : above.end;
@@ -184,11 +190,20 @@ abstract class ContextState {
     }
 
     /** As {@link Context#isEnded()}. */
-    public boolean isEnded() {
-        return parent != null && parent.isEnded();
+    public final boolean isEnded() {
+        ContextState node = this;
+        while (!node.completed && !node.belongsToTasks() && node.parent != null) {
+            node = node.parent;
+        }
+        return node.completed;
     }
 
-    /** Returns the context that can cancel this one: the nearest one above that has not ended without a cancel. */
+    /** Returns whether this is the context of a run, a task or an attempt, which ends by itself and not with the contexts above it. */
+    protected boolean belongsToTasks() {
+        return false;
+    }
+
+    /** Returns the context that can cancel this one: the nearest one above that has not ended without a cancellation. */
     final @Nullable ContextState activeParent() {
         ContextState above = parent;
         while (above != null && above.end == ContextEnd.NOT_CANCELLED) {

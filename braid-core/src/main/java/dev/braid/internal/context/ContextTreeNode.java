@@ -1,5 +1,6 @@
 package dev.braid.internal.context;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.Context;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.IntrusiveList;
@@ -14,11 +15,19 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class ContextTreeNode extends ContextState {
 
-    // All guarded by this.
+    @GuardedBy("this")
     private @Nullable IntrusiveList<CancelListener> listeners;
+
+    @GuardedBy("this")
     private @Nullable ContextLink link;
-    private boolean listenersTaken; // by the cancelling thread: a later listener is called at once
-    private boolean keepsLink; // set by link(): the link stays open without listeners too
+
+    /** Whether the cancelling thread has taken the listeners, so that a later one is called at once. */
+    @GuardedBy("this")
+    private boolean listenersTaken;
+
+    /** Whether the link stays open without listeners; set by {@link #link()}. */
+    @GuardedBy("this")
+    private boolean keepsLink;
 
     ContextTreeNode(@Nullable ContextTreeNode parent, Host host, long deadline) {
         super(parent, host, deadline);
@@ -49,7 +58,7 @@ public abstract class ContextTreeNode extends ContextState {
         }
     }
 
-    /** Cancels this context as part of its parent's cancel. */
+    /** Cancels this context as part of its parent's cancellation. */
     final void cancelWithParent(CancelPropagation propagation) {
         ContextEnd newEnd = end() == null ? pendingEnd() : null;
         if (newEnd != null) {
@@ -97,7 +106,7 @@ public abstract class ContextTreeNode extends ContextState {
     }
 
     final void addListener(CancelListener listener) {
-        causeOrNull(); // without listeners this context is not linked: a passed deadline or a cancelled parent is found only by asking
+        applyOverdueCancellation(); // without listeners, this context was not linked
         try {
             openLinks(register(listener));
         } catch (Throwable thrown) {

@@ -7,16 +7,17 @@ import java.util.Objects;
 /** Converts durations to nanoseconds without overflow, and to text for messages. */
 public final class Durations {
 
-    /** Some 146 years: the longest time that can be added to any {@link System#nanoTime()} and still be compared. */
+    /** About 146 years: the longest time that can be added to any {@link System#nanoTime()} and still be compared. */
     public static final long MAX_NANOS = Long.MAX_VALUE / 2;
 
+    private static final Duration MAX = Duration.ofNanos(MAX_NANOS);
     private static final Duration MILLI = Duration.ofMillis(1);
 
     private Durations() {}
 
     /** Returns the duration in nanoseconds, at most {@link #MAX_NANOS}. */
     public static long nanos(Duration duration) {
-        return duration.compareTo(Duration.ofNanos(MAX_NANOS)) < 0 ? duration.toNanos() : MAX_NANOS;
+        return duration.compareTo(MAX) < 0 ? duration.toNanos() : MAX_NANOS;
     }
 
     /** Returns the duration if it is positive; throws otherwise. {@code name} and {@code method} are for the message. */
@@ -33,7 +34,7 @@ public final class Durations {
 
     /**
      * Returns the duration, at least a millisecond: an API that counts in milliseconds would round less to zero, which often means no
-     * time-out.
+     * timeout.
      */
     public static Duration atLeastOneMilli(Duration duration) {
         return duration.compareTo(MILLI) < 0 ? MILLI : duration;

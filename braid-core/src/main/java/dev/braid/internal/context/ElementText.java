@@ -9,13 +9,13 @@ import java.time.temporal.TemporalAmount;
 import java.util.Date;
 import java.util.Map;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the text by which people recognise the element of a task, such as its address, and makes it fit into a message. */
+/** Finds the text by which people recognize the element of a task, such as its address, and makes it fit into a message. */
 public final class ElementText {
+
+    private static final String PROPERTY = "braid.element-text";
 
     /** The most characters that {@link #brief} returns. */
     private static final int BRIEF = 80;
@@ -26,52 +26,44 @@ public final class ElementText {
     /** Joins the parts of an emoji. */
     private static final int ZERO_WIDTH_JOINER = 0x200d;
 
-    private static final Pattern USER = Pattern.compile("(?<=://|^//)[^/?#\\s]*@");
-    private static final Pattern QUERY = Pattern.compile("[?#]");
-    private static final Pattern QUERY_OF_PATH = Pattern.compile("\\?[^\\s?=]+=");
-
-    // Addresses of databases, such as jdbc:oracle:thin:scott/tiger@//db1/orders and jdbc:sqlserver://db1;user=sa;password=secret
-    private static final Pattern DATABASE_USER = Pattern.compile("^(jdbc:\\w+:\\w+:)[^@]*@");
-    private static final Pattern DATABASE_OPTIONS = Pattern.compile("[;?]");
-
     private ElementText() {}
 
+    /** Returns false if the system property {@value #PROPERTY} turns element text off. Any value but {@code true} does, to be safe. */
+    public static boolean isEnabled() {
+        return Boolean.parseBoolean(System.getProperty(PROPERTY, "true"));
+    }
+
     /**
-     * Returns the text of an element, or of its key if it is an entry of a map. Only values of well-known classes have one: the text of
-     * another object may hold secrets. A URI is shown without its user, its query and its fragment, for the same reason.
+     * Returns the text of an element, or of its key if it is an entry of a map. Only values of well-known classes have one, because the
+     * text of another object may hold secrets. For the same reason, strings and URIs lose whatever looks like a {@linkplain Secrets
+     * secret}.
      *
      * @return an empty string if there is none
      */
     public static String of(@Nullable Object element) {
+        if (!isEnabled()) {
+            return "";
+        }
         return switch (element) {
             case null -> "";
             case Map.Entry<?, ?> entry -> entry.getKey() instanceof Map.Entry<?, ?> ? "" : of(entry.getKey());
             case Enum<?> constant -> constant.name();
-            case URI _, URL _ -> cut(withoutSecrets(SafeText.of(element)), 0, QUERY);
-            case String text -> withoutSecrets(text);
+            case URI _, URL _ -> Secrets.mask(Secrets.stripFromUri(bounded(SafeText.of(element))));
+            case String text -> Secrets.mask(Secrets.stripCredentialsAndQuery(bounded(text)));
             case Character _, Number _, Boolean _, TemporalAccessor _, TemporalAmount _, Date _, Path _, File _, UUID _ ->
                     SafeText.of(element);
             default -> "";
         };
     }
 
-    /** Returns the beginning of {@code text}, without the user and the query of a URI in it. */
-    public static String withoutSecrets(String text) {
-        String shown = withoutUser(SafeText.shorten(text, MOST));
-        if (shown.startsWith("jdbc:")) {
-            return cut(DATABASE_USER.matcher(shown).replaceFirst("$1"), 0, DATABASE_OPTIONS);
-        }
-        int scheme = shown.indexOf("://");
-        return scheme < 0 ? cut(shown, 0, QUERY_OF_PATH) : cut(shown, scheme, QUERY);
+    /** Returns the first {@value #MOST} characters of {@code text}. */
+    public static String bounded(String text) {
+        return SafeText.shorten(text, MOST);
     }
 
-    private static String withoutUser(String text) {
-        return USER.matcher(text).replaceAll("");
-    }
-
-    private static String cut(String text, int from, Pattern at) {
-        Matcher found = at.matcher(text);
-        return found.find(from) ? text.substring(0, found.start()) : text;
+    /** Returns a text as it follows the name or number of a task; nothing for an empty one. */
+    public static String inParentheses(String text) {
+        return text.isEmpty() ? "" : " (" + text + ")";
     }
 
     /** Returns the beginning of {@code text}, with escaped characters where they could change how the rest of a message is shown. */

@@ -1,47 +1,85 @@
 package dev.braid.internal.context;
 
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Says in a failure which task or element it was, and where its run was called: the exception itself knows neither, and its stack is that of
- * the task's thread. It is suppressed there.
+ * A suppressed exception that tells which task or element failed, and where its run was called. The failure itself knows neither, and its
+ * stack trace shows only the task's thread.
  *
- * <p>Several tasks and runs may throw the same instance. Notes are therefore added and changed under its monitor, which {@link Failures}
- * and {@link Throwable#addSuppressed} take too.
+ * <p><b>Shared instances.</b> Several tasks and calls may throw the same exception, for example from a cached future. Notes are therefore
+ * added and changed under its monitor, which {@link Failures} and {@link Throwable#addSuppressed} take too. Such calls may also serve
+ * different users, so each note remembers its call. A call adopts the notes of the calls nested in it. If it finds a note of any other
+ * call, all notes lose the text of their elements.
  */
 public final class FailureNote extends Throwable {
 
     private static final long serialVersionUID = 1;
 
+    private static final Supplier<Text> NO_TEXT = () -> Text.NONE;
+
     private String text;
+
+    /** The text without the element; null in a note that an older version has serialized. */
+    private @Nullable String anonymousText;
 
     /** Whether the text says where the run was called. */
     private boolean placed;
 
-    private FailureNote(String text) {
+    /** The call that the note belongs to; null after deserialization, because such a copy belongs to whoever received it. */
+    private transient @Nullable ContextLineage call;
+
+    /** The text of a note, with and without the text of its element. */
+    public record Text(String full, String anonymous) {
+
+        /** Stands for no note. */
+        public static final Text NONE = new Text("", "");
+
+        /** Returns {@code subject (element) failed}. */
+        public static Text failed(String subject, String element) {
+            return new Text(subject + ElementText.inParentheses(element) + " failed", subject + " failed");
+        }
+    }
+
+    private FailureNote(String text, String anonymousText, ContextLineage call) {
         this.text = text;
+        this.anonymousText = anonymousText;
+        this.call = call;
+    }
+
+    /** Adopts or anonymizes the notes in an exception that the call with this context is about to pass on. Never throws. */
+    public static void adopt(Throwable thrown, @Nullable ContextNode call) {
+        addTo(thrown, call, NO_TEXT);
     }
 
     /**
-     * Suppresses a note in {@code thrown}, unless that has the same one already or is full. Never throws: without memory for a note, there is
-     * none.
+     * Suppresses a note in {@code thrown}, unless that has the same one already or is full. Never throws: without memory for a note, there
+     * is none.
      *
-     * @param text returns the note; empty for none
+     * @param call the context of the call that the failed task belongs to; null for a call that is unrelated to all others
      */
-    public static void addTo(Throwable thrown, Supplier<String> text) {
+    public static void addTo(Throwable thrown, @Nullable ContextNode call, Supplier<Text> text) {
         try {
-            if (!hasRoom(thrown)) {
-                return; // an instance that is thrown again and again
+            Text wanted = hasRoom(thrown) ? text.get() : Text.NONE; // runs user code, so it must not hold the lock
+            if (wanted == Text.NONE && thrown.getSuppressed().length == 0) {
+                return;
             }
-            String note = text.get(); // calls user code, so it must not hold the lock
+            ContextLineage lineage = call == null ? new ContextLineage(null) : call.lineage();
+            boolean isShared;
             synchronized (thrown) {
-                if (!note.isEmpty() && hasRoom(thrown) && notes(thrown).noneMatch(known -> known.text.equals(note))) {
-                    thrown.addSuppressed(new FailureNote(note));
+                isShared = !tryAdoptAll(thrown, lineage);
+                String note = isShared ? wanted.anonymous : wanted.full;
+                if (!note.isEmpty() && hasRoom(thrown) && notes(thrown).noneMatch(known -> known.hasText(note))) {
+                    thrown.addSuppressed(new FailureNote(note, wanted.anonymous, lineage));
                 }
             }
-        } catch (Throwable t) {
+            if (isShared) {
+                Failures.reachable(thrown, null).forEach(FailureNote::anonymizeAll); // the later failures of other calls have notes too
+            }
+        } catch (Throwable _) {
             // the text of an element may throw, too
         }
     }
@@ -50,18 +88,42 @@ public final class FailureNote extends Throwable {
      * Says where the run was called that throws {@code thrown}: in the note about its task if there is one, or else in a new one.
      *
      * @param run the name of the run, with which notes about its tasks begin
+     * @param place which method was called
      */
-    public static void addPlace(Throwable thrown, String run, String call, StackTraceElement[] stack) {
+    public static void addPlace(Throwable thrown, ContextNode call, String run, String place, StackTraceElement[] stack) {
+        ContextLineage lineage = call.lineage();
         synchronized (thrown) {
-            FailureNote ofTask = notes(thrown).filter(note -> note.isOpen(run)).reduce((_, last) -> last).orElse(null);
-            FailureNote note = ofTask == null ? new FailureNote(run + ": " + call) : ofTask;
+            FailureNote note = notes(thrown).filter(known -> known.isOpen(run, lineage)).reduce((_, last) -> last).orElse(null);
+            if (note != null) {
+                note.text += "; " + place;
+                note.anonymousText = note.anonymousText == null ? null : note.anonymousText + "; " + place;
+            } else if (hasRoom(thrown)) {
+                note = new FailureNote(run + ": " + place, run + ": " + place, lineage);
+                thrown.addSuppressed(note);
+            } else {
+                return;
+            }
             note.placed = true;
             note.setStackTrace(stack);
-            if (ofTask != null) {
-                note.text += "; " + call;
-            } else if (hasRoom(thrown)) {
-                thrown.addSuppressed(note);
+        }
+    }
+
+    /** Adopts the notes of {@code call} and of the calls nested in it; returns false if there are others. */
+    private static boolean tryAdoptAll(Throwable thrown, ContextLineage call) {
+        boolean all = true;
+        for (FailureNote note : notes(thrown).toList()) {
+            if (note.call == null || note.call.isWithin(call)) {
+                note.call = call; // keeps the next search short, however deeply calls are nested
+            } else {
+                all = false;
             }
+        }
+        return all;
+    }
+
+    private static void anonymizeAll(Throwable thrown) {
+        synchronized (thrown) {
+            notes(thrown).forEach(note -> note.text = Objects.requireNonNullElse(note.anonymousText, note.text));
         }
     }
 
@@ -69,8 +131,12 @@ public final class FailureNote extends Throwable {
         return thrown.getSuppressed().length < Failures.MAX_SUPPRESSED;
     }
 
-    private boolean isOpen(String run) {
-        return !placed && text.startsWith(run + ": ");
+    private boolean hasText(String other) {
+        return other.equals(text) || other.equals(anonymousText);
+    }
+
+    private boolean isOpen(String run, ContextLineage owner) {
+        return !placed && call == owner && text.startsWith(run + ": ");
     }
 
     private static Stream<FailureNote> notes(Throwable thrown) {
@@ -82,7 +148,7 @@ public final class FailureNote extends Throwable {
         return text;
     }
 
-    /** The stack of a task's thread is that of its failure. */
+    /** Records nothing, because the failure already has the stack trace of the task's thread. */
     @Override
     public synchronized Throwable fillInStackTrace() {
         return this;

@@ -1,6 +1,5 @@
 package dev.braid.internal.context;
 
-import dev.braid.DeadlineExceededException;
 import dev.braid.internal.host.BraidLog;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -8,9 +7,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CancellationException;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the failures of one run after its first, and suppresses them in the exception that the run throws. */
@@ -19,28 +17,35 @@ public final class Failures {
     /** How many exceptions may be suppressed in one, including those that it already had. */
     public static final int MAX_SUPPRESSED = 16;
 
-    private static final int MAX_VISITED = 10_000;
+    static final int MAX_VISITED = 10_000;
 
-    private static final Pattern CANCEL = Pattern.compile("interrupt|cancel", Pattern.CASE_INSENSITIVE);
+    /** Replaced under the lock by each addition; null before. Most runs have no failures, and should neither allocate nor lock for them. */
+    private volatile @Nullable List<Throwable> laterFailures;
 
-    // Guarded by this.
-    private final List<Throwable> laterFailures = new ArrayList<>();
-
-    /** Adds a failure; returns false if there are {@value #MAX_SUPPRESSED} already, or there is no memory for it. */
+    /** Adds a failure unless it is here already; returns false if there is no room, because there are {@value #MAX_SUPPRESSED}. */
     public synchronized boolean add(Throwable failure) {
-        try {
-            return laterFailures.size() < MAX_SUPPRESSED && laterFailures.add(failure);
-        } catch (OutOfMemoryError full) {
-            return false; // the first failure is thrown, which is enough
+        if (all().size() == MAX_SUPPRESSED) {
+            return false;
         }
+        if (!has(failure)) {
+            List<Throwable> more = new ArrayList<>(all());
+            more.add(failure);
+            laterFailures = List.copyOf(more);
+        }
+        return true;
     }
 
-    public synchronized boolean has(Throwable failure) {
-        return laterFailures.stream().anyMatch(known -> known == failure);
+    public boolean has(Throwable failure) {
+        for (Throwable known : all()) {
+            if (known == failure) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    public synchronized List<Throwable> all() {
-        return List.copyOf(laterFailures);
+    public List<Throwable> all() {
+        return Objects.requireNonNullElse(laterFailures, List.of());
     }
 
     /**
@@ -99,23 +104,11 @@ public final class Failures {
         }
     }
 
-    /** Returns whether {@code thrown} is an interrupt and nothing else: what nearly every cancelled task throws. */
-    public static boolean isPlainInterrupt(Throwable thrown) {
-        return thrown.getClass() == InterruptedException.class && thrown.getCause() == null && thrown.getSuppressed().length == 0;
-    }
-
-    /** Returns whether {@code thrown}, one of its causes or a suppressed exception names an interrupt or a cancel. */
-    public static boolean namesCancel(Throwable thrown) {
-        return reachable(thrown, null).stream().anyMatch(found -> found instanceof CancellationException
-                || found instanceof DeadlineExceededException
-                || CANCEL.matcher(found.getClass().getSimpleName() + " " + SafeText.message(found)).find());
-    }
-
     /**
      * Returns {@code from} and all exceptions that are found by following causes and suppressed ones, but not those beyond {@code except}.
      * Stops after {@value #MAX_VISITED}: a {@code getCause()} that creates a new exception at each call never ends.
      */
-    private static Set<Throwable> reachable(Throwable from, @Nullable Throwable except) {
+    static Set<Throwable> reachable(Throwable from, @Nullable Throwable except) {
         Set<Throwable> visited = Collections.newSetFromMap(new IdentityHashMap<>());
         List<Throwable> open = new ArrayList<>(List.of(from));
         while (!open.isEmpty() && visited.size() <= MAX_VISITED) {

@@ -11,11 +11,6 @@ public abstract class HoldingContext extends ContextNode {
     public abstract void release();
 
     @Override
-    public final boolean isEnded() {
-        return isCompleted() || super.isEnded();
-    }
-
-    @Override
     public final HoldingContext holder() {
         return this;
     }

@@ -1,8 +1,10 @@
 package dev.braid.internal.crew;
 
 import dev.braid.internal.host.Host;
+import dev.braid.internal.host.TimeSlice;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The threads of a crew that pause between two tasks, to yield their carrier to other threads or to leave short tasks to the rest of the
@@ -13,15 +15,15 @@ final class AbsentWorkers {
     private static final long PAUSE_NANOS = 200_000;
 
     private final Crew crew;
-    private final Roster roster;
-    private final ContentionBackoff contention = new ContentionBackoff();
+
+    /** Created by the first thread that needs it, because small calls never do. Two threads may race, and one object is then dropped. */
+    private volatile @Nullable ContentionBackoff backoff;
 
     /** Their number. They will return, so a spare that got the carrier of one of them is not needed. */
     private final AtomicInteger count = new AtomicInteger();
 
-    AbsentWorkers(Crew crew, Roster roster) {
+    AbsentWorkers(Crew crew) {
         this.crew = crew;
-        this.roster = roster;
     }
 
     int count() {
@@ -29,16 +31,16 @@ final class AbsentWorkers {
     }
 
     /** Yields the carrier of the calling thread to other threads, unless no task is left for this thread. */
-    void yieldCarrier(TaskPace pace) {
+    void yieldCarrier(TimeSlice slice) {
         Host host = crew.host();
         if (leave()) {
             host.yieldCarrier();
         }
         count.getAndDecrement();
-        pace.recordReturn(host.workNanos());
+        slice.restartAt(host.workNanos());
     }
 
-    /** Waits until other threads have made tasks claimable, or some hundred microseconds have passed. */
+    /** Waits until other threads have made tasks claimable, or a few hundred microseconds have passed. */
     void pause() {
         count.getAndIncrement();
         crew.host().giveWay(PAUSE_NANOS);
@@ -47,6 +49,13 @@ final class AbsentWorkers {
 
     /** Leaves short tasks to the other threads for a while, if that is faster; returns false if it is not. */
     boolean backOff(long now) {
+        if (count.get() + 1 >= crew.activeThreads()) {
+            return false; // no other thread would run them
+        }
+        ContentionBackoff contention = backoff;
+        if (contention == null) {
+            backoff = contention = new ContentionBackoff();
+        }
         long pause = contention.pauseNanos(now, crew.source());
         if (pause == 0) {
             return false;
@@ -71,7 +80,7 @@ final class AbsentWorkers {
      */
     void wakeAll() {
         if (count.get() > 0) {
-            for (Worker worker = roster.newest(); worker != null; worker = worker.nextInRoster) {
+            for (Worker worker = crew.roster().newest(); worker != null; worker = worker.next()) {
                 LockSupport.unpark(worker.thread());
             }
         }

@@ -1,6 +1,8 @@
 package dev.braid.internal.crew;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.host.ContextClassLoader;
+import dev.braid.internal.host.FullHeap;
 import dev.braid.internal.host.Timer;
 import org.jspecify.annotations.Nullable;
 
@@ -8,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  * Follows cancelled tasks until they have ended. It interrupts a task again that keeps running after it has taken its interrupt, and
  * reports each task once that outlasts the grace period.
  *
- * <p><b>Clean-up time.</b> A task mostly takes its interrupt in order to clean up, and the next interrupt would cut that short. So the
- * enforcer checks, at growing intervals, until the task has taken the interrupt, and leaves it alone for the clean-up time from then on.
- * That time starts anew when the task leaves a shield, or a nested run that it had to wait for. Counting from the cancel is not enough: a
- * task may be busy for long before it notices.
+ * <p><b>Cleanup time.</b> A task mostly takes its interrupt in order to clean up, and the next interrupt would cut that short. So the
+ * enforcer checks, at growing intervals, until the task has taken the interrupt, and leaves it alone for the cleanup time from then on.
+ * That time starts anew when the task leaves a shield, or a nested run that it had to wait for. Counting from the cancellation is not
+ * enough: a task may be busy for long before it notices.
  */
-final class CancellationEnforcer {
+final class CancellationEnforcer implements Runnable {
 
     private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
 
@@ -21,9 +23,13 @@ final class CancellationEnforcer {
     private final CrewSettings settings;
     private final Joiners joiners;
 
-    // All below is guarded by this.
+    @GuardedBy("this")
     private @Nullable Timer next;
+
+    @GuardedBy("this")
     private long dueAt;
+
+    @GuardedBy("this")
     private boolean stopped;
 
     /** Whether there was no memory for the next timer: then the thread that joins the crew checks in its place. Read without the lock. */
@@ -55,11 +61,13 @@ final class CancellationEnforcer {
     /** Called by the thread that joins the crew, at intervals, while there is no timer. */
     synchronized void checkInPlaceOfTimer() {
         if (lacksTimer) {
-            check();
+            run();
         }
     }
 
-    private synchronized void check() {
+    /** Checks all workers. Called by the timer. */
+    @Override
+    public synchronized void run() {
         next = null;
         lacksTimer = false;
         if (stopped) {
@@ -67,8 +75,12 @@ final class CancellationEnforcer {
         }
         long now = settings.host().nanoTime();
         long wait = Long.MAX_VALUE;
-        for (Worker worker = crew.newestWorker(); worker != null; worker = worker.nextInRoster) {
-            wait = Math.min(wait, follow(worker, now));
+        for (Worker worker = crew.roster().newest(); worker != null; worker = worker.next()) {
+            try {
+                wait = Math.min(wait, follow(worker, now));
+            } catch (OutOfMemoryError full) {
+                wait = Math.min(wait, CancelledTask.FIRST_PAUSE_NANOS); // the record or the report has to wait for the next check
+            }
         }
         if (wait != Long.MAX_VALUE) {
             scheduleCheck(now + wait);
@@ -77,12 +89,7 @@ final class CancellationEnforcer {
 
     /** Interrupts or reports the task of one worker if that is due; returns the time until the next check. */
     private long follow(Worker worker, long now) {
-        long epoch = worker.epoch();
-        CancelledTask cancelledTask = worker.cancelledTask(epoch);
-        if (cancelledTask == null && worker.isRunningCancelled(epoch)) { // the canceller had no memory for the record
-            worker.cancelledTask = CancelledTask.begin(epoch, now);
-            return CancelledTask.FIRST_PAUSE_NANOS;
-        }
+        CancelledTask cancelledTask = worker.recordIfCancelled();
         if (cancelledTask == null) {
             return Long.MAX_VALUE;
         }
@@ -98,31 +105,22 @@ final class CancellationEnforcer {
             if (graceLeft > 0) {
                 wait = Math.min(wait, graceLeft);
             } else {
-                cancelledTask.reported = report(worker, cancelledTask);
-                wait = cancelledTask.reported ? wait : Math.min(wait, CancelledTask.FIRST_PAUSE_NANOS);
+                settings.host().execute(() -> reportStuck(worker, cancelledTask));
+                cancelledTask.reported = true;
             }
         }
         return wait;
     }
 
-    /** Returns false if there is no memory for the report now. */
-    private boolean report(Worker worker, CancelledTask cancelledTask) {
-        try {
-            settings.host().execute(() -> reportStuck(worker, cancelledTask));
-            return true;
-        } catch (OutOfMemoryError full) {
-            return false;
-        }
-    }
-
     private void reportStuck(Worker worker, CancelledTask cancelledTask) {
         Thread thread = worker.thread();
-        if (thread != null) {
-            ContextClassLoader.run(thread.getContextClassLoader(), () -> crew.reportStuck(worker, cancelledTask));
+        if (thread != null && worker.isRunningCancelled(cancelledTask.epoch)) {
+            long late = settings.host().nanoTime() - cancelledTask.cancelledAt;
+            ContextClassLoader.run(thread.getContextClassLoader(), () -> crew.work().onStuck(worker, cancelledTask.epoch, thread, late));
         }
     }
 
-    /** Interrupts a task whose clean-up time is over; returns the time until the next check. */
+    /** Interrupts a task whose cleanup time is over; returns the time until the next check. */
     private long interruptIfDue(Worker worker, CancelledTask cancelledTask) {
         if (!worker.hasTakenInterrupt(cancelledTask.epoch)) {
             cancelledTask.cleaning = false;
@@ -147,10 +145,8 @@ final class CancellationEnforcer {
             next.cancel();
         }
         dueAt = due;
-        next = null;
-        try {
-            next = settings.host().schedule(Math.max(0, due - settings.host().nanoTime()), this::check);
-        } catch (OutOfMemoryError full) {
+        next = FullHeap.trySchedule(settings.host(), Math.max(0, due - settings.host().nanoTime()), this);
+        if (next == null) {
             lacksTimer = true;
             joiners.wake();
         }

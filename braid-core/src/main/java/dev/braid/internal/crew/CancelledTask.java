@@ -1,8 +1,6 @@
 package dev.braid.internal.crew;
 
-import org.jspecify.annotations.Nullable;
-
-/** Records one cancelled task for {@link CancellationEnforcer}. Created by the canceller; from then on, only the enforcer uses it. */
+/** What the {@link CancellationEnforcer} remembers of one cancelled task. */
 final class CancelledTask {
 
     static final long FIRST_PAUSE_NANOS = 10_000_000;
@@ -13,19 +11,10 @@ final class CancelledTask {
     long checkAt;
     boolean reported;
 
-    /** Whether the task's clean-up time is running; set by the enforcer, cleared by the task's thread when the time starts anew. */
+    /** Whether the task's cleanup time is running; set by the enforcer, cleared by the task's thread when the time starts anew. */
     volatile boolean cleaning;
 
-    /** Returns null if there is no memory for the record. */
-    static @Nullable CancelledTask begin(long epoch, long cancelledAt) {
-        try {
-            return new CancelledTask(epoch, cancelledAt);
-        } catch (OutOfMemoryError full) {
-            return null;
-        }
-    }
-
-    private CancelledTask(long epoch, long cancelledAt) {
+    CancelledTask(long epoch, long cancelledAt) {
         this.epoch = epoch;
         this.cancelledAt = cancelledAt;
         this.checkAt = cancelledAt + FIRST_PAUSE_NANOS;

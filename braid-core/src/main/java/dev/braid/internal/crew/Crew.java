@@ -3,7 +3,6 @@ package dev.braid.internal.crew;
 import dev.braid.internal.host.Host;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,27 +15,21 @@ import org.jspecify.annotations.Nullable;
  * for a second task. It falls back to one as soon as a thread does. So a million trivial tasks need a handful of threads, and 100,000
  * sleeping ones get 100,000.
  *
- * <p><b>Batches.</b> A thread whose tasks are short claims several at once ({@link Worker}). All claimed tasks count towards the limit,
- * begun or not, so for each waiting one there could be a thread. Where the limit leaves no room for a claim, tasks that other threads have
- * claimed and not begun are taken first. So tasks that wait for one another end whenever they would if each had been claimed by itself, in
- * order.
+ * <p><b>Batches.</b> A thread whose tasks are short claims several at once; the {@link Claimer} decides how many.
  *
  * <p><b>The state</b> is one {@code long}: the number of active threads (from their arrival until they leave), the number of spares, and
- * whether the crew is closed. It closes, for good, when nothing can be claimed any more and no thread is active. A spare that gets its
+ * whether the crew is closed. It closes, for good, when nothing can be claimed anymore and no thread is active. A spare that gets its
  * carrier later finds the crew closed and ends; nothing waits for it.
  *
  * <p><b>Code that makes tasks claimable calls {@link #ensureWorkers()}</b>: a thread that leaves a source, a reader that makes room in a
  * window. A thread whose claim returned {@link Claim#NOT_NOW} leaves and checks again after it has left, so one of the two always sees the
  * other.
  */
-public final class Crew implements CrewControl, Host.TaskThread, UninterruptibleWait.Wait {
+public final class Crew implements CrewControl, Host.TaskThread, UninterruptibleWait.Awaitable {
 
     private static final int MAX_SPARES = 64;
 
-    /** How often a thread with short tasks pauses for the next ones before it leaves: that takes less than to start another thread. */
-    private static final int MAX_PAUSES = 4;
-
-    /** Some microseconds. */
+    /** A few microseconds. */
     private static final int SHORT_RUN_SPINS = 200;
 
     private static final long ONE_ACTIVE = 1;
@@ -44,14 +37,12 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     private static final long CLOSED = Long.MIN_VALUE;
     private static final VarHandle STATE;
     private static final VarHandle LENT;
-    private static final VarHandle RESERVED;
 
     static {
         try {
             var lookup = MethodHandles.lookup();
             STATE = lookup.findVarHandle(Crew.class, "state", long.class);
             LENT = lookup.findVarHandle(Crew.class, "lentSlots", int.class);
-            RESERVED = lookup.findVarHandle(Crew.class, "reserved", int.class);
         } catch (ReflectiveOperationException e) {
             throw new ExceptionInInitializerError(e);
         }
@@ -60,15 +51,14 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     private final Source source;
     private final Work work;
     private final CrewSettings settings;
+    private final Roster roster;
     private final CancellationEnforcer enforcer;
     private final @Nullable ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
 
     /** The packed state: closed, spares, active threads. Moved by CAS by any thread. */
     private volatile long state;
 
-    private final Roster roster = new Roster();
-
-    /** By how many threads the limit is exceeded, in place of threads that are held up by something other than a task. */
+    /** By how many threads the limit is exceeded, to replace threads that something other than a task blocks. Changed atomically. */
     private volatile int lentSlots;
 
     /**
@@ -76,9 +66,6 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
      * spares to start.
      */
     private int newWorkerStreak;
-
-    /** A lower bound for the number of tasks that are claimed in batches and not begun; 0 if there are none. */
-    private volatile int reserved;
 
     /** Whether the crew was cancelled; written by cancellers before they close the source. */
     private volatile boolean cancelled;
@@ -88,20 +75,18 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
      */
     private volatile boolean enforcing;
 
-    /** Allows threads to claim more tasks than may run at once; null if they may not. */
-    private final @Nullable StallWatchdog stallWatchdog;
-
+    private final Claimer claimer;
     private final AbsentWorkers absentWorkers;
-    private final Joiners joiners = new Joiners();
 
     /** Creates a crew that has not started. Its threads get the class loader of the calling thread. */
-    public Crew(Source source, Work work, CrewSettings settings) {
+    public Crew(Source source, Work work, CrewSettings settings, Roster roster) {
+        this.roster = roster;
         this.source = source;
         this.work = work;
         this.settings = settings;
-        this.stallWatchdog = settings.computing() && settings.batches() ? new StallWatchdog(this) : null;
-        this.absentWorkers = new AbsentWorkers(this, roster);
-        this.enforcer = new CancellationEnforcer(this, settings, joiners);
+        this.claimer = settings.computing() && settings.batches() ? new OptimisticClaimer(this) : new StrictClaimer(this);
+        this.absentWorkers = new AbsentWorkers(this);
+        this.enforcer = new CancellationEnforcer(this, settings, roster.joiners);
     }
 
     /** Starts work. Does not block; without any tasks the crew is closed when this returns. */
@@ -135,7 +120,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
                 source.close(); // the canceller may have run out of stack before this
                 closeIfDone();
             }
-            joiners.await(this, enforcer);
+            roster.joiners.await(this, enforcer);
         }
         if (enforcing) {
             enforcer.stop(); // the thread that closed the crew may not have done this yet
@@ -151,17 +136,32 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         return state < 0;
     }
 
-    /** Returns the threads that wait for the crew to close, or have waited, for reports. */
-    public List<Thread> joining() {
-        return joiners.threads();
-    }
-
     Source source() {
         return source;
     }
 
     Work work() {
         return work;
+    }
+
+    CrewSettings settings() {
+        return settings;
+    }
+
+    Roster roster() {
+        return roster;
+    }
+
+    Claimer claimer() {
+        return claimer;
+    }
+
+    AbsentWorkers absentWorkers() {
+        return absentWorkers;
+    }
+
+    @Nullable ClassLoader classLoader() {
+        return classLoader;
     }
 
     @Override
@@ -176,7 +176,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         settings.host().mayYield(); // before any worker is cancelled
         long now = settings.host().nanoTime();
         boolean any = false;
-        for (Worker worker = roster.newest(); worker != null; worker = worker.nextInRoster) {
+        for (Worker worker = roster.newest(); worker != null; worker = worker.next()) {
             any |= worker.cancel(worker.epoch(), settings.interrupts(), now);
         }
         absentWorkers.wakeAll();
@@ -202,29 +202,11 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
             return;
         }
         enforcing = true;
-        settings.host().mayYield(); // between the cancel of workers and that of nested runs
+        settings.host().mayYield(); // between cancelling the workers and cancelling nested runs
         enforcer.begin(settings.host().nanoTime());
         if (isClosed()) {
             enforcer.stop(); // the crew may have closed in between without seeing the flag
         }
-    }
-
-    /** Restarts the clean-up time of the task that {@code worker} runs, if the task was cancelled. Called by the worker's own thread. */
-    public static void beginCleanUp(Worker worker) {
-        CancelledTask cancelledTask = worker.cancelledTask(worker.epoch());
-        if (cancelledTask != null) {
-            cancelledTask.cleaning = false;
-        }
-    }
-
-    /** Returns the newest worker; the others follow by {@link #next}. */
-    public @Nullable Worker newestWorker() {
-        return roster.newest();
-    }
-
-    /** Returns the worker after {@code worker}, or null. */
-    public static @Nullable Worker next(Worker worker) {
-        return worker.nextInRoster;
     }
 
     @Override
@@ -242,7 +224,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
             if (spares >= wantedSpares() || now < 0 || active(now) + spares >= limit()) {
                 return;
             }
-            if (spares >= source.available() && spares >= reserved) {
+            if (spares >= source.available() && spares >= claimer.reserved()) {
                 return;
             }
             if (STATE.compareAndSet(this, now, now + ONE_SPARE) && !startThread() && !lacksWorkerToDrain()) {
@@ -302,13 +284,8 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         try {
             if (!isFinished()) {
                 Worker worker = reuse();
-                worker.attach(Thread.currentThread(), classLoader);
                 try {
-                    if (settings.computing()) {
-                        worker.compute(this);
-                    } else {
-                        work.bind(worker);
-                    }
+                    new WorkerLoop(this, worker).start();
                 } finally {
                     worker.detach();
                     if (!isFinished()) {
@@ -323,7 +300,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         }
     }
 
-    /** Waits some microseconds without a timer, then a little longer, for a short run to end. */
+    /** Waits a few microseconds without a timer, then a little longer, for a short run to end. */
     private void awaitShortRun() {
         for (int spins = 0; spins < SHORT_RUN_SPINS && !isClosed(); spins++) {
             Thread.onSpinWait();
@@ -342,25 +319,21 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     /** A thread has claimed another task. */
     void onNextTaskClaimed() {
         if (newWorkerStreak != 0) {
-            newWorkerStreak = 0; // only if it changes: all threads read the fields beside it
+            newWorkerStreak = 0; // only if it changes: all threads read the neighboring fields
         }
         settings.host().mayYield(); // as above
     }
 
-    CrewSettings settings() {
-        return settings;
-    }
-
     /** Returns whether all tasks have begun: none can be claimed from the source or from another worker. */
     boolean isFinished() {
-        return reserved == 0 && source.exhausted();
+        return claimer.reserved() == 0 && source.exhausted();
     }
 
     /**
      * Returns whether a claim would fail now: a thread that would make it leaves instead, because others may be waiting for it to leave.
      */
     boolean hasNoTaskNow() {
-        return cancelled || (reserved == 0 && source.available() == 0);
+        return cancelled || (claimer.reserved() == 0 && source.available() == 0);
     }
 
     @Override
@@ -376,20 +349,34 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
 
     @Override
     public boolean isAtLimit() {
-        return active(state) >= limit();
+        return freeSlots() <= 0;
+    }
+
+    /** Changes by how many threads the limit is exceeded. */
+    void lendSlots(int more) {
+        LENT.getAndAdd(this, more);
+    }
+
+    /** Returns how manymore threads the limit allows; negative if a lent slot was taken back. */
+    int freeSlots() {
+        return limit() - active(state);
+    }
+
+    int activeThreads() {
+        return active(state);
     }
 
     private int limit() {
         return settings.limit() + lentSlots;
     }
 
-    /** Gives the worker the next task; returns false if there is none for it now. */
-    boolean claim(Worker worker) {
-        if (active(state) > limit()) {
+    /** Assigns up to {@code wanted} tasks to the worker; returns false if there is none for it now. */
+    boolean claim(Worker worker, int wanted) {
+        if (freeSlots() < 0) {
             return false;
         }
         worker.begin();
-        Claim claim = stallWatchdog == null ? claimWithinLimit(worker) : claimAhead(worker, stallWatchdog);
+        Claim claim = claimer.claim(worker, wanted);
         if (claim == Claim.TASK) {
             return true;
         }
@@ -398,151 +385,6 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
             newWorkerStreak = 0;
         }
         return false;
-    }
-
-    private Claim claimWithinLimit(Worker worker) {
-        int granted = reserveBatch(worker);
-        Claim claim = granted == 0 ? Claim.NOT_NOW : work.claim(worker, granted);
-        if (claim != Claim.TASK) {
-            release(granted - 1);
-            if (stealClaimed(worker)) {
-                return Claim.TASK;
-            }
-            claim = granted == 0 ? work.claim(worker, 1) : claim; // other threads have taken all that were claimed and not begun
-        }
-        if (claim == Claim.TASK) {
-            release(granted - worker.claimed());
-        }
-        return claim;
-    }
-
-    /** Claims as many tasks as the worker completes soon, even if not as many may run at once. */
-    private Claim claimAhead(Worker worker, StallWatchdog watch) {
-        if (watch.isLending() && takeOverFirst(worker)) {
-            return Claim.TASK;
-        }
-        for (int pauses = 0; ; pauses++) {
-            int wanted = watch.isLending() ? 1 : worker.batchSize(); // with more, threads beyond the limit would not leave
-            Claim claim = work.claim(worker, wanted);
-            if (claim == Claim.TASK) {
-                if (worker.claimed() > 1) {
-                    reserve(worker.claimed() - 1);
-                    watch.begin();
-                }
-                return claim;
-            }
-            if (stealClaimed(worker)) {
-                return Claim.TASK;
-            }
-            if (claim == Claim.NONE || pauses == MAX_PAUSES || worker.batchSize() == 1) {
-                return claim;
-            }
-            absentWorkers.pause();
-        }
-    }
-
-    /** Takes over the claimed tasks that come first, because their thread waits. */
-    private boolean takeOverFirst(Worker worker) {
-        Worker first = worker;
-        for (Worker next = roster.newest(); next != null; next = next.nextInRoster) {
-            first = next.firstRemaining() < first.firstRemaining() ? next : first;
-        }
-        return worker.takeOver(first);
-    }
-
-    /** The calling thread has pulled a task that it does not begin at once. */
-    void onTasksHeld() {
-        if (stallWatchdog != null) {
-            stallWatchdog.begin();
-        }
-    }
-
-    /** Returns whether threads hold tasks that have not begun. */
-    boolean holdsTasks() {
-        return reserved > 0 || source.hasAside();
-    }
-
-    /** Returns the index of the first task that a thread holds and that has not begun. A snapshot. */
-    long firstHeldTask() {
-        long first = source.hasAside() ? source.claimed() : Long.MAX_VALUE;
-        for (Worker worker = roster.newest(); worker != null; worker = worker.nextInRoster) {
-            first = Math.min(first, worker.firstRemaining());
-        }
-        return first;
-    }
-
-    /** Returns how many threads are active, those that pause between two tasks counted twice: they count as claiming, too. */
-    int threadsAtTasks() {
-        return active(state) + absentWorkers.count();
-    }
-
-    /** Returns by how many threads the limit must be exceeded further, so that one more can run. */
-    int slotsMissing() {
-        return Math.max(0, active(state) + 1 - limit());
-    }
-
-    /** Changes by how many threads the limit is exceeded. */
-    void lendSlots(int more) {
-        LENT.getAndAdd(this, more);
-    }
-
-    /**
-     * Returns how many tasks the thread may claim, and reserves all but one of them; returns 0 if tasks that others have claimed must come
-     * first.
-     */
-    private int reserveBatch(Worker worker) {
-        int wanted = settings.batches() ? worker.batchSize() : 1;
-        int room = limit() - active(state) - reserved;
-        int granted = Math.clamp(room + 1, 1, wanted); // may take all the room: the next thread steals half of it
-        reserve(granted - 1);
-        if (active(state) + reserved <= limit()) {
-            return granted;
-        }
-        release(granted - 1);
-        return reserved > 0 ? 0 : 1;
-    }
-
-    /**
-     * Takes tasks that another worker has claimed and not begun, if there are any. A worker that has reserved and published nothing yet is
-     * about to claim: this waits for it, because a task claimed meanwhile could be one too many for the limit.
-     */
-    private boolean stealClaimed(Worker thief) {
-        for (int spins = 0; reserved > 0; spins++) {
-            for (Worker victim = roster.newest(); victim != null; victim = victim.nextInRoster) {
-                if (thief.stealFrom(victim)) {
-                    return true;
-                }
-            }
-            Spin.once(spins);
-        }
-        return false;
-    }
-
-    /** Returns a lower bound for the number of tasks that are claimed in batches and not begun. */
-    int reserved() {
-        return reserved;
-    }
-
-    void reserve(int tasks) {
-        if (tasks > 0) {
-            RESERVED.getAndAdd(this, tasks);
-        }
-    }
-
-    void release(int tasks) {
-        if (tasks > 0) {
-            RESERVED.getAndAdd(this, -tasks);
-        }
-    }
-
-    /** Yields the carrier of the calling thread to other threads, unless no task is left for this thread. */
-    void yieldCarrier(TaskPace pace) {
-        absentWorkers.yieldCarrier(pace);
-    }
-
-    /** Leaves short tasks to the other threads for a while, if that is faster; returns false if it is not. */
-    boolean backOff(long now) {
-        return absentWorkers.count() + 1 < active(state) && absentWorkers.backOff(now);
     }
 
     private boolean activate() {
@@ -559,7 +401,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
             return known;
         }
         Worker worker = work.newWorker();
-        worker.crew = this;
+        worker.claimer = claimer;
         return roster.add(worker);
     }
 
@@ -601,18 +443,9 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         if (enforcing) {
             enforcer.stop();
         }
-        if (stallWatchdog != null) {
-            stallWatchdog.stop();
-        }
+        claimer.stop();
         work.onClosed();
-        joiners.wake();
-    }
-
-    void reportStuck(Worker worker, CancelledTask cancelledTask) {
-        Thread thread = worker.thread();
-        if (thread != null && worker.isRunningCancelled(cancelledTask.epoch)) {
-            work.onStuck(worker, cancelledTask.epoch, thread, settings.host().nanoTime() - cancelledTask.cancelledAt);
-        }
+        roster.joiners.wake();
     }
 
     private static int active(long state) {

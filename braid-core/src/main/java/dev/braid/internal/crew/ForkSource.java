@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Once the source is closed and quiet, the owner ends it by one CAS on the count: each task counted before was announced, and a later one
  * is neither counted nor announced.
  */
-public final class ForkSource implements Source, UninterruptibleWait.Wait {
+public final class ForkSource implements Source, TaskEndListener, UninterruptibleWait.Awaitable {
 
     private static final int SPINS = 1 << 7;
 
@@ -210,16 +210,6 @@ public final class ForkSource implements Source, UninterruptibleWait.Wait {
     private void drop(Object task) {
         dropped.accept(task);
         countEnded();
-    }
-
-    @Override
-    public boolean keepUnstarted() {
-        return false;
-    }
-
-    @Override
-    public boolean tracksEnds() {
-        return true;
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An iterator that blocks is interrupted and joined like a task. One that cannot be interrupted, such as standard input, should be read
  * by a daemon thread of its own.
  */
-public final class IteratorSource implements Source {
+public final class IteratorSource implements ElementSource {
 
     private static final int SPINS = 1 << 7;
 
@@ -50,8 +51,7 @@ public final class IteratorSource implements Source {
     /** Returns whether the next tasks may be pulled as a group; null if none ever are. */
     private final @Nullable BooleanSupplier inGroups;
 
-    /** Written before the first claim. */
-    private boolean consumes;
+    private final boolean consumes;
 
     /** The room for results, or null; written before the first claim. */
     private @Nullable ClaimBound room;
@@ -126,41 +126,20 @@ public final class IteratorSource implements Source {
     }
 
     @Override
-    public boolean keepUnstarted() {
-        consumes = false;
-        return true;
-    }
-
-    @Override
-    public void drainTo(TaskConsumer rest) {
+    public void drainTo(ObjLongConsumer<Object> rest) {
         TaskGroup known = group;
         long end = pulled();
         for (long index = claimed; known != null && index < end; index++) {
-            rest.accept(index, Objects.requireNonNull(known.get(index)));
+            rest.accept(Objects.requireNonNull(known.get(index)), index);
         }
         if (late != null) {
-            rest.accept(end, late);
+            rest.accept(late, end);
         }
     }
 
     @Override
-    public boolean givesSeveral() {
+    public boolean claimsBatches() {
         return inGroups != null;
-    }
-
-    @Override
-    public @Nullable Object task(Worker worker, long index) {
-        Object task = worker.task();
-        return task instanceof TaskGroup from ? from.get(index) : task;
-    }
-
-    @Override
-    public void forget(Worker worker, long index) {
-        if (worker.task() instanceof TaskGroup from) {
-            from.forget(index);
-        } else {
-            worker.forgetTask();
-        }
     }
 
     @Override
@@ -228,7 +207,7 @@ public final class IteratorSource implements Source {
             return Claim.NONE;
         }
         if (maxTasks > 1 && inGroups != null && inGroups.getAsBoolean()) {
-            pullGroup(task, maxTasks, inGroups, worker.crew());
+            pullGroup(task, maxTasks, inGroups, worker.claimer());
             return claimPulled(worker, maxTasks) ? Claim.TASK : exhausted() ? Claim.NONE : Claim.NOT_NOW;
         }
         long index = claimed;
@@ -238,14 +217,14 @@ public final class IteratorSource implements Source {
     }
 
     /** Pulls a group that begins with {@code first}. */
-    private void pullGroup(Object first, int size, BooleanSupplier continues, Crew crew) throws Throwable {
-        Host host = crew.host();
+    private void pullGroup(Object first, int size, BooleanSupplier continues, Claimer claimer) throws Throwable {
+        Host host = claimer.host();
         long start = host.workNanos();
         var pulling = new TaskGroup(claimed, size);
         pulling.add(first);
         group = pulling;
         while (!pulling.isFull() && continues.getAsBoolean()) {
-            crew.onTasksHeld(); // each time, because other threads may have taken all tasks so far
+            claimer.onTasksHeld(); // each time, because other threads may have taken all tasks so far
             if (pulling.size() % TASKS_PER_READING == 0 && host.workNanos() - start > GROUP_NANOS) {
                 return;
             }
@@ -287,8 +266,7 @@ public final class IteratorSource implements Source {
     }
 
     /** Returns whether tasks of a group are not claimed yet. */
-    @Override
-    public boolean hasAside() {
+    public boolean hasUnclaimedTasks() {
         return !closed && pulled() > claimed;
     }
 
@@ -303,7 +281,7 @@ public final class IteratorSource implements Source {
 
     @Override
     public boolean exhausted() {
-        return closed || (ended && !hasAside());
+        return closed || (ended && !hasUnclaimedTasks());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.braid.internal.crew;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.host.IntrusiveList;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -7,16 +8,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how many tasks with equal keys run at once. Takes tasks from another source; a task whose key has no free slot is <em>set
- * aside</em>, and later tasks pass it as long as more may be set aside.
+ * Limits how many tasks with equal keys run at once. Takes tasks from another source; a task whose key has no free slot is
+ * <em>deferred</em>, and later tasks pass it as long as more may be deferred.
  *
  * <p><b>Looking ahead.</b> One thread at a time claims from the other source, and no other queues for that, as in {@link IteratorSource}.
- * So the other source, the key function and the keys, which are users' code and may block, are called without a lock, in the order of the
- * tasks. The thread counts the task that it is about to claim among those set aside, so the source is never {@link #exhausted()} in
- * between.
+ * So the other source, the key function and the keys, which are user code and may block, are called without a lock, in the order of the
+ * tasks. The thread counts the task that it is about to claim as deferred, so the source is never {@link #exhausted()} in between.
  *
  * <p><b>Passing on a slot.</b> When a task ends, its slot goes to the first waiting task with the same key. That task is <em>ready</em>
  * from then on: any thread claims it before anything else, even while another thread blocks looking ahead. So no task overtakes another
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Claims return a {@link KeyedTask}; the thread that runs it reports {@linkplain #onEnded its end}.
  */
-public final class KeyedSource implements Source {
+public final class KeyedSource implements Source, TaskEndListener {
 
     /** A task claimed from the other source, with the slots of its key. */
     public static final class KeyedTask extends IntrusiveList.Node<KeyedTask> {
@@ -62,7 +63,7 @@ public final class KeyedSource implements Source {
             return slots == null ? null : slots.key;
         }
 
-        /** Returns what its key function threw, or null. Such a task is not set aside; it fails with this. */
+        /** Returns what its key function threw, or null. Such a task is not deferred; it fails with this. */
         public @Nullable Throwable failure() {
             return failure;
         }
@@ -73,7 +74,7 @@ public final class KeyedSource implements Source {
 
         private final Object key;
 
-        // Both guarded by the source.
+        // Both are used only while the lock of the source is held.
         private int taken;
         private final IntrusiveList<KeyedTask> waiting = new IntrusiveList<>();
 
@@ -108,39 +109,42 @@ public final class KeyedSource implements Source {
     /** Whether claims fail from now on; written by the closing thread. Never true if the other source {@linkplain #consumes consumes}. */
     private volatile boolean closed;
 
-    // All guarded by this. The volatile ones are also read without the lock.
+    @GuardedBy("this")
     private final IntrusiveList<KeyedTask> ready = new IntrusiveList<>();
-    private final IntrusiveList<KeySlots> full = new IntrusiveList<>(); // those for which tasks wait
-    private final IntrusiveList<KeySlots> idle = new IntrusiveList<>(); // those that no task has, to be forgotten
 
-    /** The tasks that will never run, if they are kept. */
+    /** The keys for which tasks wait. */
+    @GuardedBy("this")
+    private final IntrusiveList<KeySlots> full = new IntrusiveList<>();
+
+    /** The keys that no task has, to be forgotten. */
+    @GuardedBy("this")
+    private final IntrusiveList<KeySlots> idle = new IntrusiveList<>();
+
+    /** The elements that will never run, for {@link #drainTo}. */
+    @GuardedBy("this")
     private final IntrusiveList<KeyedTask> dropped = new IntrusiveList<>();
 
-    /** Written before the first claim. */
-    private boolean keepsDropped;
+    /** How many tasks are deferred: waiting ones, ready ones, and the one that is being claimed. Written under the lock. */
+    private volatile long deferredCount;
 
-    /** How many tasks are set aside: waiting ones, ready ones, and the one that is being claimed. */
-    private volatile long asideCount;
-
-    /** How many tasks are ready. */
+    /** How many tasks are ready. Written under the lock. */
     private volatile int readyCount;
 
-    /** Whether the other source needs to know of the end of each task. */
-    private final boolean tracksEnds;
+    private final TaskEndListener ends;
 
     /**
      * Creates a source over {@code tasks}.
      *
      * @param keyOf returns a task's key; null for a task without a limit
      * @param limit how many tasks with equal keys may run at once
-     * @param window how many tasks may be set aside
+     * @param window how many tasks may be deferred
      */
     public KeyedSource(Source tasks, Function<Object, ? extends @Nullable Object> keyOf, int limit, long window) {
         this.tasks = tasks;
         this.keyOf = keyOf;
         this.limit = limit;
         this.window = window;
-        this.tracksEnds = tasks.tracksEnds();
+        this.ends = TaskEndListener.of(tasks);
     }
 
     @Override
@@ -178,32 +182,32 @@ public final class KeyedSource implements Source {
             return false;
         }
         readyCount--;
-        asideCount--;
+        deferredCount--;
         worker.assign(next.index, next);
         return true;
     }
 
-    /** Claims tasks and sets them aside until one has a slot. Called by the thread that looks ahead. */
+    /** Claims tasks and defers them until one has a slot. Called by the thread that looks ahead. */
     private Claim lookAhead(Worker worker) throws Throwable {
-        while (reserveAside()) {
+        while (reserveDeferred()) {
             Claim claim = Claim.NONE;
             try {
                 claim = tasks.claim(worker, 1);
             } finally {
                 if (claim != Claim.TASK) {
-                    releaseAside();
+                    releaseDeferred();
                 }
             }
             if (claim != Claim.TASK) {
                 return claim == Claim.NONE && !exhausted() ? Claim.NOT_NOW : claim;
             }
             long index = worker.index();
-            Object task = tasks.task(worker);
-            tasks.forget(worker, index);
+            Object task = worker.task();
+            worker.forgetTask(index);
             KeyedTask keyed = resolveKey(index, task);
             if (closed) {
                 keepDropped(keyed); // too late to run
-                reportDropped(keyed.task);
+                ends.onDropped(keyed.task);
                 return Claim.NONE;
             }
             if (admit(keyed)) {
@@ -211,7 +215,7 @@ public final class KeyedSource implements Source {
                 return Claim.TASK;
             }
             if (closed) {
-                dropAside(); // the closing thread may have missed this task
+                dropDeferred(); // the closing thread may have missed this task
                 return Claim.NONE;
             }
             if (assignReadyTask(worker)) {
@@ -222,17 +226,17 @@ public final class KeyedSource implements Source {
     }
 
     private boolean hasRoom() {
-        return asideCount < window;
+        return deferredCount < window;
     }
 
-    private synchronized boolean reserveAside() {
+    private synchronized boolean reserveDeferred() {
         boolean room = hasRoom();
-        asideCount += room ? 1 : 0;
+        deferredCount += room ? 1 : 0;
         return room;
     }
 
-    private synchronized void releaseAside() {
-        asideCount--;
+    private synchronized void releaseDeferred() {
+        deferredCount--;
     }
 
     private KeyedTask resolveKey(long index, Object task) {
@@ -240,8 +244,8 @@ public final class KeyedSource implements Source {
         try {
             return withKey(index, task);
         } catch (OutOfMemoryError full) {
-            reportDropped(task);
-            releaseAside(); // or the task would count as set aside for ever
+            ends.onDropped(task);
+            releaseDeferred(); // or the task would count as deferred forever
             throw full;
         }
     }
@@ -269,7 +273,7 @@ public final class KeyedSource implements Source {
             idle.remove(slots);
             slots.taken++;
         }
-        asideCount--;
+        deferredCount--;
         return true;
     }
 
@@ -279,16 +283,10 @@ public final class KeyedSource implements Source {
     }
 
     @Override
-    public boolean keepUnstarted() {
-        keepsDropped = tasks.keepUnstarted();
-        return keepsDropped;
-    }
-
-    @Override
-    public void drainTo(TaskConsumer rest) {
-        dropAside(); // the thread that closed this may still be at it
+    public void drainTo(ObjLongConsumer<Object> rest) {
+        dropDeferred(); // the thread that closed this may still be at it
         for (KeyedTask keyed = pollDropped(); keyed != null; keyed = pollDropped()) {
-            rest.accept(keyed.index, keyed.task);
+            rest.accept(keyed.task, keyed.index);
         }
         tasks.drainTo(rest);
     }
@@ -298,15 +296,10 @@ public final class KeyedSource implements Source {
     }
 
     @Override
-    public boolean tracksEnds() {
-        return true;
-    }
-
-    @Override
     public boolean onEnded(Object task) {
         KeyedTask keyed = (KeyedTask) task;
         boolean handedOver = handOver(keyed);
-        return (tracksEnds && tasks.onEnded(keyed.task)) || handedOver;
+        return ends.onEnded(keyed.task) || handedOver;
     }
 
     /** Passes the slot of a task that has ended to the first task that waits for it; returns whether there was one. */
@@ -328,6 +321,7 @@ public final class KeyedSource implements Source {
         return false;
     }
 
+    @GuardedBy("this")
     private @Nullable KeyedTask pollWaiting(KeySlots slots) {
         KeyedTask next = slots.waiting.poll();
         if (slots.waiting.isEmpty()) {
@@ -336,14 +330,14 @@ public final class KeyedSource implements Source {
         return next;
     }
 
-    /** Drops the tasks that are set aside: they will never run. Several threads may do this at once. */
-    private void dropAside() {
-        for (KeyedTask keyed = takeAside(); keyed != null; keyed = takeAside()) {
-            reportDropped(keyed.task);
+    /** Drops the tasks that are deferred: they will never run. Several threads may do this at once. */
+    private void dropDeferred() {
+        for (KeyedTask keyed = takeDeferred(); keyed != null; keyed = takeDeferred()) {
+            ends.onDropped(keyed.task);
         }
     }
 
-    private synchronized @Nullable KeyedTask takeAside() {
+    private synchronized @Nullable KeyedTask takeDeferred() {
         KeyedTask next = ready.poll();
         KeySlots slots = full.first();
         if (next == null && slots != null) {
@@ -356,14 +350,8 @@ public final class KeyedSource implements Source {
     }
 
     private synchronized void keepDropped(KeyedTask keyed) {
-        if (keepsDropped) {
+        if (tasks instanceof ElementSource) { // a queue of forks learns of each dropped task at once
             dropped.add(keyed);
-        }
-    }
-
-    private void reportDropped(Object task) {
-        if (tracksEnds) {
-            tasks.onDropped(task);
         }
     }
 
@@ -386,9 +374,9 @@ public final class KeyedSource implements Source {
         return idle.poll();
     }
 
-    @Override
-    public boolean hasAside() {
-        return asideCount > (inside ? 1 : 0);
+    /** Returns whether tasks are deferred until others have ended, or are ready and have no thread yet. */
+    public boolean hasDeferredTasks() {
+        return deferredCount > (inside ? 1 : 0);
     }
 
     /** Returns how many keys are known, for tests. */
@@ -398,7 +386,7 @@ public final class KeyedSource implements Source {
 
     @Override
     public void onIdle() {
-        tasks.onIdle();
+        ends.onIdle();
     }
 
     @Override
@@ -413,16 +401,16 @@ public final class KeyedSource implements Source {
 
     @Override
     public boolean exhausted() {
-        return closed || (tasks.exhausted() && asideCount == 0); // in this order: the last task counts as set aside first
+        return closed || (tasks.exhausted() && deferredCount == 0); // in this order: the last task counts as deferred first
     }
 
     @Override
     public void close() {
-        closed = !consumes(); // if it consumes, tasks that are set aside are still passed on
+        closed = !consumes(); // if it consumes, tasks that are deferred are still passed on
         tasks.close();
         VarHandle.fullFence();
         if (closed) {
-            dropAside();
+            dropDeferred();
         }
     }
 

@@ -4,17 +4,18 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Tasks that are known in advance, claimed by a single atomic addition. */
-public final class ListSource implements Source {
+public final class ListSource implements ElementSource, IndexedTasks {
 
     // Far above any list's size, and far enough below overflow for each thread that still tries to claim.
     private static final long CLOSED = Long.MAX_VALUE / 2;
 
     private static final VarHandle NEXT = MethodHandles.arrayElementVarHandle(long[].class);
 
-    // The counter has its cache lines to itself: all threads write it, which would slow down access to its neighbours. A few tasks do not
+    // The counter has its cache lines to itself: all threads write it, which would slow down access to its neighbors. A few tasks do not
     // write it often enough for the padding to pay.
     private static final int PADDING = 16;
     private static final int MAX_SIZE_WITHOUT_PADDING = 64;
@@ -55,7 +56,7 @@ public final class ListSource implements Source {
         if (index >= size) {
             return Claim.NONE;
         }
-        worker.assign(index, (int) Math.min(maxTasks, size - index));
+        worker.assign(index, (int) Math.min(maxTasks, size - index), this);
         return Claim.TASK;
     }
 
@@ -71,24 +72,24 @@ public final class ListSource implements Source {
                 return Claim.NOT_NOW;
             }
             if (NEXT.compareAndSet(next, at, index, index + count)) {
-                worker.assign(index, count);
+                worker.assign(index, count, this);
                 return Claim.TASK;
             }
         }
     }
 
     @Override
-    public boolean givesSeveral() {
+    public boolean claimsBatches() {
         return true;
     }
 
     @Override
-    public Object task(Worker worker, long index) {
-        return tasks.get((int) index);
+    public @Nullable Object get(long index) {
+        return index >= 0 && index < size ? tasks.get((int) index) : null;
     }
 
     @Override
-    public void forget(Worker worker, long index) {}
+    public void forget(long index) {}
 
     @Override
     public long available() {
@@ -111,9 +112,9 @@ public final class ListSource implements Source {
     }
 
     @Override
-    public void drainTo(TaskConsumer rest) {
+    public void drainTo(ObjLongConsumer<Object> rest) {
         for (int index = (int) claimed(); index < size; index++) {
-            rest.accept(index, tasks.get(index));
+            rest.accept(tasks.get(index), index);
         }
     }
 

@@ -1,13 +1,14 @@
 package dev.braid.internal.crew;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The workers of a crew: on stacks, not in {@code IntrusiveList}s, so that a thread needs no lock to start or leave. There are as many as
- * there were threads at once. A worker without a thread is reused.
+ * The threads of a crew: its workers, and those that wait for it to close. Workers are kept on stacks, not in {@code IntrusiveList}s, so
+ * that a thread needs no lock to start or leave. There are as many as there were threads at once; a worker without a thread is reused.
  */
-final class Roster {
+public final class Roster {
 
     /** All workers ever created, newest first. */
     private final AtomicReference<@Nullable Worker> newest = new AtomicReference<>();
@@ -15,11 +16,25 @@ final class Roster {
     /** The workers without a thread. Each entry is a new object, so that a CAS cannot mistake an old list for a new one. */
     private final AtomicReference<@Nullable FreeWorker> free = new AtomicReference<>();
 
+    final Joiners joiners = new Joiners();
+
     private record FreeWorker(Worker worker, @Nullable FreeWorker next) {}
 
-    /** Returns the newest worker; the others follow by {@link Worker#nextInRoster}. */
-    @Nullable Worker newest() {
+    /** Returns the newest worker; the others follow by {@link Worker#next()}. */
+    public @Nullable Worker newest() {
         return newest.get();
+    }
+
+    /** Returns the threads that wait for the crew, or have waited, followed by those of the workers. For reports. */
+    public List<Thread> threads() {
+        List<Thread> threads = joiners.threads();
+        for (Worker worker = newest(); worker != null; worker = worker.next()) {
+            Thread thread = worker.thread();
+            if (thread != null) {
+                threads.add(thread);
+            }
+        }
+        return threads;
     }
 
     /** Returns a worker without a thread, or null. */

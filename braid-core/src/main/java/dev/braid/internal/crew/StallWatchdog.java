@@ -3,10 +3,10 @@ package dev.braid.internal.crew;
 import dev.braid.internal.host.Watchdog;
 
 /**
- * Begins tasks that waiting threads hold up. Threads that compute claim many short tasks at once, more than may run, because they begin them
- * soon. If such a thread waits after all, other threads take over the rest of its tasks. But all of them may wait, perhaps for tasks that
- * were claimed and have not begun; or a thread waits in the iterator, and holds tasks that it pulled before. Then more threads run than the
- * limit says, until tasks begin again.
+ * Starts tasks that are stuck behind blocked threads. Threads that compute claim many short tasks at once, more than may run, because they
+ * begin them soon. If such a thread waits after all, other threads take over the rest of its tasks. But all of them may wait, perhaps for
+ * tasks that were claimed and have not begun; or a thread waits in the iterator, and holds tasks that it pulled before. Then more threads
+ * run than the limit says, until tasks begin again.
  *
  * <p>With limit n, tasks that are claimed one by one, in order, can rely on it that the first n that have not ended run. So the task that
  * comes first begins beyond the limit only if fewer than n run before it. That makes less than 2n tasks at once.
@@ -49,7 +49,7 @@ final class StallWatchdog extends Watchdog {
 
     @Override
     protected long check() {
-        if (!crew.holdsTasks()) {
+        if (crew.claimer().reserved() == 0 && !hasUnclaimedTasks()) {
             lastEpochs = UNKNOWN;
             lend(0);
             return IDLE;
@@ -58,7 +58,7 @@ final class StallWatchdog extends Watchdog {
         return nextPause();
     }
 
-    /** Pauses longer and longer, and after weeks for ever, once no thread can be lent and still no task ends. */
+    /** Backs off exponentially, and stops after some weeks, once no slot can be lent and still no task ends. */
     private long nextPause() {
         int futile = Math.max(0, stalledPeriods - 2 * MAX_COMPUTING_PERIODS);
         return futile < Integer.SIZE ? PERIOD_NANOS << futile : IDLE;
@@ -80,7 +80,7 @@ final class StallWatchdog extends Watchdog {
 
     private boolean isStalled() {
         long epochs = 0;
-        for (Worker worker = crew.newestWorker(); worker != null; worker = worker.nextInRoster) {
+        for (Worker worker = crew.roster().newest(); worker != null; worker = worker.next()) {
             epochs += worker.epoch();
         }
         stalledPeriods = epochs == lastEpochs ? stalledPeriods + 1 : 0;
@@ -88,16 +88,16 @@ final class StallWatchdog extends Watchdog {
         return stalledPeriods > 0;
     }
 
-    /** Returns how many more threads must run beyond the limit, so that the first task that has not begun does. */
+    /** Returns how manymore threads must run beyond the limit, so that the first task that has not begun does. */
     private int slotsToLend() {
-        long first = crew.firstHeldTask();
-        int threads = crew.threadsAtTasks();
+        long first = firstHeldTask();
+        int threads = crew.activeThreads() + crew.absentWorkers().count(); // a pausing thread also counts as claiming below
         int before = 0;
         int waiting = 0;
-        for (Worker worker = crew.newestWorker(); worker != null; worker = worker.nextInRoster) {
+        for (Worker worker = crew.roster().newest(); worker != null; worker = worker.next()) {
             WorkerSnapshot task = worker.snapshot();
             if (task != null && task.claims()) {
-                threads -= crew.source().hasAside() ? 1 : 0; // it may be pulling for long
+                threads -= hasUnclaimedTasks() ? 1 : 0; // it may be pulling for long
             } else if (task != null) {
                 before += task.index() < first ? 1 : 0;
                 waiting += task.thread().getState() == Thread.State.RUNNABLE ? 0 : 1;
@@ -105,6 +105,19 @@ final class StallWatchdog extends Watchdog {
         }
         int limit = crew.settings().limit();
         boolean allWait = waiting >= threads || stalledPeriods > MAX_COMPUTING_PERIODS;
-        return threads < limit || (before < limit && allWait) ? crew.slotsMissing() : 0;
+        return threads < limit || (before < limit && allWait) ? Math.max(0, 1 - crew.freeSlots()) : 0;
+    }
+
+    /** Returns the index of the first task that a thread holds and has not started. A snapshot. */
+    private long firstHeldTask() {
+        long first = hasUnclaimedTasks() ? crew.source().claimed() : Long.MAX_VALUE;
+        for (Worker worker = crew.roster().newest(); worker != null; worker = worker.next()) {
+            first = Math.min(first, worker.firstRemaining());
+        }
+        return first;
+    }
+
+    private boolean hasUnclaimedTasks() {
+        return crew.source() instanceof IteratorSource iterator && iterator.hasUnclaimedTasks();
     }
 }

@@ -4,8 +4,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
-/** Tasks with neighbouring indices that one thread pulls at once, and that any threads claim and run. */
-final class TaskGroup {
+/** Tasks with neighboring indices that one thread pulls at once, and that any threads claim and run. */
+final class TaskGroup implements IndexedTasks {
 
     private static final VarHandle SIZE;
 
@@ -39,7 +39,7 @@ final class TaskGroup {
         return size;
     }
 
-    /** Returns the index after that of the last task. */
+    /** Returns the index after the last task. */
     long end() {
         return first + (int) SIZE.getAcquire(this);
     }
@@ -51,13 +51,14 @@ final class TaskGroup {
         SIZE.setRelease(this, at + 1);
     }
 
-    /** Returns the task with this index; null if it was forgotten, or belongs to another group. */
-    @Nullable Object get(long index) {
+    @Override
+    public @Nullable Object get(long index) {
         long at = index - first;
         return at >= 0 && at < tasks.length ? tasks[(int) at] : null;
     }
 
-    void forget(long index) {
+    @Override
+    public void forget(long index) {
         tasks[(int) (index - first)] = null;
     }
 }

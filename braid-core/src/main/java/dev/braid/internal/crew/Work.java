@@ -1,7 +1,7 @@
 package dev.braid.internal.crew;
 
 /** The work of a crew. None of its methods may throw. */
-public interface Work {
+public interface Work extends CrewListener {
 
     /**
      * Gives the worker the next task, or several, at most {@code maxTasks}, if the source can, and handles exceptions of the source. Does
@@ -25,8 +25,8 @@ public interface Work {
     /** Creates a worker for one more thread. */
     Worker newWorker();
 
-    /** Calls {@link Worker#run}, with the scoped values of its tasks bound. */
-    void bind(Worker worker);
+    /** Runs {@code loop} in the calling thread, with the scoped values of its tasks bound. */
+    void bind(WorkerLoop loop);
 
     /** A thread could not be started. */
     void onThreadFailed(Throwable thrown);
@@ -35,13 +35,4 @@ public interface Work {
      * The cancelled task with {@code epoch} has outlasted the grace period and {@linkplain Worker#isRunningCancelled still ran} just now.
      */
     void onStuck(Worker worker, long epoch, Thread thread, long lateNanos);
-
-    /** As many threads are active as the limit allows. Called each time one more would be started, so it must be fast. */
-    default void onLimitReached() {}
-
-    /** No thread is active at the moment: all claimed tasks have ended. Called by the last thread that left. */
-    default void onIdle() {}
-
-    /** The crew has closed. Called once, by the last thread to leave. */
-    void onClosed();
 }

@@ -1,7 +1,5 @@
 package dev.braid.internal.crew;
 
-import dev.braid.internal.host.ContextClassLoader;
-import dev.braid.internal.host.Host;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Objects;
@@ -9,10 +7,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Represents one thread in a {@link Crew}: the task that it runs, cancels of that task, and the tasks that it has claimed.
+ * The state that one thread of a {@link Crew} shares with other threads: which task it runs, and whether that task was cancelled. {@link
+ * WorkerLoop} is what the thread does.
  *
- * <p><b>Interrupts.</b> A cancel must reach its task and no other, and must not outlast it. So the canceller and the worker's thread agree
- * by CAS on {@link #state}, which holds the number of the task (its <em>epoch</em>) and a phase:
+ * <p><b>Interrupts.</b> A cancellation must reach its task and no other, and must not outlast it. So the canceller and the worker's thread
+ * agree by CAS on {@link #state}, which holds the number of the task (its <em>epoch</em>) and a phase:
  *
  * <pre>
  *   IDLE → RUNNING                                          the thread, before it claims
@@ -30,22 +29,12 @@ import org.jspecify.annotations.Nullable;
  * attempt of a task has an epoch of its own, because the canceller of an attempt that timed out may still be at work when the next attempt
  * runs. The shield between the two keeps an interrupt for the new epoch from being cleared with that for the old one.
  *
- * <p><b>Batches.</b> A thread whose tasks are short claims several neighbouring ones at once. The number of <em>remaining</em> ones is part
+ * <p><b>Batches.</b> A thread whose tasks are short claims several neighboring ones at once. The number of <em>remaining</em> ones is part
  * of the same state. So one CAS ends a task and begins the next ({@link #advance()}), and fails if a canceller came first; and any other
- * thread can steal tasks from the far end ({@link #stealFrom}), so no task waits behind one that blocks. {@link Crew} decides how large a
- * batch may be.
- *
- * <p><b>Names.</b> A thread has the name of its task while its tasks may be long: for its first task, and for each one until several are
- * claimed at once. Naming the thread for each short task would cost several times as much as the task. During short tasks it
- * has the run's name, never that of another task.
+ * thread can steal tasks from the far end ({@link #stealFrom}), so no task waits behind one that blocks. The {@link Claimer} decides how
+ * large a batch may be.
  */
-public abstract class Worker implements Runnable {
-
-    /** After this many claims, checking whether all tasks have begun costs more in sum than one claim in vain. */
-    private static final int MAX_CLAIMS_TO_CHECK_END = 10;
-
-    /** Other threads wait longer for the carrier of a thread with such a task than for one that yields between its tasks. */
-    private static final long LONG_NANOS = 1_000_000;
+public abstract class Worker {
 
     private static final long PHASE = 7;
     private static final long IDLE = 0;
@@ -82,12 +71,11 @@ public abstract class Worker implements Runnable {
     /** The worker's thread; written by that thread when it arrives and leaves, read by cancellers while the phase is not IDLE. */
     private volatile @Nullable Thread thread;
 
-    // The thread's properties when it arrived, which tasks may change; used by the worker's thread only.
-    private @Nullable ClassLoader loader;
-    private byte priority;
+    /** When the current task was cancelled; written by its canceller while the phase is INTERRUPTING, read after that. */
+    private long cancelledAt;
 
-    /** The last cancelled task; written by its canceller while the phase is INTERRUPTING, read after that. */
-    @Nullable CancelledTask cancelledTask;
+    /** The enforcer's record of the last cancelled task; written by the enforcer. */
+    volatile @Nullable CancelledTask cancelledTask;
 
     /**
      * A task's index minus its epoch; written by the thread before it publishes a batch in {@link #state}, read by stealing threads after.
@@ -97,14 +85,14 @@ public abstract class Worker implements Runnable {
     /** How many tasks of its batch this worker has reserved in the crew; written and read like {@link #indexOffset}. */
     private int reserved;
 
-    /**
-     * The claimed task, if its source passes it here, or where the source finds the tasks of the batch. Written by the worker's thread, read
-     * by stealing threads, like {@link #indexOffset}.
-     */
+    /** The claimed task, if it was assigned by itself; written by the worker's thread, read by reports. */
     private @Nullable Object task;
 
-    /** Whether the batch continues on another thread after the current task; used by the worker's thread only. */
-    private boolean movesThread;
+    /** Where to look up the tasks of the batch; null if {@link #task} was assigned. Written and read like {@link #indexOffset}. */
+    private @Nullable IndexedTasks batch;
+
+    /** Whether {@link #advance()} fails until the batch is resumed; used by the worker's thread only. */
+    private boolean batchSuspended;
 
     /** Whether the task had taken its interrupt when it entered its current shield; used by the worker's thread only. */
     private boolean interruptTaken;
@@ -112,8 +100,8 @@ public abstract class Worker implements Runnable {
     /** The next worker in the crew's roster; written before this one is published there. */
     @Nullable Worker nextInRoster;
 
-    /** The crew; written before this worker is published. */
-    @Nullable Crew crew;
+    /** Counts the reserved tasks of the crew; written before this worker is published. */
+    @Nullable Claimer claimer;
 
     /**
      * The last reading of the clock before the current task; {@link #NO_TASK} while the thread claims. The thread writes {@code NO_TASK}
@@ -122,142 +110,35 @@ public abstract class Worker implements Runnable {
      */
     private long startClock = NO_TASK;
 
-    /**
-     * How fast the thread completes tasks; used by that thread only. Null until its second task, since most threads that wait are in their
-     * first.
-     */
-    private @Nullable TaskPace pace;
-
-    // The thread's loop
-
-    /** Runs the tasks in a thread of the host's choice, because they may compute for long. */
-    void compute(Crew crew) {
-        crew.host().compute(crew.work().name(), () -> bind(crew));
+    /** Returns the next worker in the crew's roster, or null. */
+    public final @Nullable Worker next() {
+        return nextInRoster;
     }
 
-    private void bind(Crew crew) {
-        attach(Thread.currentThread(), loader);
-        crew.work().bind(this);
+    final Claimer claimer() {
+        return Objects.requireNonNull(claimer);
     }
 
-    /** Runs one task after another until none can be claimed. Called by {@link Work#bind} only. */
-    @Override
-    public final void run() {
-        Crew crew = crew();
-        if (!beginNextOfBatch() && !crew.claim(this)) {
-            return;
-        }
-        crew.onFirstTaskClaimed();
-        Work work = crew.work();
-        String name = work.name();
-        Thread thread = Thread.currentThread();
-        long clockReading = crew.host().nanoTime();
-        boolean mayBeLong = true; // nothing is known yet about how long this thread's tasks take
-        boolean mayMoveThread = crew.settings().computing() && thread.isVirtual();
-        long took = 0; // between the last two readings of the clock
-        int claims = 1;
-        while (true) {
-            crew.ensureWorkers();
-            boolean more;
-            do {
-                setStartClock(clockReading);
-                if (mayBeLong) {
-                    name(thread, work, index());
-                }
-                work.perform(this);
-                if (thread.getName() != name) { // the task's name, or one that the task has given it
-                    thread.setName(name);
-                }
-                more = isBusy(); // with the next task of its batch
-                if (!more && (crew.settings().threadPerTask() || (claims <= MAX_CLAIMS_TO_CHECK_END && crew.isFinished()))) {
-                    return;
-                }
-                TaskPace pace = pace();
-                if (pace != null && pace.endsStride()) {
-                    took = -clockReading;
-                    clockReading = checkClock(crew, pace);
-                    took += clockReading;
-                    mayBeLong = pace.mayTasksBeLong();
-                    movesThread = mayMoveThread && took > LONG_NANOS;
-                }
-            } while (more);
-            clearStartClock();
-            // After a long task the next ones run on a platform thread, if one can be had, while this thread waits without a carrier.
-            if (mayMoveThread && (pace() == null ? crew.host().nanoTime() - clockReading : took) > LONG_NANOS) {
-                movesThread = false;
-                if (crew.host().computeElsewhere(work.name(), () -> bind(crew))) {
-                    return;
-                }
-                mayMoveThread = false;
-            }
-            if (!beginNextOfBatch() && !crew.claim(this)) {
-                return;
-            }
-            crew.onNextTaskClaimed();
-            claims++;
-            TaskPace begun = pace() == null ? newPace() : null;
-            if (begun != null) {
-                long now = crew.host().nanoTime();
-                begun.begin(now - clockReading);
-                setPace(begun);
-                clockReading = now;
-                mayBeLong = begun.mayTasksBeLong();
-            } else if (mayBeLong) {
-                clockReading = crew.host().nanoTime(); // the thread may have waited for its task
-            }
-        }
-    }
-
-    // Between its claim and its end nothing may keep a task from being performed, or other tasks could wait for it for ever.
-
-    private static void name(Thread thread, Work work, long index) {
-        try {
-            thread.setName(work.taskName(index));
-        } catch (OutOfMemoryError full) {
-            // the thread keeps its previous name
-        }
-    }
-
-    private static @Nullable TaskPace newPace() {
-        try {
-            return new TaskPace();
-        } catch (OutOfMemoryError full) {
-            return null; // the thread claims its tasks one by one
-        }
-    }
-
-    /** Reads the clock, and yields the carrier to other threads if it is time. */
-    private long checkClock(Crew crew, TaskPace pace) {
-        Host host = crew.host();
-        long now = host.workNanos();
-        if (!pace.checkClock(now)) {
-            return isBusy() || !crew.backOff(now) ? host.nanoTimeAt(now) : host.nanoTime();
-        }
-        clearStartClock();
-        crew.yieldCarrier(pace);
-        return host.nanoTime();
-    }
-
-    // The crew's and the sources' side
-
-    /** Returns the work of the worker's crew. */
-    protected final Work work() {
-        return crew().work();
-    }
-
-    final Crew crew() {
-        return Objects.requireNonNull(crew);
-    }
+    // The task
 
     /** Assigns a claimed task to this worker; called by sources. */
     public final void assign(long index, Object task) {
         indexOffset = index - epochNumber(state);
         reserved = 0;
+        this.batch = null;
         this.task = task;
     }
 
-    /** Assigns {@code count} claimed tasks with indices from {@code first} on; called by sources. */
-    public final void assign(long first, int count) {
+    /** Assigns {@code count} claimed tasks of {@code tasks}, with indices from {@code first} on; called by sources. */
+    final void assign(long first, int count, IndexedTasks tasks) {
+        if (batch != tasks) { // a write would cost a GC barrier for each claim
+            batch = tasks;
+        }
+        assign(first, count);
+    }
+
+    /** Assigns {@code count} claimed indices from {@code first} on. */
+    final void assign(long first, int count) {
         indexOffset = first - epochNumber(state);
         reserved = count - 1;
         if (count > 1) {
@@ -265,19 +146,25 @@ public abstract class Worker implements Runnable {
         }
     }
 
-    /**
-     * As {@link #assign(long, int)}.
-     *
-     * @param origin where the source finds the tasks: the {@link #task()} of each thread that runs some of them
-     */
-    final void assign(long first, int count, Object origin) {
-        task = origin;
-        assign(first, count);
+    /** Returns the current task. Called by the worker's own thread. */
+    public final Object task() {
+        return Objects.requireNonNull(task(index()));
     }
 
-    /** Returns the current task, or its origin; null if there is none, or the source needs neither. */
-    final @Nullable Object task() {
-        return task;
+    /** Returns the claimed task with this index. Any thread may ask, but once that task has ended it may get another one, or null. */
+    public final @Nullable Object task(long index) {
+        IndexedTasks tasks = batch;
+        return tasks == null ? task : tasks.get(index);
+    }
+
+    /** Drops the reference to a task that has ended, because the task may be large. Called by the worker's own thread. */
+    public final void forgetTask(long index) {
+        IndexedTasks tasks = batch;
+        if (tasks == null) {
+            task = null;
+        } else {
+            tasks.forget(index);
+        }
     }
 
     private void publishRemaining(int tasks) {
@@ -301,54 +188,15 @@ public abstract class Worker implements Runnable {
         return indexOffset + epochNumber(state);
     }
 
-    /** Forgets the task that the source assigned. */
-    final void forgetTask() {
-        task = null;
-    }
-
     /** Returns whether the calling thread is this worker's. */
     public final boolean isCurrentThread() {
         return thread == Thread.currentThread();
     }
 
-    final void attach(Thread thread, @Nullable ClassLoader loader) {
+    // The thread
+
+    final void attach(Thread thread) {
         this.thread = thread;
-        this.loader = loader;
-        this.priority = (byte) thread.getPriority();
-        pace = null;
-        ContextClassLoader.set(thread, loader);
-    }
-
-    /**
-     * Gives the thread back the properties that users' code may have changed, or the next task would find them so. Called by the worker's
-     * own thread.
-     */
-    public final void restoreThread() {
-        Thread own = Thread.currentThread();
-        ContextClassLoader.set(own, loader);
-        if (!own.isVirtual() && own.getPriority() != priority) { // that of a virtual thread is fixed
-            own.setPriority(priority);
-        }
-    }
-
-    /** Returns how many tasks to claim at once. */
-    final int batchSize() {
-        return pace == null ? 1 : pace.batchSize();
-    }
-
-    /** The task has done nothing but wait, so there is no need to yield after it. Called by the worker's own thread. */
-    public final void onWaited() {
-        if (pace != null) {
-            pace.beginSlice();
-        }
-    }
-
-    final @Nullable TaskPace pace() {
-        return pace;
-    }
-
-    final void setPace(TaskPace pace) {
-        this.pace = pace;
     }
 
     final void detach() {
@@ -374,8 +222,14 @@ public abstract class Worker implements Runnable {
         START_CLOCK.setRelease(this, NO_TASK);
     }
 
+    /** Makes the current task the last one before {@link #beginNextOfBatch()}, so that the batch can move to another thread. */
+    final void suspendBatch() {
+        batchSuspended = true;
+    }
+
     /** Begins the next task of the batch; returns false if none remains. */
     final boolean beginNextOfBatch() {
+        batchSuspended = false;
         while (true) {
             long now = state;
             if ((now & REMAINING) == 0) {
@@ -391,17 +245,17 @@ public abstract class Worker implements Runnable {
     /**
      * Ends the current task and begins the next one of the batch, in one step.
      *
-     * @return false, with nothing changed, if no task remains, the current one was cancelled, or the next ones belong on another thread
+     * @return false, with nothing changed, if no task remains, the current one was cancelled, or the batch is suspended
      */
     public final boolean advance() {
         long now = state;
         if ((now & REMAINING) == 0
-                || movesThread
+                || batchSuspended
                 || (now & PHASE) != RUNNING
                 || !STATE.compareAndSet(this, now, now + ONE_EPOCH - ONE_REMAINING)) {
             return false;
         }
-        Thread.interrupted(); // left behind by the task, or from a cancel that the next task will find without it
+        Thread.interrupted(); // left behind by the task, or from a cancellation that the next task will find without it
         releaseIfLast(now);
         return true;
     }
@@ -425,8 +279,8 @@ public abstract class Worker implements Runnable {
 
     /**
      * Ends an attempt and begins the next one of the same task, which no interrupt for the first can reach. Called by the worker's own
-     * thread, outside of shields. A cancel of the whole run that used the old epoch has missed the task, so the caller must check for that
-     * afterwards.
+     * thread, outside of shields. A cancellation of the whole run that used the old epoch has missed the task, so the caller must check for
+     * that afterward.
      */
     public final void beginNextAttempt(boolean interrupt) {
         long known = startClock;
@@ -473,17 +327,17 @@ public abstract class Worker implements Runnable {
             int stolen = Math.ceilDiv(remaining, divisor);
             long first = victim.firstRemaining(theirs) + remaining - stolen;
             int theirsReserved = victim.reserved;
-            Object theirOrigin = victim.task;
-            crew().reserve(stolen - 1); // first, so that remaining tasks are reserved at any time
+            IndexedTasks theirTasks = victim.batch;
+            claimer().reserve(stolen - 1); // first, so that remaining tasks are reserved at any time
             if (STATE.compareAndSet(victim, theirs, theirs - stolen * ONE_REMAINING)) {
                 if (stolen == remaining) {
-                    crew().release(theirsReserved);
+                    claimer().release(theirsReserved);
                 }
-                task = theirOrigin;
+                batch = theirTasks;
                 assign(first, stolen);
                 return true;
             }
-            crew().release(stolen - 1);
+            claimer().release(stolen - 1);
         }
     }
 
@@ -499,7 +353,7 @@ public abstract class Worker implements Runnable {
 
     private void releaseIfLast(long before) {
         if (remaining(before) == 1) {
-            crew().release(reserved);
+            claimer().release(reserved);
         }
     }
 
@@ -510,6 +364,8 @@ public abstract class Worker implements Runnable {
     private static long epochNumber(long state) {
         return state >>> EPOCH_SHIFT;
     }
+
+    // Cancellation
 
     /** Returns the number of the current task, for {@link #cancel}. */
     public final long epoch() {
@@ -545,7 +401,7 @@ public abstract class Worker implements Runnable {
     /**
      * Cancels the task with the given epoch if it still runs.
      *
-     * @param interrupt whether to interrupt the thread, or only to record the cancel
+     * @param interrupt whether to interrupt the thread, or only to record the cancellation
      * @return whether this call cancelled it
      */
     final boolean cancel(long epoch, boolean interrupt, long nowNanos) {
@@ -557,13 +413,15 @@ public abstract class Worker implements Runnable {
             switch ((int) (now & PHASE)) {
                 case (int) RUNNING -> {
                     if (lockState(now)) {
-                        markCancelled(now, INTERRUPTED, CancelledTask.begin(epoch, nowNanos), interrupt);
+                        cancelledAt = nowNanos;
+                        markCancelled(now, INTERRUPTED, interrupt);
                         return true;
                     }
                 }
                 case (int) SHIELDED -> {
                     if (lockState(now)) {
-                        markCancelled(now, SHIELDED_CANCELLED, CancelledTask.begin(epoch, nowNanos), false);
+                        cancelledAt = nowNanos;
+                        markCancelled(now, SHIELDED_CANCELLED, false);
                         return true;
                     }
                 }
@@ -579,7 +437,7 @@ public abstract class Worker implements Runnable {
     final void interruptAgain(long epoch) {
         long now = state;
         if (hasTakenInterrupt(epoch) && lockState(now)) {
-            markCancelled(now, INTERRUPTED, cancelledTask, true);
+            markCancelled(now, INTERRUPTED, true);
         }
     }
 
@@ -597,8 +455,7 @@ public abstract class Worker implements Runnable {
         return STATE.compareAndSet(this, now, now - (now & PHASE) + INTERRUPTING);
     }
 
-    private void markCancelled(long now, long phase, @Nullable CancelledTask cancelledTask, boolean interrupt) {
-        this.cancelledTask = cancelledTask;
+    private void markCancelled(long now, long phase, boolean interrupt) {
         try {
             Thread running = thread;
             if (interrupt && running != null) {
@@ -617,10 +474,34 @@ public abstract class Worker implements Runnable {
         return epochNumber(now) == epoch && isCancelled(now);
     }
 
-    /** Returns the record of the cancel of the task with the given epoch, if that was cancelled and still runs. */
+    /** Returns the enforcer's record of the task with the given epoch, if there is one and the task still runs. */
     final @Nullable CancelledTask cancelledTask(long epoch) {
         CancelledTask known = isRunningCancelled(epoch) ? cancelledTask : null;
         return known != null && known.epoch == epoch ? known : null;
+    }
+
+    /**
+     * Returns the record of the current task if it was cancelled, and creates it on the first call. Called by the enforcer, so that the
+     * canceller itself needs no memory.
+     */
+    final @Nullable CancelledTask recordIfCancelled() {
+        long now = state;
+        if (!isCancelled(now) || (now & PHASE) == INTERRUPTING) { // the canceller calls the enforcer when it is done
+            return null;
+        }
+        CancelledTask known = cancelledTask;
+        if (known == null || known.epoch != epochNumber(now)) {
+            cancelledTask = known = new CancelledTask(epochNumber(now), cancelledAt);
+        }
+        return known;
+    }
+
+    /** Restarts the cleanup time of the current task, if that was cancelled. Called by the worker's own thread. */
+    public final void restartCleanupTime() {
+        CancelledTask known = cancelledTask(epoch());
+        if (known != null) {
+            known.cleaning = false;
+        }
     }
 
     /** Returns the worker's thread, for reports; null if it has left. */
@@ -648,7 +529,7 @@ public abstract class Worker implements Runnable {
     /**
      * Keeps interrupts away from the current task until {@link #unshield}. Called by the worker's own thread.
      *
-     * @param interrupt whether a cancel interrupts; if not, a pending interrupt is not from Braid, and stays
+     * @param interrupt whether a cancellation interrupts; if not, a pending interrupt is not from Braid, and stays
      * @return whether the task was not shielded before, so that the caller must unshield it
      */
     public final boolean shield(boolean interrupt) {
@@ -676,9 +557,9 @@ public abstract class Worker implements Runnable {
         }
     }
 
-    /** Ends a {@link #shield} that returned true. Delivers a cancel that came during the shield, or before it and was not taken. */
+    /** Ends a {@link #shield} that returned true. Delivers a cancellation that came during the shield, or before it and was not taken. */
     public final void unshield(boolean interrupt) {
-        Crew.beginCleanUp(this);
+        restartCleanupTime();
         for (int spins = 0; ; spins++) {
             long now = state;
             if ((now & PHASE) == INTERRUPTING) {

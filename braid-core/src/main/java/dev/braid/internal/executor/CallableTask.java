@@ -35,7 +35,7 @@ final class CallableTask extends SubmittedTask implements Callable<@Nullable Obj
     @Override
     @Nullable Object call(TaskWorker runner) throws Exception {
         if (isCancelled() && !future.isDone()) {
-            context().throwIfCancelled();
+            runner.context().throwIfCancelled();
         }
         return policy.call(runner, this, this);
     }
@@ -57,7 +57,7 @@ final class CallableTask extends SubmittedTask implements Callable<@Nullable Obj
     void fail(Throwable thrown) {
         future.fail(thrown);
         if (future.isCancelled()) {
-            Failures.logErrors(policy.label(), List.of(thrown), null); // those of its clean-up
+            Failures.logErrors(policy.label(), List.of(thrown), null); // those of its cleanup
         }
     }
 }

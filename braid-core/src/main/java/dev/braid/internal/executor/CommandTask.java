@@ -32,7 +32,7 @@ final class CommandTask extends SubmittedTask implements Callable<@Nullable Obje
     @Override
     public boolean runsWithoutKey(Throwable thrown) {
         fail(thrown);
-        context().cancel(thrown);
+        cancel(thrown);
         return true;
     }
 

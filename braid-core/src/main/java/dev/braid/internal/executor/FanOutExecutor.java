@@ -2,7 +2,7 @@ package dev.braid.internal.executor;
 
 import dev.braid.CancelledException;
 import dev.braid.DeadlineExceededException;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.plan.RunPlan;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -22,9 +22,9 @@ public final class FanOutExecutor extends AbstractExecutorService {
     private final TaskPolicy policy;
     private final SubmissionGate gate;
 
-    public FanOutExecutor(Policy policy) {
+    public FanOutExecutor(RunPlan policy) {
         this.policy = new TaskPolicy(policy);
-        this.gate = new SubmissionGate(policy);
+        this.gate = new SubmissionGate(this.policy);
     }
 
     // Submitting

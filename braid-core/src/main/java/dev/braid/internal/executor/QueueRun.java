@@ -4,11 +4,12 @@ import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.crew.Claim;
 import dev.braid.internal.crew.Source;
+import dev.braid.internal.crew.TaskEndListener;
 import dev.braid.internal.crew.Worker;
 import dev.braid.internal.fanin.SpinBudget;
-import dev.braid.internal.run.Execution;
+import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.LiveRun;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskWorker;
 import java.lang.invoke.VarHandle;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * One run of an executor's tasks, and their source. It begins with a task, and is over when all tasks have ended. So an idle executor has
  * neither threads nor a run, and nothing that a run collects outlasts it for long.
  */
-final class QueueRun implements Source {
+final class QueueRun implements Source, TaskEndListener {
 
     /**
      * How often a thread looks for another task before it leaves: for a few microseconds, in which short tasks often follow each other. It
@@ -34,7 +35,7 @@ final class QueueRun implements Source {
     private final SubmissionGate gate;
     private final ContextNode context;
     private final SubmissionQueue<SubmittedTask> queue;
-    private final Execution<SubmittedTask, @Nullable Object, @Nullable Object> execution;
+    private final LocalRun<@Nullable Object> run;
 
     /** Whether a thread has begun to start the run. */
     private final AtomicBoolean starting = new AtomicBoolean();
@@ -42,21 +43,14 @@ final class QueueRun implements Source {
     /** Whether the run has started; written by the thread that started it. */
     private volatile boolean started;
 
-    QueueRun(SubmissionGate gate, Policy policy) {
+    QueueRun(SubmissionGate gate, RunPlan plan) {
         this.gate = gate;
         this.context = gate.context();
-        this.queue = new SubmissionQueue<>(policy.limitPerKey() != null);
+        this.queue = new SubmissionQueue<>(plan.elements().limitPerKey() != null);
         TaskFunction<SubmittedTask, @Nullable Object, Exception> function =
                 task -> leaveTaken(task) ? task.perform(TaskWorker.requireCurrent()) : TaskFanIn.REMOVED;
-        this.execution = new Execution<>(policy, "executor", context, this, function, new TaskFanIn(this::onClosed));
-    }
-
-    private void onClosed() {
-        try {
-            execution.conclude();
-        } finally {
-            gate.onRunClosed(this);
-        }
+        this.run = LocalRun.<SubmittedTask, @Nullable Object, @Nullable Object>of(plan, "executor", context, this, function, new TaskFanIn())
+                .finishWhenTasksEnd(() -> gate.onRunClosed(this));
     }
 
     // For the gate
@@ -73,19 +67,19 @@ final class QueueRun implements Source {
     }
 
     LiveRun live() {
-        return execution.live();
+        return run.live();
     }
 
     /** Starts threads for new tasks, or ends the run if it is over. Called after each change of the queue. Does not block. */
     void update() {
         if (!started && starting.compareAndSet(false, true)) {
-            execution.start();
+            run.start();
             started = true; // another thread may have changed the queue meanwhile
         }
         if (started) {
-            execution.crew().ensureWorkers();
+            run.ensureWorkers();
             if (queue.isExhausted()) {
-                execution.crew().closeIfDone();
+                run.closeIfDone();
             }
         }
     }
@@ -160,11 +154,6 @@ final class QueueRun implements Source {
     }
 
     @Override
-    public boolean tracksEnds() {
-        return true;
-    }
-
-    @Override
     public boolean onEnded(Object task) {
         leaveTaken((SubmittedTask) task); // its key function may have failed
         queue.countEnded();
@@ -209,7 +198,7 @@ final class QueueRun implements Source {
     }
 
     private Throwable cause() {
-        return Objects.requireNonNull(execution.context().ownCause());
+        return Objects.requireNonNull(run.context().ownCause());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.braid.internal.executor;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.CancellableContextNode;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
@@ -9,7 +10,8 @@ import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.ContextClassLoader;
 import dev.braid.internal.host.Interrupts;
 import dev.braid.internal.host.IntrusiveList;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.plan.LimitOptions;
+import dev.braid.internal.plan.RunPlan;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -20,18 +22,27 @@ import org.jspecify.annotations.Nullable;
 /** Lets tasks into an executor: waits for room, opens a run where there is none, and rejects tasks after the shutdown. */
 final class SubmissionGate {
 
-    private static final int UNBOUNDED = 0;
+    private static final int UNBOUNDED = LimitOptions.DEFAULT_WINDOW;
 
-    private final Policy policy;
+    private final TaskPolicy policy;
+    private final RunPlan plan;
     private final int window;
     private final @Nullable ClassLoader loader = ContextClassLoader.current();
     private final CountDownLatch terminated = new CountDownLatch(1);
 
-    // All written under the lock of this. The volatile ones are also read without it.
-    private volatile @Nullable QueueRun run; // takes tasks until its queue is closed
-    private int runs; // those that have not ended: a cancelled one may still have tasks
+    /** Takes tasks until its queue is closed. Written under the lock. */
+    private volatile @Nullable QueueRun run;
+
+    /** Whether new tasks are rejected. Written under the lock. */
     private volatile boolean shutdown;
-    private final IntrusiveList<Waiter> submitters = new IntrusiveList<>(); // those that wait for room
+
+    /** How many runs have not ended; a cancelled one may still have tasks. */
+    @GuardedBy("this")
+    private int runs;
+
+    /** The threads that wait for room. */
+    @GuardedBy("this")
+    private final IntrusiveList<Waiter> submitters = new IntrusiveList<>();
 
     /**
      * The parent of all tasks' contexts. Of the code around the executor, only the policy's base context can cancel it. Replaced only while
@@ -39,10 +50,11 @@ final class SubmissionGate {
      */
     private volatile CancellableContextNode context;
 
-    SubmissionGate(Policy policy) {
-        this.policy = policy.forExecutor();
-        this.window = policy.window();
-        this.context = new CancellableContextNode(policy.baseContextNode());
+    SubmissionGate(TaskPolicy policy) {
+        this.policy = policy;
+        this.plan = policy.sharedPlan();
+        this.window = policy.queueCapacity();
+        this.context = new CancellableContextNode(policy.baseContext());
     }
 
     /** Returns the context around those of all tasks. */
@@ -53,7 +65,7 @@ final class SubmissionGate {
     /** Asks the policy for its base context again if that was cancelled: an application that was stopped may have started again. */
     void renewContextIfCancelled() {
         if (context.isCancelled()) {
-            ContextNode base = policy.baseContextNode();
+            ContextNode base = policy.baseContext();
             synchronized (this) {
                 QueueRun current = run;
                 if ((current == null || current.isOver()) && !shutdown && base.host() == context.host()) {
@@ -103,7 +115,7 @@ final class SubmissionGate {
         rejectIfEnded();
         QueueRun current = run;
         if (current == null || !current.add(task)) {
-            rejectIfEnded(); // again: if a cancel has just closed the run, its tasks may still be running, and count towards the limit
+            rejectIfEnded(); // again: if a cancellation has just closed the run, its tasks may still be running, and count toward the limit
             current = open();
             current.add(task); // before other threads see the run: without a task it would neither start nor end
             run = current;
@@ -112,6 +124,7 @@ final class SubmissionGate {
         return current;
     }
 
+    @GuardedBy("this")
     private void rejectIfEnded() {
         if (shutdown) {
             throw new RejectedExecutionException(policy.label() + ": the executor was shut down; submit the task to another one");
@@ -125,7 +138,7 @@ final class SubmissionGate {
     }
 
     private QueueRun open() {
-        return ContextClassLoader.call(loader, () -> new QueueRun(this, policy));
+        return ContextClassLoader.call(loader, () -> new QueueRun(this, plan));
     }
 
     private void awaitRoom() throws InterruptedException {
@@ -148,6 +161,7 @@ final class SubmissionGate {
         }
     }
 
+    @GuardedBy("this")
     private void wakeSubmitter() {
         Waiter waiting = submitters.poll();
         if (waiting != null) {
@@ -189,7 +203,8 @@ final class SubmissionGate {
         shutdown();
         QueueRun current = run;
         List<SubmittedTask> waiting = current == null ? List.of() : current.removeAll();
-        List<Runnable> submitted = waiting.stream().map(SubmittedTask::withdraw).toList(); // before the cancel, which would end their futures
+        // They are withdrawn before the cancellation, which would fail their futures.
+        List<Runnable> submitted = waiting.stream().map(SubmittedTask::withdraw).toList();
         context.cancel(Exceptions.cancelled(policy.label(), ": its executor was shut down"));
         return submitted;
     }
@@ -203,6 +218,7 @@ final class SubmissionGate {
         endIfShutDown();
     }
 
+    @GuardedBy("this")
     private void endIfShutDown() {
         if (shutdown && runs == 0) {
             terminated.countDown();

@@ -1,5 +1,6 @@
 package dev.braid.internal.executor;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.host.IntrusiveList;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -14,20 +15,20 @@ import org.jspecify.annotations.Nullable;
  * The tasks of one run that wait for a thread. Threads that submit put their tasks on a stack, without a lock; a thread that needs a task
  * takes the whole stack and puts it in order. So the two sides seldom wait for each other.
  */
-final class SubmissionQueue<T extends SubmissionQueue.Node> {
+final class SubmissionQueue<T extends SubmissionQueue.Submission> {
 
     /** A task. It is in one queue at most. */
-    abstract static class Node extends IntrusiveList.Node<Node> {
+    abstract static class Submission extends IntrusiveList.Node<Submission> {
 
         // While the task is on the stack.
-        private @Nullable Node below;
+        private @Nullable Submission below;
         private int height; // how many tasks the stack has up to this one
     }
 
     /** On top of the stack when no more tasks may be added. */
-    private static final Node CLOSED = new Node() {};
+    private static final Submission CLOSED = new Submission() {};
 
-    private final AtomicReference<@Nullable Node> top = new AtomicReference<>();
+    private final AtomicReference<@Nullable Submission> top = new AtomicReference<>();
 
     /** How many tasks have been taken; raised under the lock. */
     private final AtomicLong taken = new AtomicLong();
@@ -35,21 +36,23 @@ final class SubmissionQueue<T extends SubmissionQueue.Node> {
     /** How many of them have ended. */
     private final AtomicLong ended = new AtomicLong();
 
-    // Guarded by this.
-    private final IntrusiveList<Node> inOrder = new IntrusiveList<>();
-    private final @Nullable Set<T> aside; // taken and not begun; null if tasks begin as soon as they are taken
+    @GuardedBy("this")
+    private final IntrusiveList<Submission> inOrder = new IntrusiveList<>();
+
+    /** The tasks that were taken and have not started; null if tasks start as soon as they are taken. Changed under the lock. */
+    private final @Nullable Set<T> deferred;
 
     /** The size of {@link #inOrder}; already raised while tasks are moved there, so that none is overlooked. Written under the lock. */
     private final AtomicInteger sizeInOrder = new AtomicInteger();
 
-    /** Creates a queue; {@code setsAside} tells whether tasks that were taken may have to wait again, for a limit per key. */
-    SubmissionQueue(boolean setsAside) {
-        aside = setsAside ? new LinkedHashSet<>() : null;
+    /** Creates a queue; {@code defers} tells whether tasks that were taken may have to wait again, for a limit per key. */
+    SubmissionQueue(boolean defers) {
+        deferred = defers ? new LinkedHashSet<>() : null;
     }
 
     /** Adds a task; returns false if the queue is closed. Does not block. */
     boolean add(T task) {
-        Node below;
+        Submission below;
         do {
             below = top.get();
             if (below == CLOSED) {
@@ -60,12 +63,12 @@ final class SubmissionQueue<T extends SubmissionQueue.Node> {
         return true;
     }
 
-    private static void setBelow(Node task, @Nullable Node below) {
+    private static void setBelow(Submission task, @Nullable Submission below) {
         task.below = below;
         task.height = height(below) + 1;
     }
 
-    private static int height(@Nullable Node top) {
+    private static int height(@Nullable Submission top) {
         return top == null ? 0 : top.height;
     }
 
@@ -77,11 +80,11 @@ final class SubmissionQueue<T extends SubmissionQueue.Node> {
 
     /** As {@link #size()}, with the tasks that were taken and have not begun. */
     int unbegun() {
-        if (aside == null) {
+        if (deferred == null) {
             return size();
         }
         synchronized (this) {
-            return size() + aside.size();
+            return size() + deferred.size();
         }
     }
 
@@ -92,8 +95,8 @@ final class SubmissionQueue<T extends SubmissionQueue.Node> {
         T task = poll();
         if (task != null) {
             taken.setRelease(taken.get() + 1);
-            if (aside != null) {
-                aside.add(task);
+            if (deferred != null) {
+                deferred.add(task);
             }
         }
         return task;
@@ -106,11 +109,11 @@ final class SubmissionQueue<T extends SubmissionQueue.Node> {
 
     /** A task that was taken begins, or will never begin; returns false if {@link #removeAll} has removed it. */
     boolean leaveTaken(T task) {
-        if (aside == null) {
+        if (deferred == null) {
             return true;
         }
         synchronized (this) {
-            return aside.remove(task);
+            return deferred.remove(task);
         }
     }
 
@@ -124,15 +127,15 @@ final class SubmissionQueue<T extends SubmissionQueue.Node> {
         sort(null);
         boolean removed = inOrder.remove(task);
         sizeInOrder.setRelease(inOrder.size());
-        return removed || (aside != null && aside.remove(task));
+        return removed || (deferred != null && deferred.remove(task));
     }
 
     /** Removes and returns all tasks that have not begun. */
     synchronized List<T> removeAll() {
         List<T> all = new ArrayList<>();
-        if (aside != null) {
-            all.addAll(aside);
-            aside.clear();
+        if (deferred != null) {
+            all.addAll(deferred);
+            deferred.clear();
         }
         for (T task = poll(); task != null; task = poll()) {
             all.add(task);
@@ -141,6 +144,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Node> {
     }
 
     @SuppressWarnings("unchecked") // only such tasks are added
+    @GuardedBy("this")
     private @Nullable T poll() {
         if (inOrder.isEmpty()) {
             sort(null);
@@ -151,9 +155,10 @@ final class SubmissionQueue<T extends SubmissionQueue.Node> {
     }
 
     /** Moves all tasks from the stack to the end of the list, and leaves {@code newTop} in the stack. */
-    private void sort(@Nullable Node newTop) {
-        Node last = inOrder.last();
-        Node task;
+    @GuardedBy("this")
+    private void sort(@Nullable Submission newTop) {
+        Submission last = inOrder.last();
+        Submission task;
         do {
             task = top.get();
             if (task == newTop || task == CLOSED) {
@@ -162,7 +167,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Node> {
             sizeInOrder.set(inOrder.size() + height(task));
         } while (!top.compareAndSet(task, newTop));
         while (task != null) {
-            Node below = task.below;
+            Submission below = task.below;
             task.below = null;
             inOrder.addAfter(last, task);
             task = below;

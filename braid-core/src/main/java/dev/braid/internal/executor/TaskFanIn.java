@@ -9,13 +9,6 @@ final class TaskFanIn extends FanIn<@Nullable Object, @Nullable Object> {
     /** In place of the result of a task that was removed before it began. Its future belongs to whoever removed it. */
     static final Object REMOVED = new Object();
 
-    private final Runnable closed;
-
-    /** Creates a fan-in that calls {@code closed} when no task runs and none will. */
-    TaskFanIn(Runnable closed) {
-        this.closed = closed;
-    }
-
     @Override
     public void onSucceeded(Object task, long index, @Nullable Object value) {
         if (value != REMOVED) {
@@ -31,11 +24,6 @@ final class TaskFanIn extends FanIn<@Nullable Object, @Nullable Object> {
     @Override
     public void onCancelled(Object task, long index, Throwable cause, @Nullable Throwable thrown) {
         ((SubmittedTask) task).fail(thrown == null ? cause : thrown);
-    }
-
-    @Override
-    public void onClosed() {
-        closed.run();
     }
 
     @Override

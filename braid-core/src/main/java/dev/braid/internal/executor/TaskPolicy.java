@@ -1,61 +1,87 @@
 package dev.braid.internal.executor;
 
 import dev.braid.TaskFunction;
-import dev.braid.internal.attempt.AttemptLayers;
 import dev.braid.internal.context.ContextNode;
-import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.crew.ListSource;
 import dev.braid.internal.fanin.ListFanIn;
 import dev.braid.internal.flight.Flight;
+import dev.braid.internal.form.Forms;
+import dev.braid.internal.plan.ElementOptions;
+import dev.braid.internal.plan.RunOptions;
+import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
-import dev.braid.internal.run.Execution;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.run.ForkedTask;
+import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.UndeliveredResults;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** The part of an executor's policy that applies to each task by itself: all but the limits. */
+/**
+ * Divides a policy between the run of all tasks of an executor, which gets the limits, and each task by itself, which gets the rest. A
+ * task's deadline, margin included, belongs to its context; its attempts and observers need a nested run.
+ */
 final class TaskPolicy {
 
-    private final Policy policy;
-    private final Policy ofTaskRun; // for the run of a single task
-    private final Policy ofCommandRun; // the same for a command
+    private final RunPlan policy;
 
-    TaskPolicy(Policy policy) {
+    /** The plan of the nested run of one task; null if tasks need none. */
+    private final @Nullable RunPlan taskPlan;
+
+    TaskPolicy(RunPlan policy) {
         this.policy = policy;
-        this.ofTaskRun = policy.forTaskOfExecutor();
-        this.ofCommandRun = ofTaskRun.withoutHedge();
+        boolean needsRun = !policy.attempts().isEmpty() || policy.run().hasOwnDeadline() || policy.hasObservers();
+        RunOptions observers = RunOptions.observedBy(policy.run().observers());
+        this.taskPlan = needsRun ? RunPlan.basedOn(policy).with(observers).with(policy.attempts()) : null;
+    }
+
+    /** Returns the plan of the run of all tasks. It has no action for unstarted tasks, because {@code shutdownNow()} returns those. */
+    RunPlan sharedPlan() {
+        return RunPlan.basedOn(policy)
+                .with(policy.limits().orWindow(Integer.MAX_VALUE))
+                .with(ForkedTask.applyTo(ElementOptions.limitedBy(policy.elements().limitPerKey())))
+                .with(taskPlan == null ? policy.threads() : policy.threads().forWaiting());
+    }
+
+    /** Returns how many tasks may wait in the queue; {@link LimitOptions#DEFAULT_WINDOW} for any number. */
+    int queueCapacity() {
+        return policy.limits().window();
+    }
+
+    ContextNode baseContext() {
+        return policy.run().baseContextNode();
     }
 
     String label() {
         return policy.label();
     }
 
-    /** Captures what a task takes along from the thread that submits it. */
+    /** Captures what is propagated from the thread that submits a task. */
     ContextSnapshot capture() {
         return ContextSnapshot.captureDetached(policy).betweenTasks(policy);
     }
 
     /** Returns the time of a task that is submitted now, if any observer asks how long it waits; otherwise 0. */
     long submissionNanos(ContextNode parent) {
-        return policy.observers().isEmpty() && !Flight.recordsTasks() ? 0 : parent.host().nanoTime();
+        return policy.hasObservers() || Flight.recordsTasks() ? parent.host().nanoTime() : 0;
     }
 
     /** Returns the deadline of a task that is submitted now. */
     long deadlineNanos(ContextNode parent) {
-        return policy.deadlineNanos(parent);
+        return policy.run().deadlineNanos(parent);
     }
 
     /** Calls {@code function} for {@code task}, which {@code worker} runs in the calling thread. */
     <V extends @Nullable Object> V call(TaskWorker worker, SubmittedTask task, Callable<V> function) throws Exception {
-        if (!policy.hasRunForEachTask()) {
+        if (taskPlan == null) {
             return function.call();
         }
-        boolean shielded = worker.shield(); // a cancel reaches the run by its context; an interrupt would only hide the cause
+        // A second attempt of a command could finish at once without doing anything: a CompletableFuture calls its function only once.
+        RunPlan plan = task instanceof CommandTask ? taskPlan.with(taskPlan.attempts().sequential()) : taskPlan;
+        boolean shielded = worker.shield(); // a cancellation reaches the run by its context; an interrupt would only hide the cause
         try {
-            return run(worker.context(), task, function);
+            return run(plan, worker.context(), task, function);
         } finally {
             if (shielded) {
                 worker.unshield();
@@ -63,22 +89,18 @@ final class TaskPolicy {
         }
     }
 
-    private <V extends @Nullable Object> V run(ContextNode around, SubmittedTask task, Callable<V> function) throws Exception {
-        Policy ofRun = task instanceof CommandTask ? ofCommandRun : ofTaskRun;
-        TaskFunction<SubmittedTask, V, Exception> withContext = ContextSnapshot.capture(ofRun).wrap(_ -> function.call());
-        var attempts = AttemptLayers.<SubmittedTask, V>wrap(withContext, ofRun.attempts(), around);
+    private static <V extends @Nullable Object> V run(RunPlan plan, ContextNode parent, SubmittedTask task, Callable<V> function)
+            throws InterruptedException {
+        TaskFunction<SubmittedTask, V, Exception> attempt = _ -> function.call();
         var source = new ListSource(List.of(task));
-        UndeliveredResults results = UndeliveredResults.of(ofRun.discardHandler());
+        UndeliveredResults results = UndeliveredResults.of(plan.discardHandler());
         try {
-            var run = new Execution<SubmittedTask, V, List<V>>(
-                    ofRun, "executor", around, source, results.<SubmittedTask, V>track(attempts), new ListFanIn<>(source.size()));
-            InterruptedException interrupt = run.run();
-            if (interrupt == null && run.context().ownCause() == null) {
-                V result = run.answer(null).getFirst();
-                results.deliver(result);
-                return result;
-            }
-            throw Exceptions.<Exception>sneakyThrow(run.termination().exception("", interrupt)); // without the place of this call
+            var layered = Forms.<SubmittedTask, V>layered(attempt, plan, ContextSnapshot.capture(plan), parent, results);
+            var run = LocalRun.<SubmittedTask, V, List<V>>of(plan, "executor", parent, source, layered, ListFanIn.<V>of(source.size()));
+            run.startAndFinish();
+            V result = run.answerWithoutCallSite().getFirst();
+            results.deliver(result);
+            return result;
         } finally {
             results.discardRest();
         }

@@ -1,7 +1,6 @@
 package dev.braid.internal.fanin;
 
 import dev.braid.internal.crew.CrewControl;
-import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.stream.Collector;
 import org.jspecify.annotations.Nullable;
@@ -12,12 +11,13 @@ import org.jspecify.annotations.Nullable;
  * <p>The thread that brings the next result passes it to the collector, and then all results that follow without a gap; other threads only
  * store theirs. So one thread at a time uses the collector, and no thread waits for another.
  */
-public final class CollectorFanIn<R extends @Nullable Object, S extends @Nullable Object, C extends @Nullable Object>
-        extends FanIn<R, C> {
+public final class CollectorFanIn<
+                V extends @Nullable Object, R extends @Nullable Object, S extends @Nullable Object, C extends @Nullable Object>
+        extends StreamingFanIn<V, C> {
 
     private static final Object NULL = new Object();
 
-    private final Window window;
+    private final ResultMapper<V, R> mapper;
     private final ResultRing results;
     private final Collector<? super R, S, ? extends C> collector;
     private final BiConsumer<S, ? super R> accumulator;
@@ -26,8 +26,9 @@ public final class CollectorFanIn<R extends @Nullable Object, S extends @Nullabl
     /** Null without a limit: then no thread waits for a slot. Written before the first task. */
     private @Nullable CollectorWatchdog watchdog;
 
-    public CollectorFanIn(Window window, Collector<? super R, S, ? extends C> collector) {
-        this.window = window;
+    public CollectorFanIn(Window window, ResultMapper<V, R> mapper, Collector<? super R, S, ? extends C> collector) {
+        super(window);
+        this.mapper = mapper;
         this.results = new ResultRing(window);
         this.results.mark(0);
         this.collector = collector;
@@ -36,21 +37,17 @@ public final class CollectorFanIn<R extends @Nullable Object, S extends @Nullabl
     }
 
     @Override
-    public Window window() {
-        return window;
-    }
-
-    @Override
-    public void begin(Control control, CrewControl crew, OptionalLong tasks) {
-        super.begin(control, crew, tasks);
-        if (window.isLimited()) {
-            watchdog = new CollectorWatchdog(window, results, crew);
+    public void attachCrew(CrewControl crew) {
+        super.attachCrew(crew);
+        if (window().isLimited()) {
+            watchdog = new CollectorWatchdog(window(), results, crew);
         }
     }
 
     @Override
-    public void onSucceeded(Object task, long index, R value) {
-        complete(index, value == null ? NULL : value);
+    public void onSucceeded(Object task, long index, V value) {
+        R result = mapper.toResult(task, value);
+        complete(index, result == null ? NULL : result);
     }
 
     @Override
@@ -59,7 +56,7 @@ public final class CollectorFanIn<R extends @Nullable Object, S extends @Nullabl
     }
 
     private void complete(long index, Object result) {
-        window.countCompleted();
+        window().countCompleted();
         if (!results.putUnlessMarked(index, result)) {
             try {
                 deliver(index, result);
@@ -82,7 +79,7 @@ public final class CollectorFanIn<R extends @Nullable Object, S extends @Nullabl
                 R value = next == NULL ? null : (R) next;
                 accumulator.accept(container, value);
             }
-            if (window.countDelivered()) {
+            if (window().countDelivered()) {
                 crew().ensureWorkers();
             }
             next = results.takeOrMark(at + 1);

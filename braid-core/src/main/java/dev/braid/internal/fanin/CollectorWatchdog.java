@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Lends the slot of a thread that the collector holds up to another thread, because the collector's time does not count towards the limit.
+ * Lends the slot of a thread that the collector holds up to another thread, because the collector's time does not count toward the limit.
  *
  * <p>Nothing shows that a thread has blocked, and giving up its slot for each result would cost more than a short task. So while results
  * are delivered and the limit is reached, a timer checks whether the same result is still in the collector. The timer records that it lends
@@ -41,6 +41,7 @@ public final class CollectorWatchdog {
     private final AtomicInteger state = new AtomicInteger(IDLE);
 
     private final TimerChain timers = new TimerChain();
+    private final Runnable periodicCheck = this::check;
 
     /** The next result at the timer's last check; used by the timer only. */
     private long lastNext = NONE;
@@ -72,9 +73,7 @@ public final class CollectorWatchdog {
     }
 
     private void schedule() {
-        try {
-            timers.schedule(crew.host(), PERIOD_NANOS, this::check);
-        } catch (OutOfMemoryError full) {
+        if (!timers.trySchedule(crew.host(), PERIOD_NANOS, periodicCheck)) {
             state.set(IDLE); // the next call of begin tries again
         }
     }

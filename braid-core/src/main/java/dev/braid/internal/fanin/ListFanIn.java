@@ -1,32 +1,34 @@
 package dev.braid.internal.fanin;
 
-import dev.braid.internal.crew.CrewControl;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Fan-in of {@code map}: all results, ordered, fail-fast. */
-public final class ListFanIn<R extends @Nullable Object> extends FanIn<R, List<R>> {
+public final class ListFanIn<V extends @Nullable Object, R extends @Nullable Object> extends FanIn<V, List<R>> {
 
     private final ResultArray results;
+    private final ResultMapper<V, R> mapper;
+
+    /** The number of tasks; written by the threads that learn it. */
     private volatile long size;
 
     /** Whether a tolerated failure left a gap; written by the thread of its task. */
     private volatile boolean gaps;
 
-    public ListFanIn(OptionalLong size) {
+    public ListFanIn(OptionalLong size, ResultMapper<V, R> mapper) {
         this.results = new ResultArray(size);
+        this.mapper = mapper;
+    }
+
+    /** Returns a fan-in whose results are the values of the tasks. */
+    public static <V extends @Nullable Object> ListFanIn<V, V> of(OptionalLong size) {
+        return new ListFanIn<>(size, ResultMapper.values());
     }
 
     @Override
-    public void begin(Control control, CrewControl crew, OptionalLong tasks) {
-        super.begin(control, crew, tasks);
-        size = tasks.orElse(0);
-    }
-
-    @Override
-    public void onSucceeded(Object task, long index, R value) {
-        results.set(index, value);
+    public void onSucceeded(Object task, long index, V value) {
+        results.set(index, mapper.toResult(task, value));
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.braid.internal.fanin;
 
 import dev.braid.DeadlineExceededException;
 import dev.braid.Outcome;
-import dev.braid.internal.crew.CrewControl;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -15,16 +14,12 @@ public final class OutcomesFanIn<R extends @Nullable Object> extends FanIn<R, Li
     private record StoppedTask(Throwable thrown, int attempts) {}
 
     private final ResultArray outcomes;
+
+    /** The number of tasks; written by the threads that learn it. */
     private volatile long size;
 
     public OutcomesFanIn(OptionalLong size) {
         this.outcomes = new ResultArray(size);
-    }
-
-    @Override
-    public void begin(Control control, CrewControl crew, OptionalLong tasks) {
-        super.begin(control, crew, tasks);
-        size = tasks.orElse(0);
     }
 
     @Override
@@ -36,11 +31,6 @@ public final class OutcomesFanIn<R extends @Nullable Object> extends FanIn<R, Li
     public void onFailed(Object task, long index, Throwable failure) {
         outcomes.set(index, new Outcome.Failure<R>(failure, control().attempts()));
         super.onFailed(task, index, failure);
-    }
-
-    @Override
-    public Tolerance defaultTolerance() {
-        return Tolerance.all();
     }
 
     @Override
@@ -66,12 +56,7 @@ public final class OutcomesFanIn<R extends @Nullable Object> extends FanIn<R, Li
         return outcomes.toList(size);
     }
 
-    @Override
-    public boolean givesPartial() {
-        return true;
-    }
-
-    @Override
+    /** Returns the answer of a run that the deadline has ended, in place of {@link #result()}. */
     public List<Outcome<R>> partial(long tasks, DeadlineExceededException exceeded) {
         var notStarted = new Outcome.Cancelled<R>(exceeded, Optional.empty());
         outcomes.replaceAll(tasks, outcome -> switch (outcome) {

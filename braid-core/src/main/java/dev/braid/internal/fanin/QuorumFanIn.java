@@ -1,54 +1,54 @@
 package dev.braid.internal.fanin;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.Failures;
-import dev.braid.internal.crew.CrewControl;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Fan-in of {@code quorum} and {@code firstSuccess}: the first successes, as completed. Fails as soon as too few tasks are left to succeed.
  */
-public final class QuorumFanIn<R extends @Nullable Object> extends FanIn<R, List<R>> {
+public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable Object> extends RacingFanIn<V, List<R>> {
 
     private static final long UNKNOWN = -1;
 
     private final String form;
     private final int needed;
+    private final ResultMapper<V, R> mapper;
     private final Failures failures = new Failures();
 
-    // All guarded by this.
+    @GuardedBy("this")
     private final List<R> successes = new ArrayList<>();
+
+    @GuardedBy("this")
     private long tasks = UNKNOWN;
+
+    @GuardedBy("this")
     private long failed;
+
+    @GuardedBy("this")
     private boolean impossible;
 
     /** Whether the run was cancelled because the answer was complete; written before the join by the thread with the last success. */
     private boolean satisfied;
 
-    public QuorumFanIn(String form, int needed) {
+    public QuorumFanIn(String form, int needed, ResultMapper<V, R> mapper) {
         this.form = form;
         this.needed = needed;
+        this.mapper = mapper;
     }
 
     @Override
-    public void begin(Control control, CrewControl crew, OptionalLong size) {
-        super.begin(control, crew, size);
-        if (size.isPresent()) {
-            onTaskCountKnown(size.getAsLong());
-        }
-    }
-
-    @Override
-    public void onSucceeded(Object task, long index, R value) {
-        if (isLast(value) && control().cancelRest()) {
+    public void onSucceeded(Object task, long index, V value) {
+        if (addSuccess(mapper.toResult(task, value)) && control().cancelRest()) {
             satisfied = true;
         }
     }
 
-    private synchronized boolean isLast(R value) {
+    /** Returns whether this success completes the answer. */
+    private synchronized boolean addSuccess(R value) {
         if (successes.size() == needed) {
             return false;
         }
@@ -63,7 +63,7 @@ public final class QuorumFanIn<R extends @Nullable Object> extends FanIn<R, List
         synchronized (this) {
             failures.add(failure);
             failed++;
-            mustFail = becomesImpossible();
+            mustFail = markIfImpossible();
         }
         if (mustFail) {
             failRun();
@@ -75,15 +75,16 @@ public final class QuorumFanIn<R extends @Nullable Object> extends FanIn<R, List
         boolean mustFail;
         synchronized (this) {
             tasks = size;
-            mustFail = becomesImpossible();
+            mustFail = markIfImpossible();
         }
         if (mustFail) {
             failRun();
         }
     }
 
-    /** Returns true once: when too few tasks are left for the needed successes. */
-    private boolean becomesImpossible() {
+    /** Records whether too few tasks are left for the needed successes; returns true when that is first so. */
+    @GuardedBy("this")
+    private boolean markIfImpossible() {
         boolean changed = !impossible && successes.size() < needed && tasks != UNKNOWN && tasks - failed < needed;
         impossible |= changed;
         return changed;
@@ -95,9 +96,13 @@ public final class QuorumFanIn<R extends @Nullable Object> extends FanIn<R, List
             control()
                     .fail(new IllegalArgumentException(
                             form + ": " + needed + (needed == 1 ? " success is" : " successes are")
-                                    + " needed, of only " + tasks + " tasks"));
+                                    + " needed, of only " + taskCount() + " tasks"));
         }
         all.forEach(control()::fail);
+    }
+
+    private synchronized long taskCount() {
+        return tasks;
     }
 
     @Override
@@ -106,17 +111,12 @@ public final class QuorumFanIn<R extends @Nullable Object> extends FanIn<R, List
     }
 
     @Override
-    public boolean isEndedBySuccess() {
-        return true;
-    }
-
-    @Override
     public boolean isSatisfied() {
         return satisfied;
     }
 
     @Override
-    public List<R> result() {
+    public synchronized List<R> result() {
         return Collections.unmodifiableList(successes);
     }
 }

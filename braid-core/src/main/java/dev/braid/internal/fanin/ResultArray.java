@@ -1,5 +1,6 @@
 package dev.braid.internal.fanin;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.Serializable;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -30,7 +31,8 @@ public final class ResultArray {
     /** Replaced by a longer array under the lock, read without it. */
     private volatile @Nullable Object[][] blocks;
 
-    /** Whether the results were discarded. Guarded by this. */
+    /** Whether the results were discarded. */
+    @GuardedBy("this")
     private boolean discarded;
 
     ResultArray(OptionalLong size) {
@@ -142,7 +144,7 @@ public final class ResultArray {
             return size;
         }
 
-        /** Serialises as an ordinary list. */
+        /** Serializes as an ordinary list. */
         private Object writeReplace() {
             return Collections.unmodifiableList(new ArrayList<>(this));
         }

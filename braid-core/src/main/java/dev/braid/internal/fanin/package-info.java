@@ -4,8 +4,8 @@
  * <p>{@link dev.braid.internal.fanin.Window} bounds how many results are held back, and {@link dev.braid.internal.fanin.ResultRing} holds
  * them.
  *
- * <p>{@code ListFanIn}, {@code NoResultFanIn}, {@code OutcomesFanIn}, {@code QuorumFanIn} and {@code CollectorFanIn} are those of the
- * forms. {@code ResultArray} holds results by index; {@code CollectorWatchdog} keeps a slow collector from taking a slot; {@code
+ * <p>{@code ListFanIn}, {@code NoResultFanIn}, {@code OutcomesFanIn}, {@code QuorumFanIn} and {@code CollectorFanIn} serve the forms.
+ * {@code ResultArray} holds results by index; {@code CollectorWatchdog} keeps a slow collector from taking a slot; {@code
  * SpinBudget} decides how long threads spin; {@code Tolerance} says how many tasks may fail.
  */
 @NullMarked

@@ -1,5 +1,6 @@
 package dev.braid.internal.form;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.CancelledException;
 import dev.braid.DeadlineExceededException;
 import dev.braid.internal.context.Waiter;
@@ -14,7 +15,7 @@ final class EndSignal {
     /** The method that waits, for the exception of a scope that was cancelled. */
     private final String method;
 
-    /** Guarded by this. */
+    @GuardedBy("this")
     private final IntrusiveList<Waiter> waiting = new IntrusiveList<>();
 
     EndSignal(ScopeRun<?> scope, String method) {

@@ -2,67 +2,75 @@ package dev.braid.internal.form;
 
 import dev.braid.internal.context.SafeText;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds results by the keys of a user's map whose comparison of keys is unknown, such as a map that ignores case. It looks the key up in
- * that map, and finds the map's own key by the task that the map returns.
+ * Finds results by the keys of a map whose comparison of keys is unknown, such as a wrapper around a case-insensitive map.
+ *
+ * <p>A key that equals a key of the results is found without that map. For any other key, only the map knows which of its own keys is
+ * meant, and it has no method that tells. So this class gets the value from the map, and searches the map's entries for the key of that
+ * value. It searches the current entries and not a copy, because the map may have changed. A key that it gained after the call is then
+ * identified as itself, and has no result.
  */
-public final class ForeignKeyFinder<K, V> implements ResultMap.Finder<K, V> {
+final class ForeignKeyFinder<K, V> implements ResultMap.Finder<K, V> {
 
     private final Map<?, ?> tasks;
-    private final List<? extends Map.Entry<K, ?>> entries;
     private final Map<K, V> index;
 
-    /** The keys of each task; created by the first thread that needs them. */
-    private volatile @Nullable IdentityHashMap<Object, List<K>> keys;
+    /** The map's keys that have no result, such as those of failed tasks. Looking them up needs no search. */
+    private final Set<@Nullable Object> keysWithoutResult = new HashSet<>();
 
     /**
      * Creates a finder.
      *
      * @param tasks the user's map
-     * @param entries its entries when the call began
-     * @param index finds values at least by the key objects of the map
+     * @param index finds values at least by the key objects of that map
      */
-    ForeignKeyFinder(Map<?, ?> tasks, List<? extends Map.Entry<K, ?>> entries, Map<K, V> index) {
+    ForeignKeyFinder(Map<?, ?> tasks, Map<K, V> index) {
         this.tasks = tasks;
-        this.entries = entries;
         this.index = index;
+        if (tasks.size() != index.size()) {
+            tasks.forEach((key, _) -> {
+                if (!index.containsKey(key)) {
+                    keysWithoutResult.add(key);
+                }
+            });
+        }
     }
 
     @Override
     public @Nullable V find(@Nullable Object key) {
         V found = index.get(key);
-        if (found != null || !tasks.containsKey(key)) { // before get(), because some maps create a value for any key
+        // containsKey() comes before get(), because some maps create a value for any key.
+        if (found != null || keysWithoutResult.contains(key) || !tasks.containsKey(key)) {
             return found;
         }
-        List<K> candidates = keys().getOrDefault(tasks.get(key), List.of());
-        if (candidates.contains(key)) {
-            return null; // an original key, whose task has no result
+        List<@Nullable Object> candidates = keysOf(tasks.get(key));
+        if (candidates.contains(key) || candidates.stream().noneMatch(index::containsKey)) {
+            return null; // the map's own key has no result
         }
         if (candidates.size() > 1) {
-            candidates = candidates.stream().filter(one -> isSameText(one, key)).toList();
+            candidates.removeIf(candidate -> !isSameText(candidate, key));
             if (candidates.size() != 1) {
                 throw new IllegalStateException("the map of tasks has the same task under several keys, and " + SafeText.of(key)
                         + " may mean any of them; ask for a key exactly as it is in that map");
             }
         }
-        return candidates.isEmpty() ? null : index.get(candidates.getFirst());
+        return index.get(candidates.getFirst());
     }
 
-    private IdentityHashMap<Object, List<K>> keys() {
-        IdentityHashMap<Object, List<K>> known = keys;
-        if (known == null) {
-            known = new IdentityHashMap<>();
-            for (Map.Entry<K, ?> entry : entries) {
-                known.computeIfAbsent(entry.getValue(), _ -> new ArrayList<>(1)).add(entry.getKey());
+    private List<@Nullable Object> keysOf(@Nullable Object task) {
+        List<@Nullable Object> keys = new ArrayList<>(1);
+        tasks.forEach((key, value) -> { // unlike an iterator, forEach takes the lock of a synchronized map
+            if (value == task) {
+                keys.add(key);
             }
-            keys = known;
-        }
-        return known;
+        });
+        return keys;
     }
 
     private static boolean isSameText(@Nullable Object one, @Nullable Object other) {

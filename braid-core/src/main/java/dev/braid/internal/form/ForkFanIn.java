@@ -23,15 +23,16 @@ public final class ForkFanIn extends FanIn<@Nullable Object, @Nullable Object> {
 
     @Override
     public void onCancelled(Object task, long index, Throwable cause, @Nullable Throwable thrown) {
-        fork(task).onCancelled(cause, thrown, thrown == null ? 0 : control().attempts());
-        super.onCancelled(task, index, cause, thrown);
-        fork(task).announceEnd();
-    }
-
-    /** The block may run long after a cancel. */
-    @Override
-    public boolean endsWithItsTasks() {
-        return false;
+        try {
+            if (thrown == null) {
+                fork(task).onDropped(cause);
+            } else {
+                fork(task).onCancelled(cause, thrown, control().attempts());
+            }
+            super.onCancelled(task, index, cause, thrown);
+        } finally {
+            fork(task).announceEnd();
+        }
     }
 
     private static ForkTask<?, ?> fork(Object task) {

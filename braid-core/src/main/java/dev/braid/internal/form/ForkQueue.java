@@ -4,6 +4,7 @@ import dev.braid.CompletionQueue;
 import dev.braid.Fork;
 import dev.braid.TaskCallable;
 import dev.braid.TaskFunction;
+import dev.braid.internal.host.Interrupts;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Queue;
@@ -48,6 +49,7 @@ public final class ForkQueue<R extends @Nullable Object, X extends Exception> im
 
     @Override
     public void onEnded(ForkTask<?, ?> fork) {
+        scope.onQueued(fork);
         ended.add(fork);
         signal.signal();
     }
@@ -55,6 +57,9 @@ public final class ForkQueue<R extends @Nullable Object, X extends Exception> im
     @Override
     public boolean hasNext() throws InterruptedException {
         scope.requireOwner("CompletionQueue.hasNext");
+        if ((next != null || open.get() > 0) && mustStop()) {
+            scope.join("completionQueue.hasNext"); // throws, even if results are still queued
+        }
         while (next == null && open.get() > 0) {
             signal.awaitUntil(() -> !ended.isEmpty());
             ForkTask<?, ?> fork = Objects.requireNonNull(ended.poll());
@@ -68,6 +73,10 @@ public final class ForkQueue<R extends @Nullable Object, X extends Exception> im
         return next != null;
     }
 
+    private boolean mustStop() {
+        return Interrupts.isInterrupted() || (scope.isCancelled() && !scope.givesPartial());
+    }
+
     @Override
     @SuppressWarnings("unchecked") // the result of a fork of this queue
     public R next() throws InterruptedException {
@@ -76,13 +85,7 @@ public final class ForkQueue<R extends @Nullable Object, X extends Exception> im
         }
         ForkTask<?, ?> fork = Objects.requireNonNull(next);
         next = null;
+        scope.onTaken(fork);
         return (R) fork.outcomeNow().getOrThrow();
-    }
-
-    /** Discards the results that the block has not taken. Called when the scope has ended. */
-    void discardRest() {
-        for (ForkTask<?, ?> fork = next == null ? ended.poll() : next; fork != null; fork = ended.poll()) {
-            fork.discard();
-        }
     }
 }

@@ -5,6 +5,7 @@ import dev.braid.Fork;
 import dev.braid.Outcome;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.run.ForkedTask;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,7 +31,8 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
     private final @Nullable ForkListener listener;
 
     /**
-     * The result, the failure, or the {@link Outcome.Cancelled}; written before {@link #state}, which tells them apart, and read after it.
+     * The result, the failure, or the {@link Outcome.Cancelled} or its cause. Written before {@link #state}, which tells them apart, and
+     * read after it.
      */
     private @Nullable Object end;
 
@@ -95,14 +97,18 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
         end(State.FAILED, failure, tries);
     }
 
-    void onCancelled(Throwable cause, @Nullable Throwable thrown, int tries) {
+    /** Ends a fork that never started. Needs no memory, because the cancelling thread calls this. */
+    void onDropped(Throwable cause) {
+        end(State.CANCELLED, cause, 0);
+    }
+
+    void onCancelled(Throwable cause, Throwable thrown, int tries) {
         Object outcome = cause;
         try {
-            outcome = new Outcome.Cancelled<R>(cause, Optional.ofNullable(thrown), tries);
-        } catch (OutOfMemoryError full) {
-            // the cause is enough
+            outcome = new Outcome.Cancelled<R>(cause, Optional.of(thrown), tries);
+        } finally {
+            end(State.CANCELLED, outcome, tries);
         }
-        end(State.CANCELLED, outcome, tries);
     }
 
     private void end(State last, @Nullable Object result, int tries) {
@@ -161,6 +167,15 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
         return outcome(endState("outcome"));
     }
 
+    /** Returns whether the fork has a result for which {@code handler} has an action. */
+    boolean hasResultFor(DiscardHandler handler) {
+        return state == State.SUCCEEDED && handler.handles(end);
+    }
+
+    @Nullable ForkListener listener() {
+        return listener;
+    }
+
     /** Discards the result, if there is one: nobody can ask for it. */
     void discard() {
         if (state == State.SUCCEEDED && end != null) {
@@ -197,8 +212,8 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
     @SuppressWarnings({"unchecked", "NullAway"}) // written as an R
     private R value(String method) {
         if (!scope.results().deliver(end)) {
-            throw new IllegalStateException("Fork." + method + " of " + this + ": the scope has thrown an exception, and this result was"
-                    + " discarded with it, as FanOut.handlingDiscarded demands; ask for it in the scope's block");
+            throw new IllegalStateException("Fork." + method + " of " + this + ": the scope has " + scope.whyDiscarded()
+                    + ", and this result was discarded with it, as FanOut.handlingDiscarded demands; ask for it in the scope's block");
         }
         return (R) end;
     }
@@ -210,7 +225,9 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
     @SuppressWarnings("unchecked")
     private Outcome.Cancelled<R> cancel() {
         Object cancelled = Objects.requireNonNull(end);
-        return cancelled instanceof Throwable cause ? new Outcome.Cancelled<>(cause, Optional.empty()) : (Outcome.Cancelled<R>) cancelled;
+        return cancelled instanceof Throwable cause
+                ? new Outcome.Cancelled<>(cause, Optional.empty(), attempts)
+                : (Outcome.Cancelled<R>) cancelled;
     }
 
     @Override

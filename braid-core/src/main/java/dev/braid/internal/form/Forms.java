@@ -1,10 +1,10 @@
 package dev.braid.internal.form;
 
+import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.TaskCallable;
 import dev.braid.TaskConsumer;
-import dev.braid.TaskForms;
 import dev.braid.TaskFunction;
 import dev.braid.internal.attempt.AttemptLayers;
 import dev.braid.internal.context.ContextNode;
@@ -14,10 +14,12 @@ import dev.braid.internal.fanin.ListFanIn;
 import dev.braid.internal.fanin.NoResultFanIn;
 import dev.braid.internal.fanin.OutcomesFanIn;
 import dev.braid.internal.fanin.QuorumFanIn;
+import dev.braid.internal.fanin.ResultMapper;
+import dev.braid.internal.fanin.Tolerance;
+import dev.braid.internal.fanin.Window;
+import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
-import dev.braid.internal.run.Execution;
-import dev.braid.internal.run.KeyedFunction;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.internal.run.UndeliveredResults;
 import java.util.List;
@@ -26,46 +28,119 @@ import java.util.OptionalLong;
 import java.util.stream.Collector;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out the forms of {@link FanOut} for any kind of tasks: connects a policy, tasks and a function with the fan-in of the form. */
+/** Implements the blocking forms of {@link FanOut}: each connects a plan, tasks and a function with the fan-in of the form. */
 public final class Forms {
 
     private Forms() {}
 
+    // For many elements. These forms accept all options, so they take the plan as it is.
+
     public static <T, R extends @Nullable Object> List<R> map(
-            TaskForms fanOut, TaskInput<T> tasks, TaskFunction<? super T, ? extends R, ?> function)
-            throws InterruptedException {
-        return runForList(fanOut, "map", tasks, function, new ListFanIn<>(tasks.source().size()));
+            RunPlan plan, TaskInput<T> tasks, TaskFunction<? super T, ? extends R, ?> function) throws InterruptedException {
+        return Forms.<T, R, R>list(plan, "map", tasks, function, ResultMapper.values());
     }
 
-    public static <T, X extends Exception> void forEach(TaskForms fanOut, TaskInput<T> tasks, TaskConsumer<? super T, X> consumer)
+    public static <T, X extends Exception> void forEach(RunPlan plan, TaskInput<T> tasks, TaskConsumer<? super T, X> consumer)
             throws InterruptedException {
         tasks.closeOnFailure(() -> Objects.requireNonNull(consumer, "consumer"));
         TaskFunction<T, @Nullable Object, X> function = task -> {
             consumer.accept(task);
             return null;
         };
-        run(fanOut, "forEach", tasks, function, new NoResultFanIn(), UndeliveredResults.NONE);
+        run(plan, "forEach", tasks, function, new NoResultFanIn(), UndeliveredResults.NONE, LocalRun::answer);
     }
 
     public static <T, R extends @Nullable Object> List<Outcome<R>> outcomes(
-            TaskForms fanOut, TaskInput<T> tasks, TaskFunction<? super T, ? extends R, ?> function)
+            RunPlan plan, TaskInput<T> tasks, TaskFunction<? super T, ? extends R, ?> function) throws InterruptedException {
+        var fanIn = new OutcomesFanIn<R>(tasks.source().size());
+        RunPlan settling = plan.with(plan.failures().orTolerance(Tolerance.all()));
+        return Forms.<T, R, Outcome<R>>runForList(
+                settling, "outcomes", tasks, function, fanIn, ResultMapper.<Outcome<R>>values(), run -> outcomesOf(run, fanIn));
+    }
+
+    private static <R extends @Nullable Object> List<Outcome<R>> outcomesOf(LocalRun<List<Outcome<R>>> run, OutcomesFanIn<R> fanIn)
             throws InterruptedException {
-        return runForList(fanOut, "outcomes", tasks, function, new OutcomesFanIn<R>(tasks.source().size()));
+        DeadlineExceededException exceeded = run.termination().deadlineOfPartialAnswer(run.interrupt());
+        if (exceeded == null) {
+            return run.answer();
+        }
+        run.termination().logErrors();
+        return fanIn.partial(run.progress().knownTasks(), exceeded);
     }
 
     public static <T, R extends @Nullable Object> R firstSuccess(
-            TaskForms fanOut, TaskInput<T> tasks, TaskFunction<? super T, ? extends R, ?> function)
-            throws InterruptedException {
-        return Forms.<T, R>quorum(fanOut, "firstSuccess", 1, tasks, function).getFirst();
+            RunPlan plan, TaskInput<T> tasks, TaskFunction<? super T, ? extends R, ?> function) throws InterruptedException {
+        return Forms.<T, R, R>first(plan, "firstSuccess", 1, tasks, function, ResultMapper.values()).getFirst();
     }
 
     public static <T, R extends @Nullable Object> List<R> quorum(
-            TaskForms fanOut, String form, int k, TaskInput<T> tasks, TaskFunction<? super T, ? extends R, ?> function)
+            RunPlan plan, int k, TaskInput<T> tasks, TaskFunction<? super T, ? extends R, ?> function) throws InterruptedException {
+        return Forms.<T, R, R>first(plan, "quorum", k, tasks, function, ResultMapper.values());
+    }
+
+    public static <T, R extends @Nullable Object, C extends @Nullable Object> C collect(
+            RunPlan plan,
+            TaskInput<T> tasks,
+            TaskFunction<? super T, ? extends R, ?> function,
+            Collector<? super R, ?, ? extends C> collector)
             throws InterruptedException {
-        return runForList(fanOut, form, tasks, function, tasks.closeOnFailure(() -> {
+        return Forms.<T, R, R, C>collect(plan, tasks, function, ResultMapper.values(), collector);
+    }
+
+    // For calls that differ: each call is a task
+
+    public static <R extends @Nullable Object> R call(RunPlan policy, String form, TaskCallable<? extends R, ?> block)
+            throws InterruptedException {
+        TaskInput<TaskCallable<? extends R, ?>> task = TaskInput.of(List.of(block));
+        return Forms.<TaskCallable<? extends R, ?>, R, R>list(planForCalls(policy), form, task, TaskCallable::call, ResultMapper.values())
+                .getFirst();
+    }
+
+    public static List<@Nullable Object> all(RunPlan policy, List<TaskCallable<?, ?>> calls) throws InterruptedException {
+        RunPlan plan = planForCalls(policy).with(policy.elements());
+        return Forms.<TaskCallable<?, ?>, @Nullable Object, @Nullable Object>list(
+                plan, "all", TaskInput.of(calls), TaskCallable::call, ResultMapper.<@Nullable Object>values());
+    }
+
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the caller knows the types of its calls
+    public static <R extends @Nullable Object> R resultAt(List<?> results, int index) {
+        return (R) results.get(index);
+    }
+
+    public static <R extends @Nullable Object> R race(RunPlan policy, List<TaskCallable<? extends R, ?>> calls) throws InterruptedException {
+        RunPlan plan = planForCalls(policy).with(policy.elements());
+        return Forms.<TaskCallable<? extends R, ?>, R, R>first(
+                plan, "race", 1, TaskInput.of(calls), TaskCallable::call, ResultMapper.values()).getFirst();
+    }
+
+    /** Returns the plan for calls that are not the user's elements, and whose form decides which results it needs. */
+    static RunPlan planForCalls(RunPlan policy) {
+        return RunPlan.basedOn(policy).with(policy.run()).with(policy.limits()).with(policy.attempts());
+    }
+
+    // The three ways to gather results, also for the tasks of a map
+
+    static <T, V extends @Nullable Object, R extends @Nullable Object> List<R> list(
+            RunPlan plan, String form, TaskInput<T> tasks, TaskFunction<? super T, ? extends V, ?> function, ResultMapper<V, R> mapper)
+            throws InterruptedException {
+        var fanIn = new ListFanIn<V, R>(tasks.source().size(), mapper);
+        return Forms.<T, V, R>runForList(plan, form, tasks, function, fanIn, mapper, LocalRun::answer);
+    }
+
+    /** Returns the first {@code k} successes. */
+    static <T, V extends @Nullable Object, R extends @Nullable Object> List<R> first(
+            RunPlan plan,
+            String form,
+            int k,
+            TaskInput<T> tasks,
+            TaskFunction<? super T, ? extends V, ?> function,
+            ResultMapper<V, R> mapper)
+            throws InterruptedException {
+        QuorumFanIn<V, R> fanIn = tasks.closeOnFailure(() -> {
             requirePossible(form, k, tasks.source().size());
-            return new QuorumFanIn<R>(form, k);
-        }));
+            return new QuorumFanIn<V, R>(form, k, mapper);
+        });
+        return Forms.<T, V, R>runForList(plan, form, tasks, function, fanIn, mapper, LocalRun::answer);
     }
 
     private static void requirePossible(String form, int k, OptionalLong size) {
@@ -78,85 +153,78 @@ public final class Forms {
         }
     }
 
-    public static <T, R extends @Nullable Object, C extends @Nullable Object> C collect(
-            TaskForms fanOut,
+    static <T, V extends @Nullable Object, R extends @Nullable Object, C extends @Nullable Object> C collect(
+            RunPlan plan,
             TaskInput<T> tasks,
-            TaskFunction<? super T, ? extends R, ?> function,
+            TaskFunction<? super T, ? extends V, ?> function,
+            ResultMapper<V, R> mapper,
             Collector<? super R, ?, ? extends C> collector)
             throws InterruptedException {
-        UndeliveredResults results = UndeliveredResults.of(Policy.of(fanOut).discardHandler());
+        UndeliveredResults results = UndeliveredResults.of(plan.discardHandler());
         try {
-            return run(fanOut, "collect", tasks, function, tasks.closeOnFailure(() -> collectorFanIn(fanOut, collector, results)), results);
+            FanIn<V, C> fanIn = tasks.closeOnFailure(() -> collectorFanIn(plan.newWindow(), mapper, collector, results));
+            return Forms.<T, V, C>run(plan, "collect", tasks, function, fanIn, results, LocalRun::answer);
         } finally {
             results.discardRest();
         }
     }
 
-    private static <R extends @Nullable Object, S extends @Nullable Object, C extends @Nullable Object>
-            FanIn<R, C> collectorFanIn(TaskForms fanOut, Collector<? super R, S, ? extends C> collector, UndeliveredResults results) {
-        Objects.requireNonNull(collector, "collector");
-        return new CollectorFanIn<R, S, C>(Policy.of(fanOut).newWindow(), results.deliverTo(collector));
+    @SuppressWarnings("unchecked") // a collector only consumes its elements
+    private static <V extends @Nullable Object, R extends @Nullable Object, S extends @Nullable Object, C extends @Nullable Object>
+            FanIn<V, C> collectorFanIn(
+                    Window window, ResultMapper<V, R> mapper, Collector<? super R, S, ? extends C> collector, UndeliveredResults results) {
+        var ofResults = (Collector<R, S, C>) Objects.requireNonNull(collector, "collector");
+        return new CollectorFanIn<V, R, S, C>(window, mapper, results.<R, S, C>deliverTo(ofResults, mapper::toValue));
     }
 
-    // For calls that differ: each call is a task
+    // Running
 
-    public static <R extends @Nullable Object> R call(String form, Policy policy, TaskCallable<? extends R, ?> block)
-            throws InterruptedException {
-        TaskInput<TaskCallable<? extends R, ?>> task = TaskInput.of(List.of(block));
-        return runForList(policy.forCall(), form, task, TaskCallable::call, new ListFanIn<R>(task.source().size())).getFirst();
-    }
-
-    public static List<@Nullable Object> all(Policy policy, List<TaskCallable<?, ?>> calls) throws InterruptedException {
-        TaskInput<TaskCallable<?, ?>> tasks = TaskInput.of(calls);
-        return runForList(policy.forAll(), "all", tasks, TaskCallable::call, new ListFanIn<@Nullable Object>(tasks.source().size()));
-    }
-
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the caller knows the types of its calls
-    public static <R extends @Nullable Object> R resultAt(List<?> results, int index) {
-        return (R) results.get(index);
-    }
-
-    public static <R extends @Nullable Object> R race(Policy policy, List<TaskCallable<? extends R, ?>> calls)
-            throws InterruptedException {
-        TaskInput<TaskCallable<? extends R, ?>> tasks = TaskInput.of(calls);
-        return runForList(policy, "race", tasks, TaskCallable::call, new QuorumFanIn<R>("race", 1)).getFirst();
+    /** Reads the answer from a run that has finished. */
+    @FunctionalInterface
+    private interface AnswerReader<A extends @Nullable Object> {
+        A read(LocalRun<A> run) throws InterruptedException;
     }
 
     /** Runs a form whose answer is a list of results, which the caller gets together or not at all. */
-    private static <T, R extends @Nullable Object, E extends @Nullable Object> List<E> runForList(
-            TaskForms fanOut,
+    private static <T, V extends @Nullable Object, R extends @Nullable Object> List<R> runForList(
+            RunPlan plan,
             String form,
             TaskInput<T> tasks,
-            TaskFunction<? super T, ? extends R, ?> function,
-            FanIn<R, List<E>> fanIn)
+            TaskFunction<? super T, ? extends V, ?> function,
+            FanIn<V, List<R>> fanIn,
+            ResultMapper<?, R> mapper,
+            AnswerReader<List<R>> reader)
             throws InterruptedException {
-        UndeliveredResults results = UndeliveredResults.of(Policy.of(fanOut).discardHandler());
+        UndeliveredResults results = UndeliveredResults.of(plan.discardHandler());
         try {
-            List<E> answer = run(fanOut, form, tasks, function, fanIn, results);
-            results.deliverAll(answer);
+            List<R> answer = Forms.<T, V, List<R>>run(plan, form, tasks, function, fanIn, results, reader);
+            if (results != UndeliveredResults.NONE) {
+                answer.forEach(result -> results.deliver(mapper.toValue(result)));
+            }
             return answer;
         } finally {
             results.discardRest();
         }
     }
 
-    private static <T, R extends @Nullable Object, A extends @Nullable Object> A run(
-            TaskForms fanOut,
+    private static <T, V extends @Nullable Object, A extends @Nullable Object> A run(
+            RunPlan plan,
             String form,
             TaskInput<T> tasks,
-            TaskFunction<? super T, ? extends R, ?> function,
-            FanIn<R, A> fanIn,
-            UndeliveredResults results)
+            TaskFunction<? super T, ? extends V, ?> function,
+            FanIn<V, A> fanIn,
+            UndeliveredResults results,
+            AnswerReader<A> reader)
             throws InterruptedException {
         A answer;
         try {
             Objects.requireNonNull(function, "function");
-            Policy policy = Policy.of(fanOut);
-            ContextSnapshot snapshot = ContextSnapshot.capture(policy);
-            ContextNode parent = policy.callerContext();
-            var run = new Execution<T, R, A>(
-                    policy, form, parent, tasks.source(), Forms.<T, R>layered(function, policy, snapshot, parent, results), fanIn);
-            answer = run.answer(run.run());
+            ContextSnapshot snapshot = ContextSnapshot.capture(plan);
+            ContextNode parent = plan.run().callerContext();
+            var layered = Forms.<T, V>layered(function, plan, snapshot, parent, results);
+            LocalRun<A> run = LocalRun.<T, V, A>of(plan, form, parent, tasks.source(), layered, fanIn);
+            run.startAndFinish();
+            answer = reader.read(run);
         } catch (Throwable thrown) {
             tasks.closeAfter(thrown);
             throw thrown;
@@ -165,17 +233,13 @@ public final class Forms {
         return answer;
     }
 
-    /** Wraps the function of a run's tasks in what its policy puts around them. */
-    public static <T, R extends @Nullable Object> TaskFunction<? super T, ? extends R, ?> layered(
-            TaskFunction<? super T, ? extends R, ?> function,
-            Policy policy,
+    /** Wraps the function of a run's tasks in what its plan puts around them: from the inside, propagation, attempts and tracking. */
+    public static <T, V extends @Nullable Object> TaskFunction<? super T, ? extends V, ?> layered(
+            TaskFunction<? super T, ? extends V, ?> function,
+            RunPlan plan,
             ContextSnapshot snapshot,
             ContextNode parent,
             UndeliveredResults results) {
-        return KeyedFunction.wrap(function, inner -> {
-            var withContext = snapshot.<Object, @Nullable Object, Exception>wrap(inner);
-            return results.<Object, @Nullable Object>track(
-                    AttemptLayers.<Object, @Nullable Object>wrap(withContext, policy.attempts(), parent));
-        });
+        return results.<T, V>track(AttemptLayers.<T, V>wrap(snapshot.wrap(function), plan.attempts(), parent));
     }
 }

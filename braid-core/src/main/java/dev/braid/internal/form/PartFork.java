@@ -4,7 +4,10 @@ import dev.braid.DeadlineExceededException;
 import dev.braid.Fork;
 import dev.braid.Outcome;
 import dev.braid.Parts;
+import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.run.CancellableTask;
+import dev.braid.internal.run.TaskWorker;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -13,25 +16,35 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
 
     private final ScopeRun<?> scope;
     private final String name;
-    private final boolean optional;
     private final EndSignal signal;
+
+    /** Lets an optional part be cancelled by itself; null for a required one. */
+    private final @Nullable CancellableTask cancellable;
 
     /** The fork, once it has ended; written by its thread before the signal. */
     private volatile @Nullable ForkTask<?, ?> ended;
 
-    private PartFork(ScopeRun<?> scope, String name, boolean optional) {
+    /** Why the part was cancelled by itself, or null; written by the cancelling thread before it cancels. */
+    private volatile @Nullable Throwable cancelledAlone;
+
+    private PartFork(ScopeRun<?> scope, String name, @Nullable CancellableTask cancellable) {
         this.scope = scope;
         this.name = name;
-        this.optional = optional;
+        this.cancellable = cancellable;
         this.signal = new EndSignal(scope, "parts");
     }
 
     static <R extends @Nullable Object> PartFork<R> required(ScopeRun<?> scope, String name) {
-        return new PartFork<>(scope, name, false);
+        return new PartFork<>(scope, name, null);
     }
 
     static <R extends @Nullable Object> PartFork<R> optional(ScopeRun<?> scope, String name) {
-        return new PartFork<>(scope, name, true);
+        return new PartFork<>(scope, name, new CancellableTask() {
+            @Override
+            protected ContextNode parent() {
+                return scope.context();
+            }
+        });
     }
 
     String name() {
@@ -39,7 +52,37 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
     }
 
     boolean isOptional() {
-        return optional;
+        return cancellable != null;
+    }
+
+    /** Runs all {@code attempts} of the part's fork, in the calling task. */
+    @Nullable Object run(ForkTask<?, ?> fork, ScopeRun.ForkFunction attempts) throws Exception {
+        if (cancellable == null) {
+            return attempts.apply(fork);
+        }
+        TaskWorker worker = TaskWorker.requireCurrent();
+        cancellable.enter(worker);
+        try {
+            if (cancelledAlone != null) {
+                cancellable.context().throwIfCancelled();
+            }
+            return attempts.apply(fork);
+        } catch (Throwable thrown) {
+            if (cancellable.context().isCauseOf(thrown)) {
+                worker.cancelTask(); // the part has seen its context before its interrupt, and has not failed (P6)
+            }
+            throw thrown;
+        } finally {
+            cancellable.leave(worker, null);
+        }
+    }
+
+    /** Cancels the part if it is optional and has not ended. */
+    void cancelIfOptional(Throwable cause) {
+        if (cancellable != null && ended == null) {
+            cancelledAlone = cause;
+            cancellable.cancel(cause);
+        }
     }
 
     @Override
@@ -50,7 +93,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
 
     @Override
     public boolean tolerates(Throwable failure) {
-        return optional && !(failure instanceof Error);
+        return isOptional() && !(failure instanceof Error);
     }
 
     @Override
@@ -91,6 +134,10 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
     @Override
     @SuppressWarnings("unchecked") // the fork's result is this part
     public Outcome<R> outcome() throws InterruptedException {
-        return (Outcome<R>) awaitEnd().outcomeNow();
+        var outcome = (Outcome<R>) awaitEnd().outcomeNow();
+        Throwable cause = cancelledAlone;
+        return cause != null && outcome instanceof Outcome.Cancelled<R>(_, var thrown, int attempts)
+                ? new Outcome.Cancelled<>(cause, thrown, attempts)
+                : outcome;
     }
 }

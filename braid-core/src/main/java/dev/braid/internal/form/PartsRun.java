@@ -3,8 +3,12 @@ package dev.braid.internal.form;
 import dev.braid.Parts;
 import dev.braid.PartsFunction;
 import dev.braid.TaskCallable;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.plan.FailureOptions;
+import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.plan.TaskNames;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,15 +20,18 @@ public final class PartsRun implements Parts {
 
     private final ScopeRun<Exception> scope;
 
-    /** The parts by their names, in the order in which they began. Guarded by this. */
-    private final Map<String, PartFork<?>> parts = new LinkedHashMap<>();
+    /** The parts by their names, in the order in which they started. */
+    private final Map<String, PartFork<?>> parts = Collections.synchronizedMap(new LinkedHashMap<>());
 
     private PartsRun(ScopeRun<Exception> scope) {
         this.scope = scope;
     }
 
-    public static <R extends @Nullable Object> R call(Policy policy, PartsFunction<? extends R, ?> block) throws InterruptedException {
-        var scope = new ScopeRun<Exception>("parts", policy.forParts());
+    public static <R extends @Nullable Object> R call(RunPlan policy, PartsFunction<? extends R, ?> block) throws InterruptedException {
+        // Each part says itself whether it may be missing, and has a name of its own.
+        RunPlan plan = Forms.planForCalls(policy).with(FailureOptions.PARTIAL_ON_DEADLINE).with(TaskNames.VERBATIM);
+        var scope = new ScopeRun<Exception>(
+                "parts", plan, attempts -> fork -> ((PartFork<?>) Objects.requireNonNull(fork.listener())).run(fork, attempts));
         return scope.<R>call(_ -> {
             var parts = new PartsRun(scope);
             R answer = block.apply(parts);
@@ -47,7 +54,7 @@ public final class PartsRun implements Parts {
         }
     }
 
-    private synchronized List<PartFork<?>> parts() {
+    private List<PartFork<?>> parts() {
         return new ArrayList<>(parts.values());
     }
 
@@ -63,21 +70,25 @@ public final class PartsRun implements Parts {
 
     private <R extends @Nullable Object> PartFork<R> begin(String method, PartFork<R> part, TaskCallable<? extends R, ?> call) {
         Objects.requireNonNull(call, "call");
-        synchronized (this) {
-            if (parts.putIfAbsent(part.name(), part) != null) {
-                throw new IllegalArgumentException(method + "(\"" + part.name() + "\", …): there is a part of this name already;"
-                        + " give each part a name of its own");
-            }
+        if (parts.putIfAbsent(part.name(), part) != null) {
+            throw new IllegalArgumentException(method + "(\"" + part.name() + "\", …): there is a part of this name already;"
+                    + " give each part a name of its own");
         }
         try {
             scope.<String, R>fork(method, part.name(), _ -> call.call(), part); // the name is the task's element, so that messages show it
         } catch (Throwable thrown) {
-            synchronized (this) {
-                parts.remove(part.name());
-            }
+            parts.remove(part.name());
             throw thrown;
         }
         return part;
+    }
+
+    @Override
+    public void cancelOptional() {
+        scope.requireInside("Parts.cancelOptional");
+        scope.discardUnaskedAtEnd();
+        Throwable cause = Exceptions.cancelled(scope.label(), ": the optional parts are no longer needed");
+        parts().forEach(part -> part.cancelIfOptional(cause));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.braid.internal.form;
 import java.io.Serializable;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -60,29 +61,36 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
      * Returns an unmodifiable map of results, in their order.
      *
      * @param tasks the map with the keys
-     * @param entries its entries when the call began
-     * @param results the results under keys of these, not necessarily all
+     * @param results the results under its keys, not necessarily all
      */
-    public static <K, R extends @Nullable Object> Map<K, R> of(
-            Map<? extends K, ?> tasks, List<? extends Map.Entry<K, ?>> entries, List<Map.Entry<K, R>> results) {
+    public static <K, R extends @Nullable Object> Map<K, R> of(Map<? extends K, ?> tasks, List<Map.Entry<K, R>> results) {
         if (COMPARING_BY_EQUALS.contains(tasks.getClass())) {
             Map<K, R> map = new LinkedHashMap<>();
             results.forEach(entry -> map.put(entry.getKey(), entry.getValue()));
             return Collections.unmodifiableMap(map);
         }
-        return Collections.unmodifiableMap(new ResultMap<>(results, finder(tasks, entries, results)));
+        return Collections.unmodifiableMap(new ResultMap<>(results, finder(tasks, results)));
+    }
+
+    /** As {@link #of}, for a result for each of the map's {@code entries}, in their order. */
+    public static <K, R extends @Nullable Object> Map<K, R> byIndex(
+            Map<? extends K, ?> tasks, List<? extends Map.Entry<K, ?>> entries, List<R> values) {
+        List<Map.Entry<K, R>> results = new ArrayList<>(values.size());
+        for (int index = 0; index < values.size(); index++) {
+            results.add(new SimpleImmutableEntry<>(entries.get(index).getKey(), values.get(index)));
+        }
+        return of(tasks, results);
     }
 
     private static <K, R extends @Nullable Object> Finder<K, Map.Entry<K, R>> finder(
-            Map<? extends K, ?> tasks, List<? extends Map.Entry<K, ?>> entries, List<Map.Entry<K, R>> results) {
+            Map<? extends K, ?> tasks, List<Map.Entry<K, R>> results) {
         return switch (tasks) {
             case SortedMap<? extends K, ?> sorted -> index(emptyMapWithOrderOf(sorted), results)::get;
             case IdentityHashMap<? extends K, ?> _ -> index(new IdentityHashMap<>(), results)::get;
             default -> {
                 Map<K, Map.Entry<K, R>> equal = index(new HashMap<>(), results);
                 // if the map tells equal keys apart, each key is found by identity
-                yield new ForeignKeyFinder<>(
-                        tasks, entries, equal.size() == results.size() ? equal : index(new IdentityHashMap<>(), results));
+                yield new ForeignKeyFinder<>(tasks, equal.size() == results.size() ? equal : index(new IdentityHashMap<>(), results));
             }
         };
     }
@@ -141,7 +149,7 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
         };
     }
 
-    /** Serialises as an ordinary map, without the map of tasks. */
+    /** Serializes as an ordinary map, without the map of tasks. */
     private Object writeReplace() {
         return new LinkedHashMap<>(this);
     }

@@ -1,5 +1,6 @@
 package dev.braid.internal.form;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.Context;
 import dev.braid.TaskCallable;
 import dev.braid.internal.context.ContextNode;
@@ -19,8 +20,8 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
 
     // The interrupt is sent once. The cancelling thread and the block's thread agree by this monitor, which both hold as long as
     // Thread.interrupt() takes, so the interrupt never comes after the block has ended. It is held back while the block joins, because join
-    // itself reports the cancel, and in a shield. An interrupt that was sent and not noticed is cleared at the start of these, and at the
-    // end of the block.
+    // itself reports the cancellation, and in a shield. An interrupt that was sent and not noticed is cleared at the start of these,
+    // and at the end of the block.
     //
     // A thread has one flag for all interrupts. If it was set before, that is the caller's own interrupt, and the block ends by it. If it
     // is set after the block threw an InterruptedException, which clears the flag, that is another interrupt. So only Braid's interrupt is
@@ -42,15 +43,24 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
     private final @Nullable Cancellation around = Cancellation.ofCaller();
 
     /**
-     * Unparks the thread when the scope is cancelled. Created at the first wait, or at once if cancels interrupt; used by the block's
+     * Unparks the thread when the scope is cancelled. Created at the first wait, or at once if cancellation interrupts; used by the block's
      * thread only.
      */
     private Context.@Nullable Registration registration;
 
-    // All guarded by this.
+    /** How many joins and shields hold the interrupt back. */
+    @GuardedBy("this")
     private int holds;
+
+    /** Whether the interrupt should be sent as soon as nothing holds it back. */
+    @GuardedBy("this")
     private boolean due;
+
+    @GuardedBy("this")
     private boolean sent;
+
+    /** Whether the block has ended. */
+    @GuardedBy("this")
     private boolean left;
 
     ScopeBlock(ScopeRun<?> scope, ContextNode context, boolean interrupts) {
@@ -117,11 +127,18 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
     }
 
     @Override
-    public boolean isCancelled() {
+    public void registerWakeUp() {
         if (registration == null) {
             listen();
         }
-        // Once the scope has cancelled itself, the block's own work continues: only a cancel of the surrounding context ends the wait.
+        if (around != null) {
+            around.registerWakeUp();
+        }
+    }
+
+    @Override
+    public boolean isCancelled() {
+        // Once the scope has cancelled itself, the block's own work continues: only a cancellation of the surrounding context ends the wait.
         return scope.hasUnreportedCancel() || (around != null && around.isCancelled());
     }
 
@@ -142,10 +159,11 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
         send();
     }
 
+    @GuardedBy("this")
     private void send() {
         if (due && holds == 0 && !left && scope.hasUnreportedCancel()) {
             due = false;
-            if (!thread.isInterrupted() && !isInterruptedFromOutside()) { // one interrupt for both: a second one would cut off the clean-up
+            if (!thread.isInterrupted() && !isInterruptedFromOutside()) { // one interrupt for both: a second one would cut off the cleanup
                 sent = true;
                 thread.interrupt();
             }
@@ -161,7 +179,7 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
         }
     }
 
-    /** Ends {@link #hold}, and sends the interrupt if the cancel was still not reported to the block. */
+    /** Ends {@link #hold}, and sends the interrupt if the cancellation was still not reported to the block. */
     synchronized void release() {
         holds--;
         send();

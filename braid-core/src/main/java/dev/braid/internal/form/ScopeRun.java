@@ -18,9 +18,11 @@ import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.SafeText;
 import dev.braid.internal.crew.ForkSource;
 import dev.braid.internal.host.Interrupts;
+import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
-import dev.braid.internal.run.Execution;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.run.ForkedTask;
+import dev.braid.internal.run.LocalRun;
+import dev.braid.internal.run.RunTermination;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.UndeliveredResults;
 import java.util.ArrayList;
@@ -28,12 +30,15 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One scope: a run whose tasks are forked while it lasts. It ends like any run. This class also rejects forks and joins by other code, and
- * remembers which cancel was reported to the block.
+ * remembers which cancellation was reported to the block.
  */
 public final class ScopeRun<X extends Exception> implements Scope<X> {
 
@@ -41,10 +46,12 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     private static final long ENDED = Long.MAX_VALUE;
 
     private final String form;
-    private final Policy policy;
+    private final RunPlan plan;
     private final ForkSource forks = new ForkSource(this::cancelDropped);
     private final UndeliveredResults results;
-    private final Execution<ForkTask<?, ?>, @Nullable Object, @Nullable Object> execution;
+    private final LocalRun<@Nullable Object> run;
+    private final ContextNode context;
+    private final RunTermination termination;
     private final Thread owner = Thread.currentThread();
     private final ScopeBlock block;
 
@@ -56,6 +63,10 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     /** The arguments of {@link #cancel}, the last one first. If several came at once, any of them may be the cause. */
     private final AtomicReference<@Nullable OwnCancel> ownCancels = new AtomicReference<>();
 
+    /** Runs a fork. */
+    @FunctionalInterface
+    interface ForkFunction extends TaskFunction<ForkTask<?, ?>, @Nullable Object, Exception> {}
+
     private record OwnCancel(Throwable cause, @Nullable OwnCancel earlier) {}
 
     /** The cause with which the scope was cancelled, once it was reported to the block; used by the owner only. */
@@ -64,31 +75,53 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     /** Whether the block has begun; used by the owner only. */
     private boolean begun;
 
-    /** Whose results the block takes one by one; used by the owner only. */
-    private final List<ForkQueue<?, X>> queues = new ArrayList<>(0);
-
     /** The exception that a join threw last; used by the owner only. */
     private @Nullable Throwable thrown;
 
-    public ScopeRun(String form, Policy policy) {
+    /** The forks of completion queues that have a result for the discard handler, until the block takes that result. */
+    private final Set<ForkTask<?, ?>> untaken;
+
+    /** Whether results that nobody has asked for are discarded even if the scope succeeds; written by the block or a task. */
+    private volatile boolean discardsUnasked;
+
+    /**
+     * Creates a scope that has not started.
+     *
+     * @param aroundAttempts wraps what runs all attempts of a fork
+     */
+    ScopeRun(String form, RunPlan plan, UnaryOperator<ForkFunction> aroundAttempts) {
         this.form = form;
-        this.policy = policy.forScope();
-        ContextNode parent = policy.callerContext();
-        this.results = UndeliveredResults.of(policy.discardHandler());
-        TaskFunction<ForkTask<?, ?>, @Nullable Object, Exception> run = ForkTask::run;
-        this.execution = new Execution<>(
-                this.policy,
-                form,
-                parent,
-                forks,
-                results.<ForkTask<?, ?>, @Nullable Object>track(
-                        AttemptLayers.<ForkTask<?, ?>, @Nullable Object>wrap(run, policy.attempts(), parent)),
-                new ForkFanIn());
-        this.block = new ScopeBlock(this, execution.context(), policy.interruptsBlock());
+        this.plan = plan;
+        this.results = UndeliveredResults.of(plan.discardHandler());
+        this.untaken = results == UndeliveredResults.NONE ? Collections.emptySet() : ConcurrentHashMap.newKeySet();
+        ContextNode parent = plan.run().callerContext();
+        this.run = LocalRun.<ForkTask<?, ?>, @Nullable Object, @Nullable Object>of(
+                plan, form, parent, forks, aroundAttempts.apply(attempts(parent)), new ForkFanIn());
+        this.context = run.context();
+        this.termination = run.termination();
+        this.block = new ScopeBlock(this, context, plan.threads().interruption().interruptsBlock());
+    }
+
+    /** Creates a scope of the user's, which accepts all options. */
+    public static <X extends Exception> ScopeRun<X> of(String form, RunPlan policy) {
+        // Forks take memory whether they run or not, so by default any number of them may be deferred.
+        RunPlan plan = policy.with(ForkedTask.applyTo(policy.elements())).with(policy.limits().orWindow(Integer.MAX_VALUE));
+        return new ScopeRun<>(form, plan, UnaryOperator.identity());
+    }
+
+    private ForkFunction attempts(ContextNode parent) {
+        ForkFunction attempt = ForkTask::run;
+        var all = AttemptLayers.<ForkTask<?, ?>, @Nullable Object>wrap(attempt, plan.attempts(), parent);
+        var tracked = results.<ForkTask<?, ?>, @Nullable Object>track(all);
+        return tracked == attempt ? attempt : tracked::apply;
+    }
+
+    ContextNode context() {
+        return context;
     }
 
     String label() {
-        return policy.label();
+        return plan.label();
     }
 
     /** Returns how many joins have returned. */
@@ -103,7 +136,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
 
     /** Returns whether the deadline ended the scope, and the block gets the results so far. */
     boolean givesPartial() {
-        return policy.partialOnDeadline() && execution.context().isCancelledByDeadline();
+        return plan.failures().partialOnDeadline() && context.isCancelledByDeadline();
     }
 
     /** Returns whether the calling code is the scope's block, which alone may join. */
@@ -118,7 +151,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         if (Interrupts.interrupted()) {
             throw new InterruptedException();
         }
-        execution.start();
+        run.start();
         R result = null;
         Throwable escaped = null;
         try {
@@ -131,35 +164,59 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         }
         boolean interrupted = block.leave(escaped);
         if (escaped != null && !isCausedByCancel(escaped, interrupted)) {
-            execution.termination().fail(escaped); // this cancels the forks
+            termination.fail(escaped); // this cancels the forks
         }
         forks.seal();
-        execution.crew().closeIfDone();
-        InterruptedException interrupt = execution.join();
+        run.closeIfDone();
+        run.join();
         try {
-            execution.termination().onTaskCountKnown(forks.claimed());
+            termination.onTaskCountKnown(forks.claimed());
+        } finally {
             joins = ENDED;
             forks.close(); // for a thread of the user's that is forking now, in the scope's context
             forks.awaitDropped(); // by a thread that cancels from outside and runs no task of the scope
-        } finally {
-            execution.conclude();
+            run.finish();
         }
-        Throwable exception = exceptionAtEnd(interrupt, escaped, interrupted);
+        Throwable exception = exceptionAtEnd(run.interrupt(), escaped, interrupted);
         if (exception != null) {
             results.add(result);
             results.discardRest();
             throw Exceptions.<RuntimeException>sneakyThrow(exception);
         }
-        execution.termination().logErrors();
-        queues.forEach(ForkQueue::discardRest);
+        termination.logErrors();
+        untaken.forEach(ForkTask::discard);
+        if (discardsUnasked) {
+            results.deliver(result);
+            results.discardRest();
+        }
         results.release();
         return result(result);
     }
 
+    /** Makes the scope discard the results that nobody has asked for when it ends, as it does when it throws. */
+    void discardUnaskedAtEnd() {
+        discardsUnasked = true;
+    }
+
+    String whyDiscarded() {
+        return discardsUnasked ? "ended early" : "thrown an exception";
+    }
+
+    /** A fork of a completion queue has ended. Its result is discarded at the end of the scope unless the block takes it. */
+    void onQueued(ForkTask<?, ?> fork) {
+        if (fork.hasResultFor(results.handler())) {
+            untaken.add(fork);
+        }
+    }
+
+    void onTaken(ForkTask<?, ?> fork) {
+        untaken.remove(fork);
+    }
+
     /** Returns whether the block threw {@code escaped} only because the scope was cancelled. */
     private boolean isCausedByCancel(Throwable escaped, boolean interrupted) {
-        execution.context().isCancelled(); // a cancel from around may have caused the exception: then that is the cause
-        return (interrupted && hasUnreportedCancel()) || execution.context().isCauseOf(escaped);
+        context.applyOverdueCancellation(); // if a cancellation from outside caused the exception, that is the cause
+        return (interrupted && hasUnreportedCancel()) || context.isCauseOf(escaped);
     }
 
     @SuppressWarnings("NullAway") // the block's own result, which is null only if R allows it
@@ -168,23 +225,22 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     }
 
     /**
-     * Returns the exception that the scope throws at its end, if any: an interrupt, the exception of the block, or a cancel that was not
-     * reported to the block.
+     * Returns the exception that the scope throws at its end, if any: an interrupt, the exception of the block, or a cancellation that was
+     * not reported to the block.
      */
     private @Nullable Throwable exceptionAtEnd(@Nullable InterruptedException interrupt, @Nullable Throwable escaped, boolean interrupted) {
-        Throwable cause = execution.context().ownCause();
+        Throwable cause = context.ownCause();
         if (interrupt == null && escaped == null && (cause == null || cause == reportedCause || isCancelledByItself())) {
             return null;
         }
-        if (begun && escaped == null && execution.termination().deadlineOfPartialAnswer(interrupt) != null) {
+        if (begun && escaped == null && termination.deadlineOfPartialAnswer(interrupt) != null) {
             return null; // the block has its answer
         }
         boolean causedByCancel = escaped != null && escaped != thrown && !isCancelledByItself() && isCausedByCancel(escaped, interrupted);
         if (interrupt == null && escaped != null && !causedByCancel) {
-            execution.termination().attachFailures(escaped);
-            return escaped;
+            return termination.withFailures(escaped);
         }
-        Throwable exception = execution.termination().exception(form, interrupt);
+        Throwable exception = termination.exception(form, interrupt);
         boolean repeated = escaped instanceof DeadlineExceededException && Objects.equals(escaped.getMessage(), exception.getMessage());
         if (escaped != null && !repeated) {
             Failures.suppress(exception, List.of(escaped));
@@ -240,36 +296,34 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         Objects.requireNonNull(task, "task");
         Objects.requireNonNull(function, "function");
         long before = requireInside(method);
-        TaskFunction<? super T, ? extends R, ?> withContext = ContextSnapshot.capture(policy).wrap(function);
-        ForkTask<T, R> fork = forks.add(() -> new ForkTask<T, R>(this, before, execution.announceFork(), task, withContext, listener));
+        TaskFunction<? super T, ? extends R, ?> withContext = ContextSnapshot.capture(plan).wrap(function);
+        ForkTask<T, R> fork = forks.add(() -> new ForkTask<T, R>(this, before, run.announceFork(), task, withContext, listener));
         if (fork == null) { // the scope has ended since the check: no observer is called
             fork = new ForkTask<>(this, before, 0, task, withContext, listener);
             cancelDropped(fork);
             return fork;
         }
-        execution.crew().ensureWorkers();
+        run.ensureWorkers();
         return fork;
     }
 
     private void cancelDropped(Object fork) {
-        execution.onForkDropped((ForkTask<?, ?>) fork);
-        Throwable cause = execution.context().ownCause();
-        ((ForkTask<?, ?>) fork).onCancelled(cause == null ? Exceptions.cancelled(label(), " has ended") : cause, null, 0);
+        run.onForkDropped((ForkTask<?, ?>) fork);
+        Throwable cause = context.ownCause();
+        ((ForkTask<?, ?>) fork).onDropped(cause == null ? Exceptions.cancelled(label(), " has ended") : cause);
         ((ForkTask<?, ?>) fork).announceEnd();
     }
 
     @Override
     public <R extends @Nullable Object> CompletionQueue<R, X> completionQueue() {
         requireOwner("Scope.completionQueue");
-        var queue = new ForkQueue<R, X>(this);
-        queues.add(queue);
-        return queue;
+        return new ForkQueue<R, X>(this);
     }
 
     // Joining
 
     boolean isCancelled() {
-        return execution.context().isCancelled();
+        return context.isCancelled();
     }
 
     @Override
@@ -287,11 +341,11 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         block.hold();
         try {
             InterruptedException interrupt = awaitQuiet();
-            if (interrupt != null || execution.context().isCancelled()) {
-                if (execution.termination().deadlineOfPartialAnswer(interrupt) == null) {
+            if (interrupt != null || context.isCancelled()) {
+                if (termination.deadlineOfPartialAnswer(interrupt) == null) {
                     throw report(interrupt, method);
                 }
-                reportedCause = execution.context().ownCause();
+                reportedCause = context.ownCause();
             }
         } finally {
             block.release();
@@ -313,18 +367,18 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
 
     private <R extends @Nullable Object> List<Outcome<R>> outcomes(Collection<? extends Fork<? extends R>> forks) {
         InterruptedException interrupt = awaitQuiet();
-        boolean fromOutside = execution.context().isCancelled() && execution.termination().failure() == null && !isCancelledByItself();
+        boolean fromOutside = context.isCancelled() && termination.failure() == null && !isCancelledByItself();
         if (interrupt != null || fromOutside) {
-            if (execution.termination().deadlineOfPartialAnswer(interrupt) == null) {
+            if (termination.deadlineOfPartialAnswer(interrupt) == null) {
                 throw report(interrupt, "scope.joinOutcomes");
             }
-            reportedCause = execution.context().ownCause();
+            reportedCause = context.ownCause();
         }
         List<ForkTask<?, ? extends R>> wanted = ownForks(forks); // after the join, because tasks may have added to them
         List<Outcome<R>> outcomes = new ArrayList<>(wanted.size());
         for (ForkTask<?, ? extends R> fork : wanted) {
             Outcome<R> outcome = widen(fork.outcome());
-            if (outcome instanceof Outcome.Failure<R>(Throwable failure, _) && failure == execution.termination().failure()) {
+            if (outcome instanceof Outcome.Failure<R>(Throwable failure, _) && failure == termination.failure()) {
                 reportedCause = failure;
             }
             outcomes.add(outcome);
@@ -356,38 +410,38 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         while (true) {
             try {
                 forks.awaitQuiet();
-                TaskWorker.beginOwnCleanUp(); // until now it had to wait for that of its forks
-                execution.termination().checkFailuresSoFar(forks.claimed());
+                TaskWorker.restartCleanupTimeOfCaller();
+                termination.checkFailuresSoFar(forks.claimed());
                 long before = joins;
                 joins = before + 1; // only the owner writes it
                 return interrupt;
             } catch (InterruptedException e) {
                 interrupt = e;
-                execution.cancelForInterrupt(e);
+                termination.cancelForInterrupt(e);
             }
         }
     }
 
     private RuntimeException report(@Nullable InterruptedException interrupt, String method) {
-        reportedCause = execution.context().ownCause();
-        thrown = execution.termination().exception(method, interrupt);
+        reportedCause = context.ownCause();
+        thrown = termination.exception(method, interrupt);
         return Exceptions.<RuntimeException>sneakyThrow(thrown);
     }
 
     @Override
     public boolean cancel(Throwable cause) {
         Objects.requireNonNull(cause, "cause");
-        if (joins == ENDED || execution.context().isCancelled()) {
+        if (joins == ENDED || context.isCancelled()) {
             return false;
         }
-        ownCancels.updateAndGet(earlier -> new OwnCancel(cause, earlier)); // before the cancel can be seen
-        return execution.context().cancel(cause);
+        ownCancels.updateAndGet(earlier -> new OwnCancel(cause, earlier)); // before the cancellation can be seen
+        return context.cancel(cause);
     }
 
     /** Returns whether {@link #cancel} cancelled the scope. Called when nothing runs. */
     private boolean isCancelledByItself() {
-        Throwable cause = execution.context().ownCause();
-        return cause != null && isOwnCancel(cause) && execution.termination().failure() == null;
+        Throwable cause = context.ownCause();
+        return cause != null && isOwnCancel(cause) && termination.failure() == null;
     }
 
     /**
@@ -395,7 +449,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
      * thread and the cancelling one.
      */
     boolean hasUnreportedCancel() {
-        Throwable cause = execution.context().ownCause();
+        Throwable cause = context.ownCause();
         return cause != null && cause != reportedCause && !isOwnCancel(cause);
     }
 
@@ -410,7 +464,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     // Misuse
 
     /** Returns how many joins have returned; throws if the scope has ended. */
-    private long requireInside(String method) {
+    long requireInside(String method) {
         long before = joins;
         if (before == ENDED) {
             throw endedException(method);
@@ -423,17 +477,17 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
 
     /** Returns whether the calling code is the block, a task of the scope, or code that those wait for. */
     private boolean isInside() {
-        if (Thread.currentThread() == owner || CurrentContext.node().isWithin(execution.context())) {
+        if (Thread.currentThread() == owner || CurrentContext.node().isWithin(context)) {
             return true;
         }
         TaskWorker worker = TaskWorker.current(); // its task may be in a context that was created elsewhere
-        return worker != null && worker.execution().context().isWithin(execution.context());
+        return worker != null && worker.run().context().isWithin(context);
     }
 
     /** Returns whether the calling code is a task of the scope. In tests, tasks may run in the owner's thread. */
     private boolean isInTask() {
         TaskWorker worker = TaskWorker.current();
-        return worker != null && worker.execution() == execution;
+        return worker != null && worker.run().context() == context;
     }
 
     void requireOwner(String method) {
@@ -452,10 +506,10 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     /** For logs and debuggers: a snapshot, taken without a lock. */
     @Override
     public String toString() {
-        long ended = execution.counts().ended();
-        int running = execution.live().runningCount();
+        long ended = run.progress().counts().ended();
+        int running = run.progress().runningTasks();
         long forked = forks.sizeSoFar().orElse(0);
-        Throwable cause = execution.context().ownCause();
+        Throwable cause = context.ownCause();
         String state = joins == ENDED ? "ended" : cause == null ? "open" : "cancelled: " + SafeText.of(cause);
         return "scope " + label() + " (" + state + "): " + forked + " forked, " + ended + " ended, " + running + " running, "
                 + Math.max(0, forked - ended - running) + " not started";

@@ -1,10 +1,10 @@
 /**
- * The methods of a {@code FanOut} that return an answer: {@link dev.braid.internal.form.Forms}, and {@link
- * dev.braid.internal.form.ScopeRun} for scopes.
+ * The methods of a {@code FanOut} that return an answer: {@link dev.braid.internal.form.Forms}, {@link dev.braid.internal.form.MapForms}
+ * for tasks in a map, {@link dev.braid.internal.form.ScopeRun} for scopes, and {@link dev.braid.internal.form.PartsRun}, which builds on a
+ * scope.
  *
- * <p>{@code ForkTask} is one fork, {@code ForkFanIn} ends it, and {@code ScopeBlock} ends the waits of the scope's block. {@code
- * EntryAdapters} make the entries of a map tasks; {@code ResultMap} has their results, found by {@code ForeignKeyFinder} if the map
- * compares keys in its own way.
+ * <p>{@code ForkTask} is one fork, {@code ForkFanIn} ends it, and {@code ScopeBlock} ends the waits of the scope's block. {@code ResultMap}
+ * holds the results of a map's tasks; {@code ForeignKeyFinder} finds them if the map compares keys in its own way.
  */
 @NullMarked
 package dev.braid.internal.form;

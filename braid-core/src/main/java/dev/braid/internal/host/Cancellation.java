@@ -3,15 +3,15 @@ package dev.braid.internal.host;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cancellation of the calling code, for packages that know nothing of contexts. Their waits check it where a cancel does not interrupt
- * the thread.
+ * The cancellation of the calling code, for packages that know nothing of contexts. Their waits check it where a cancellation does not
+ * interrupt the thread.
  */
 public interface Cancellation {
 
     /** The value of {@link #CALLER}. */
     interface Caller {
 
-        /** Returns null if nothing can cancel the calling code, or if a cancel interrupts its thread. */
+        /** Returns null if nothing can cancel the calling code, or if a cancellation interrupts its thread. */
         @Nullable Cancellation cancellation();
 
         /** Returns the host on which the calling code runs. */
@@ -36,7 +36,10 @@ public interface Cancellation {
         return CALLER.isBound() ? CALLER.get().cancellation() : null;
     }
 
-    /** Returns whether the calling code must stop waiting. After the first call its thread is unparked when that becomes true. */
+    /** Has the calling thread unparked when this is cancelled, unless that happens anyway. Called before a wait. Idempotent. */
+    default void registerWakeUp() {}
+
+    /** Returns whether the calling code must stop waiting. */
     boolean isCancelled();
 
     /** Throws an exception with the cause if this is cancelled. */

@@ -1,5 +1,6 @@
 package dev.braid.internal.host;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -29,7 +30,8 @@ final class CarrierTurns {
         private final Thread thread = Thread.currentThread();
     }
 
-    private final IntrusiveList<Turn> line = new IntrusiveList<>(); // guarded by this
+    @GuardedBy("this")
+    private final IntrusiveList<Turn> line = new IntrusiveList<>();
 
     /** If the line stands still for this long, and a slice more for each thread in it, threads no longer wait for their turn. */
     private final long patienceNanos;
@@ -81,7 +83,7 @@ final class CarrierTurns {
     }
 
     private synchronized long patience() {
-        return patienceNanos + line.size() * Host.TIME_SLICE_NANOS;
+        return patienceNanos + line.size() * TimeSlice.NANOS;
     }
 
     /** Removes a turn, and wakes the thread that comes first because of that. */

@@ -19,12 +19,6 @@ public interface Host extends Executor {
     /** The name of a run that was given none. */
     String DEFAULT_NAME = "fan-out";
 
-    /**
-     * How long a thread that computes keeps its carrier: long compared with yielding, which costs some 50 µs; short compared with how late
-     * an ordinary timer may be (ADR 010).
-     */
-    long TIME_SLICE_NANOS = 2_000_000;
-
     /** What a thread of a run does. */
     interface TaskThread extends Runnable {
 
@@ -116,8 +110,8 @@ public interface Host extends Executor {
     default void parkForTasks(Object blocker, long nanos) {}
 
     /**
-     * The calling thread has submitted a task that it may wait for outside of Braid. In tests whose tasks run in the thread of their caller,
-     * it runs here.
+     * The calling thread has submitted a task that it may wait for outside of Braid. In tests whose tasks run in the thread of their
+     * caller, it runs here.
      */
     default void onTaskSubmitted() {}
 

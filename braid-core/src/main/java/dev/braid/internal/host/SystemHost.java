@@ -18,7 +18,9 @@ public final class SystemHost implements Host {
 
     private static final ThreadFactory UNNAMED = named(DEFAULT_NAME);
 
-    private SystemHost() {}
+    private SystemHost() {
+        FullHeap.load();
+    }
 
     @Override
     public long nanoTime() {

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 /** A sequence of timers, each set after the one before it has gone off, until the chain is closed. Thread-safe. */
 public final class TimerChain {
 
-    // Both guarded by this: a timer may go off, and set the next one, before the thread that set it has stored it here.
+    // Every method takes the lock, because a timer may go off, and set the next one, before the thread that set it has stored it here.
+    // The fields are not annotated, since braid-test compiles against this class without the annotation.
     private @Nullable Timer last;
     private boolean closed;
 
@@ -14,6 +15,15 @@ public final class TimerChain {
         if (!closed) {
             last = host.schedule(delayNanos, action);
         }
+    }
+
+    /** As {@link #schedule}, but returns false if there is no memory for the timer. */
+    public synchronized boolean trySchedule(Host host, long delayNanos, Runnable action) {
+        if (closed) {
+            return true;
+        }
+        last = FullHeap.trySchedule(host, delayNanos, action);
+        return last != null;
     }
 
     /** Cancels the current timer and prevents later ones. */

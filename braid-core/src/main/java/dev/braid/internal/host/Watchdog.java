@@ -1,5 +1,6 @@
 package dev.braid.internal.host;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,10 +19,18 @@ public abstract class Watchdog {
     /** Whether the timer is set, or about to be. Written under the lock. */
     private volatile boolean watching;
 
-    // All guarded by this.
+    @GuardedBy("this")
     private @Nullable Timer timer;
-    private boolean pending; // whether the timer is to go off
-    private int timersSet; // tells it from a cancelled one that goes off all the same
+
+    /** Whether the timer is going to go off. */
+    @GuardedBy("this")
+    private boolean pending;
+
+    /** Tells the current timer from a cancelled one that goes off all the same. */
+    @GuardedBy("this")
+    private int timersSet;
+
+    @GuardedBy("this")
     private boolean stopped;
 
     protected Watchdog(Host host) {

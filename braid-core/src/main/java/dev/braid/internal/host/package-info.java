@@ -1,15 +1,16 @@
 /**
  * The machine that runs use: clocks, timers and threads ({@link dev.braid.internal.host.Host}). Tests replace it by their own.
  *
- * <p>On the real machine, timers run on one daemon platform thread, because a virtual one would wait for a carrier that computing tasks may
- * hold; the thread ends when no timer has been set for a while. A timer that calls users' code does so on another platform thread, with the
- * context class loader of the user's thread. No thread that outlives a run keeps anything of its caller.
+ * <p>On the real machine, timers run on one daemon platform thread, because a virtual one would wait for a carrier that CPU-bound tasks may
+ * hold; the thread exits when no timer has been set for a while. A timer's action must not block, so whoever needs to call user code from
+ * there passes it to {@link dev.braid.internal.host.Host#execute}. Both kinds of thread inherit nothing from the thread that starts them;
+ * the caller of user code sets the context class loader itself.
  *
- * <p>{@code SystemHost} is the real machine. {@code ComputingThreads} runs tasks that compute for long; {@code CarrierTurns} has
- * computing threads share the carriers with others. A {@code Watchdog} checks something as long as there is anything to check; it sets one
- * {@code Timer} after the other by a {@code TimerChain}. {@code TimedPark} parks even if the heap is full, and an {@code IntrusiveList} of
- * waiting threads or listeners changes even then; {@code ClockStride} reads the clock rarely in a fast loop; {@code Cancellation} and {@code
- * Interrupts} end waits; {@code ContextClassLoader} and {@code BraidLog} call users' code and the log.
+ * <p>{@code SystemHost} is the real machine. {@code ComputingThreads} runs long CPU-bound tasks; a {@code TimeSlice} tells a busy thread
+ * when to yield, and {@code CarrierTurns} lets it do so fairly. A {@code Watchdog} runs a periodic check as long as there is anything to
+ * check, and a {@code TimerChain} is a sequence of timers that can be closed. {@link dev.braid.internal.host.FullHeap} describes what
+ * happens when memory runs out. {@code Cancellation} and {@code Interrupts} end waits; {@code ContextClassLoader} and {@code BraidLog} call
+ * user code and the log.
  */
 @NullMarked
 package dev.braid.internal.host;

@@ -29,11 +29,6 @@ final class MemberFanIn extends FanIn<Payload, @Nullable Object> {
     }
 
     @Override
-    public void onClosed() {
-        run.onClosed();
-    }
-
-    @Override
     public @Nullable Object result() {
         return null;
     }

@@ -1,5 +1,6 @@
 package dev.braid.internal.member;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.FanOut;
 import dev.braid.TaskFunction;
 import dev.braid.internal.attempt.AttemptLayers;
@@ -10,8 +11,9 @@ import dev.braid.internal.crew.Source;
 import dev.braid.internal.crew.Worker;
 import dev.braid.internal.host.ContextClassLoader;
 import dev.braid.internal.host.Host;
-import dev.braid.internal.run.Execution;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.plan.Policy;
+import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.wire.Command;
 import dev.braid.internal.wire.Event;
@@ -43,20 +45,25 @@ final class MemberRun implements Source {
     private final Command.Open open;
     private final long openedAt;
     private final RunSettings settings;
-    private final Execution<MemberTask, Payload, @Nullable Object> execution;
+    private final LocalRun<@Nullable Object> run;
     private final RunFunction function;
 
-    // All guarded by this; the volatile ones are also read without it.
+    @GuardedBy("this")
     private final Deque<MemberTask> queue = new ArrayDeque<>();
+
+    /** When a task was last claimed, or added to the empty queue. */
+    @GuardedBy("this")
+    private long lastProgress;
+
+    // Written under the lock, read without it: the size of the queue, the number of claims, and whether new tasks are rejected.
     private volatile int waiting;
     private volatile long claimed;
     private volatile boolean closed;
-    private long lastProgress; // when a task was last claimed, or added to the empty queue
 
-    /** Whether the caller has ended the run, so that it does not want its tasks to run elsewhere; written before the cancel. */
+    /** Whether the caller has ended the run, so that it does not want its tasks to run elsewhere; written before the run is cancelled. */
     private volatile boolean endedByCaller;
 
-    /** Whether this member has cancelled the run, so that the ends of its tasks mean nothing; written before the cancel. */
+    /** Whether this member has cancelled the run, so that the ends of its tasks mean nothing; written before the run is cancelled. */
     private volatile boolean abandoned;
 
     /** Whether the function cannot be read here; written by a task before it cancels the run. */
@@ -73,16 +80,16 @@ final class MemberRun implements Source {
         this.function = new RunFunction(session.member(), open);
         var root = new ContextNode(session.member().host());
         ContextNode parent = settings.holder().isEmpty() ? root : new ResourceContext(root, settings.holder());
-        Policy policy = policy(session.member().slots(), settings, open.remainingNanos());
-        var attempts = AttemptLayers.<MemberTask, Payload>wrap(this::perform, policy.attempts(), parent);
-        this.execution = ContextClassLoader.call(
+        RunPlan plan = plan(session.member().slots(), settings, open.remainingNanos());
+        var attempts = AttemptLayers.<MemberTask, Payload>wrap(this::perform, plan.attempts(), parent);
+        TaskFunction<MemberTask, Payload, Exception> tasks = task -> begin(task, attempts);
+        this.run = ContextClassLoader.call(
                 session.member().loader(),
-                () -> new Execution<MemberTask, Payload, @Nullable Object>(
-                        policy, "member", parent, this, task -> begin(task, attempts), new MemberFanIn(this)));
-        execution.start();
+                () -> LocalRun.<MemberTask, Payload, @Nullable Object>of(plan, "member", parent, this, tasks, new MemberFanIn(this)));
+        run.finishWhenTasksEnd(this::onClosed).start();
     }
 
-    private static Policy policy(int slots, RunSettings settings, long remainingNanos) {
+    private static RunPlan plan(int slots, RunSettings settings, long remainingNanos) {
         FanOut policy = FanOut.limit(slots)
                 .withName(settings.label())
                 .withGrace(Duration.ofNanos(settings.graceNanos()))
@@ -91,7 +98,7 @@ final class MemberRun implements Source {
         policy = settings.taskTimeoutNanos() == 0 ? policy : policy.withTaskTimeout(Duration.ofNanos(settings.taskTimeoutNanos()));
         policy = settings.interrupts() ? policy : policy.withoutInterrupts();
         policy = settings.computing() ? policy.forComputing() : policy;
-        return Policy.of(settings.threadPerTask() ? policy.threadPerTask() : policy);
+        return Policy.planOf(settings.threadPerTask() ? policy.threadPerTask() : policy);
     }
 
     String label() {
@@ -99,7 +106,7 @@ final class MemberRun implements Source {
     }
 
     ContextNode context() {
-        return execution.context();
+        return run.context();
     }
 
     // For the session
@@ -135,7 +142,7 @@ final class MemberRun implements Source {
         if (late) {
             notRun(task);
         } else {
-            execution.crew().ensureWorkers();
+            run.ensureWorkers();
         }
     }
 
@@ -149,22 +156,22 @@ final class MemberRun implements Source {
         if (removed) {
             notRun(task);
         } else {
-            task.cancel();
+            task.cancelForCaller();
         }
     }
 
     /** The caller has ended the run: cancels its tasks, if there are any. */
     void end() {
         endedByCaller = true;
-        execution.context().cancelWithoutWaiting(Exceptions.cancelled(label(), " was ended by its caller"));
-        execution.crew().closeIfDone();
+        run.context().cancelWithoutWaiting(Exceptions.cancelled(label(), " was ended by its caller"));
+        run.closeIfDone();
     }
 
     /** Cancels the run, though the caller has not asked for it. */
     void abandon(String reason) {
         abandoned = true;
-        execution.context().cancelWithoutWaiting(Exceptions.cancelled(label() + " was cancelled at this member: ", reason));
-        execution.crew().closeIfDone();
+        run.context().cancelWithoutWaiting(Exceptions.cancelled(label() + " was cancelled at this member: ", reason));
+        run.closeIfDone();
     }
 
     /** Returns the waiting tasks to the caller if slow ones have all slots. */
@@ -201,12 +208,11 @@ final class MemberRun implements Source {
 
     private Payload begin(MemberTask task, TaskFunction<? super MemberTask, ? extends Payload, ?> attempts) throws Exception {
         TaskWorker worker = TaskWorker.requireCurrent();
-        task.begin(worker);
         try {
+            task.enter(worker);
             return attempts.apply(task);
         } finally {
-            worker.leave(null);
-            task.end();
+            task.leave(worker, null);
         }
     }
 
@@ -235,7 +241,7 @@ final class MemberRun implements Source {
 
     void onReturned(MemberTask task, Payload result) {
         var event = new Event.Returned(task.id(), open.run(), task.nanos(), result);
-        if (abandoned) { // the result may be a part, and the caller knows of no cancel
+        if (abandoned) { // the result may be a part, and the caller does not know of the cancellation
             notRun(task);
         } else if (Outbox.isLarge(event) && (endedByCaller || task.isCancelled())) { // it would only delay the caller
             notRun(task);
@@ -264,7 +270,7 @@ final class MemberRun implements Source {
     private void refuse(Throwable reason) {
         refused = true;
         session.report(new Event.RunRefused(open.run(), String.valueOf(reason.getMessage())));
-        execution.context().cancel(reason);
+        run.context().cancel(reason);
     }
 
     void onCancelled(MemberTask task, @Nullable Throwable thrown) {
@@ -275,10 +281,9 @@ final class MemberRun implements Source {
         }
     }
 
-    void onClosed() {
+    private void onClosed() {
         ended = true;
         session.onRunClosed();
-        execution.conclude();
     }
 
     // For the crew

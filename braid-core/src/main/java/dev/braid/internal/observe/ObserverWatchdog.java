@@ -1,6 +1,7 @@
 package dev.braid.internal.observe;
 
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.host.FullHeap;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.SystemHost;
 import java.time.Duration;
@@ -26,6 +27,8 @@ final class ObserverWatchdog {
     /** Whether a check is scheduled; set by a thread that adds a caller, reset by a check that finds none. */
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
+    private final Runnable periodicCheck = this::checkAndReschedule;
+
     ObserverWatchdog(Host host) {
         this.host = host;
     }
@@ -42,9 +45,7 @@ final class ObserverWatchdog {
     }
 
     private void schedule() {
-        try {
-            host.schedule(PERIOD.toNanos(), this::checkAndReschedule);
-        } catch (OutOfMemoryError full) {
+        if (FullHeap.trySchedule(host, PERIOD.toNanos(), periodicCheck) == null) {
             scheduled.set(false); // the next thread that adds a caller tries again
         }
     }

@@ -2,23 +2,26 @@ package dev.braid.internal.remote;
 
 import dev.braid.internal.crew.Claim;
 import dev.braid.internal.crew.ClaimBound;
-import dev.braid.internal.crew.Crew;
+import dev.braid.internal.crew.ElementSource;
 import dev.braid.internal.crew.Source;
+import dev.braid.internal.crew.TaskEndListener;
 import dev.braid.internal.crew.Worker;
+import dev.braid.internal.run.EnclosingRun;
 import dev.braid.internal.run.TaskWorker;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a run claim as many tasks as its members can use. Each claimed task has a thread that waits for the member, so an endless iterator
  * needs bounded memory.
  *
- * <p>Never {@linkplain Source#consumes consumes} tasks, even if the other source does: no member would run them after a cancel.
+ * <p>Never {@linkplain Source#consumes consumes} tasks, even if the other source does: no member would run them after a cancellation.
  */
-final class CapacitySource implements Source {
+final class CapacitySource implements ElementSource, TaskEndListener {
 
-    private final Source tasks;
+    private final ElementSource tasks;
     private final Runnable begin;
 
     /** How many claimed tasks have ended; written by their threads. */
@@ -27,11 +30,11 @@ final class CapacitySource implements Source {
     /** How many tasks may be claimed and not ended; written as members answer. */
     private volatile long capacity = 1;
 
-    /** The crew that claims tasks here; written by its first claim. */
-    private volatile @Nullable Crew crew;
+    /** The run that claims tasks here; written by its first claim. */
+    private volatile @Nullable EnclosingRun run;
 
     /** Creates a source that calls {@code begin} before it gives the first task, once or more. */
-    CapacitySource(Source tasks, Runnable begin) {
+    CapacitySource(ElementSource tasks, Runnable begin) {
         this.tasks = tasks;
         this.begin = begin;
     }
@@ -44,7 +47,7 @@ final class CapacitySource implements Source {
     }
 
     void ensureWorkers() {
-        Crew known = crew;
+        EnclosingRun known = run;
         if (known != null) {
             known.ensureWorkers();
         }
@@ -62,9 +65,9 @@ final class CapacitySource implements Source {
 
     @Override
     public Claim claim(Worker worker, int maxTasks) throws Throwable {
-        if (crew == null) { // several threads may come here at once
+        if (run == null) { // several threads may come here at once
             begin.run();
-            crew = ((TaskWorker) worker).execution().crew();
+            run = ((TaskWorker) worker).run();
         }
         return hasRoom() || tasks.exhausted() ? tasks.claim(worker, 1) : Claim.NOT_NOW;
     }
@@ -75,23 +78,19 @@ final class CapacitySource implements Source {
     }
 
     @Override
-    public boolean tracksEnds() {
-        return true;
-    }
-
-    @Override
     public boolean onEnded(Object task) {
         ended.incrementAndGet();
-        boolean more = tasks.tracksEnds() && tasks.onEnded(task);
-        return more || !tasks.exhausted();
+        return !tasks.exhausted();
     }
 
     @Override
     public void onDropped(Object task) {
         ended.incrementAndGet();
-        if (tasks.tracksEnds()) {
-            tasks.onDropped(task);
-        }
+    }
+
+    @Override
+    public boolean claimsBatches() {
+        return false;
     }
 
     // As the other source
@@ -102,33 +101,8 @@ final class CapacitySource implements Source {
     }
 
     @Override
-    public @Nullable Object task(Worker worker, long index) {
-        return tasks.task(worker, index);
-    }
-
-    @Override
-    public void forget(Worker worker, long index) {
-        tasks.forget(worker, index);
-    }
-
-    @Override
-    public boolean keepUnstarted() {
-        return tasks.keepUnstarted();
-    }
-
-    @Override
-    public void drainTo(TaskConsumer rest) {
+    public void drainTo(ObjLongConsumer<Object> rest) {
         tasks.drainTo(rest);
-    }
-
-    @Override
-    public boolean hasAside() {
-        return tasks.hasAside();
-    }
-
-    @Override
-    public void onIdle() {
-        tasks.onIdle();
     }
 
     @Override

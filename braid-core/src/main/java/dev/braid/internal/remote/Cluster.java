@@ -6,9 +6,9 @@ import dev.braid.internal.context.SafeText;
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Timer;
+import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.remote.Connection.Outgoing;
 import dev.braid.internal.remote.SentTask.Answer;
-import dev.braid.internal.run.Policy;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.IncompatibleException;
 import dev.braid.internal.wire.Payload;
@@ -46,7 +46,7 @@ public final class Cluster {
     /** Identifies this cluster object at the members. */
     private final long id = host.random().nextLong();
 
-    // All guarded by this. Nothing else is called under the lock: see Changes.
+    // Used only while the lock is held, mostly in lambdas, where Error Prone cannot check it. Nothing else is called then: see Changes.
     private final AwakeClock clock = new AwakeClock(host);
     private final Map<String, MemberLink> links = new LinkedHashMap<>();
     private final Dispatcher dispatcher = new Dispatcher(links.values(), clock);
@@ -86,8 +86,8 @@ public final class Cluster {
     // Runs
 
     /** Creates a run. It begins with its first task, because a stream of results may never be read. To be closed. */
-    synchronized RemoteRun open(Policy policy, RemoteOptions options, RunSettings settings, Payload function) {
-        return new RemoteRun(this, nextRun++, policy, options, settings, function);
+    synchronized RemoteRun open(RunPlan plan, RemoteOptions options, RunSettings settings, Payload function) {
+        return new RemoteRun(this, nextRun++, plan, options, settings, function);
     }
 
     /** A run is about to take its first task. Has no effect if it has begun. */
@@ -289,7 +289,7 @@ public final class Cluster {
         }
     }
 
-    /** A member that took tasks until {@code time} takes none any more. */
+    /** A member that took tasks until {@code time} takes none anymore. */
     private void onUnusable(MemberLink link, long time) {
         for (RemoteRun run : runs) {
             if (link.reasonAgainst(run) == null) {
@@ -377,7 +377,7 @@ public final class Cluster {
         }
         try {
             change(changes -> receive(link, request, response, changes));
-        } catch (RuntimeException | OutOfMemoryError e) { // events are lost, and their tasks would wait for ever
+        } catch (RuntimeException | OutOfMemoryError e) { // events are lost, and their tasks would wait forever
             BraidLog.log(Level.WARNING, "a response of the member " + link.member + " could not be taken", e);
             change(changes -> restart(link, changes));
         }
@@ -435,7 +435,7 @@ public final class Cluster {
 
     // Capacity
 
-    /** Sets how many tasks a run may have at its members; fewer towards its end, so that no member has many while others have none. */
+    /** Sets how many tasks a run may have at its members; fewer toward its end, so that no member has many while others have none. */
     void updateCapacity(RemoteRun run) {
         CapacitySource source = run.source();
         if (source == null) {

@@ -37,7 +37,7 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
     @SuppressWarnings({"unchecked", "NullAway"}) // the member returns what the function has returned there
     public R apply(Object element) throws InterruptedException {
         TaskWorker worker = TaskWorker.requireCurrent();
-        HedgeSource hedge = worker.execution().source() instanceof HedgeSource source ? source : null;
+        HedgeSource hedge = worker.run().source() instanceof HedgeSource source ? source : null;
         long index = hedge == null ? worker.index() : hedge.taskIndex();
         Payload argument = ObjectCodec.writeTask(() -> run.label() + "/" + index, element);
         var task = new SentTask(run, index, element.getClass(), ownerOf(element), argument, run.captureObservers());
@@ -96,9 +96,9 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         } finally {
             worker.onWaited();
         }
-        if (worker.execution().context().isCancelled()) {
-            // The member may have had the cancel, and answered, before it reached this thread. What the task threw is then no failure (P6).
-            worker.execution().crew().cancel(worker, worker.epoch());
+        if (worker.run().context().isCancelled()) {
+            // The member may have answered the cancellation before that reached this thread. What the task threw is then no failure (P6).
+            worker.cancelTask();
         }
         TaskObservation observation = worker.observation();
         if (observation != null && answer instanceof Answer.Ended(_, MemberLink link)) {
@@ -108,7 +108,7 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
     }
 
     private void cancel(TaskWorker worker, SentTask task, boolean hedged) {
-        if (!hedged && worker.execution().context().isCancelled()) {
+        if (!hedged && worker.run().context().isCancelled()) {
             run.cluster().cancelWithRun(task);
         } else {
             run.cluster().cancel(task);

@@ -1,14 +1,17 @@
 package dev.braid.internal.remote;
 
 import dev.braid.EngineException;
+import dev.braid.FanOut;
 import dev.braid.Propagator;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.SafeText;
 import dev.braid.internal.member.ResourceContext;
+import dev.braid.internal.plan.Interruption;
+import dev.braid.internal.plan.Policy;
+import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
-import dev.braid.internal.run.Policy;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.internal.wire.FunctionCodec;
 import dev.braid.internal.wire.ObjectCodec;
@@ -29,13 +32,16 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out the forms of a {@code FanOut} on a cluster: each is the local form with a function that sends its tasks. */
-public record RemoteForms(Policy policy, Cluster cluster, RemoteOptions options) {
+/** Implements the forms of a {@code FanOut} on a cluster: each is the local form with a function that sends its tasks. */
+public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options) {
+
+    /** The default window without a limit. Tasks come back in groups, so many results wait for an earlier one. */
+    private static final int UNLIMITED_WINDOW = 8_192;
 
     /** A local form, with the tasks and the function of a run on a cluster. */
     @FunctionalInterface
     public interface LocalForm<T, R extends @Nullable Object, A extends @Nullable Object> {
-        A run(Policy policy, TaskInput<T> tasks, TaskFunction<Object, R, RuntimeException> function) throws InterruptedException;
+        A run(RunPlan plan, TaskInput<T> tasks, TaskFunction<Object, R, RuntimeException> function) throws InterruptedException;
     }
 
     /**
@@ -49,7 +55,7 @@ public record RemoteForms(Policy policy, Cluster cluster, RemoteOptions options)
             throws InterruptedException {
         RemoteRun run = tasks.closeOnFailure(() -> open(sent, function));
         try (run) {
-            return form.run(policy.forRemoteRun(), limited(tasks, run), run.call());
+            return form.run(callerPlan(), limited(tasks, run), run.call());
         }
     }
 
@@ -58,10 +64,26 @@ public record RemoteForms(Policy policy, Cluster cluster, RemoteOptions options)
             TaskInput<T> tasks, Collection<?> sent, Serializable function, LocalForm<T, R, A> form) {
         RemoteRun run = tasks.closeOnFailure(() -> open(sent, function));
         try {
-            return form.run(policy.forRemoteRun(), limited(tasks, run).closingFirst(run::close), run.call());
+            return form.run(callerPlan(), limited(tasks, run).closingFirst(run::close), run.call());
         } catch (InterruptedException e) {
             throw new AssertionError(e); // nothing runs yet
         }
+    }
+
+    /** Returns the plan of the run at the caller, whose own threads only wait. The members apply the other options. */
+    public RunPlan callerPlan() {
+        RunPlan all = plan();
+        return RunPlan.basedOn(all)
+                .with(all.run())
+                .with(all.limits().isLimited() ? all.limits() : all.limits().orWindow(UNLIMITED_WINDOW))
+                .with(all.failures())
+                .with(all.elements())
+                .with(all.attempts().atRemoteCaller())
+                .with(all.threads().forWaiting());
+    }
+
+    private RunPlan plan() {
+        return Policy.planOf(policy);
     }
 
     private static <T> TaskInput<T> limited(TaskInput<T> tasks, RemoteRun run) {
@@ -81,20 +103,21 @@ public record RemoteForms(Policy policy, Cluster cluster, RemoteOptions options)
      */
     public RemoteRun open(Serializable function) {
         Objects.requireNonNull(function, "function");
-        FunctionCodec.FunctionBytes bytes = FunctionCodec.write(policy.label() + ": the function", function);
+        FunctionCodec.FunctionBytes bytes = FunctionCodec.write(plan().label() + ": the function", function);
         FunctionCodec.FunctionBytes context = context();
-        Duration taskTimeout = policy.attempts().timeout();
+        Duration taskTimeout = plan().attempts().timeout();
+        Interruption interruption = plan().threads().interruption();
         var settings = new RunSettings(
-                policy.label(),
+                plan().label(),
                 holder(),
                 Stream.of(bytes, context).flatMap(part -> part.classes().stream()).distinct().toList(),
                 taskTimeout == null ? 0 : Durations.nanos(taskTimeout),
-                Durations.nanos(policy.grace()),
-                Durations.nanos(policy.cleanUpTime()),
-                policy.interrupts(),
-                policy.computing(),
-                policy.hasThreadPerTask());
-        return cluster.open(policy, options, settings, Payload.pair(bytes.bytes(), context.bytes()));
+                Durations.nanos(interruption.grace()),
+                Durations.nanos(interruption.cleanupTime()),
+                interruption.interruptsTasks(),
+                plan().threads().computing(),
+                plan().threads().threadPerTask());
+        return cluster.open(plan(), options, settings, Payload.pair(bytes.bytes(), context.bytes()));
     }
 
     /** Returns which run holds resources or a shared limit while these tasks run. At most one does, so none waits for another. */
@@ -105,10 +128,10 @@ public record RemoteForms(Policy policy, Cluster cluster, RemoteOptions options)
         }
         String held = String.join(" and ", options.held());
         if (!around.isEmpty()) {
-            throw new IllegalStateException(policy.label() + " needs " + held + ", and " + around + " around this call; if all tasks held"
+            throw new IllegalStateException(plan().label() + " needs " + held + ", and " + around + " around this call; if all tasks held"
                     + " some and waited for more, none would ever end. Take them either in that task or in this call");
         }
-        return "a task of " + policy.label() + " holds " + held;
+        return "a task of " + plan().label() + " holds " + held;
     }
 
     /** Tries one element of each class, so that most problems are found before anything is sent. */
@@ -117,7 +140,7 @@ public record RemoteForms(Policy policy, Cluster cluster, RemoteOptions options)
         int index = 0;
         for (Object element : sent) {
             if (tried.add(element.getClass())) {
-                String task = policy.label() + "/" + index;
+                String task = plan().label() + "/" + index;
                 ObjectCodec.writeTask(() -> task, element);
             }
             index++;
@@ -125,8 +148,8 @@ public record RemoteForms(Policy policy, Cluster cluster, RemoteOptions options)
     }
 
     private FunctionCodec.FunctionBytes context() {
-        if (policy.passesScopedValues()) {
-            throw new EngineException(policy.label() + " passes scoped values to its tasks, which other machines do not know by themselves;"
+        if (!plan().threads().propagation().scopedValues().isEmpty()) {
+            throw new EngineException(plan().label() + " passes scoped values to its tasks, which other machines do not know by themselves;"
                     + " leave out withScopedValues, and name each with on(engine).withScopedValue(() -> Request.USER)");
         }
         List<SentValue> values = new ArrayList<>();
@@ -136,10 +159,10 @@ public record RemoteForms(Policy policy, Cluster cluster, RemoteOptions options)
                 values.add(new SentValue(key, value.get()));
             }
         }
-        Map<Object, Propagator.Snapshot> snapshots = ContextSnapshot.captureDetached(policy).snapshots();
+        Map<Object, Propagator.Snapshot> snapshots = ContextSnapshot.captureDetached(plan()).snapshots();
         snapshots.forEach((propagator, snapshot) -> {
             if (!(snapshot instanceof Serializable)) {
-                throw new EngineException(policy.label() + ": what the propagator " + SafeText.of(propagator)
+                throw new EngineException(plan().label() + ": what the propagator " + SafeText.of(propagator)
                         + " captures cannot be sent to other machines; its Snapshot must be Serializable");
             }
         });
@@ -147,6 +170,6 @@ public record RemoteForms(Policy policy, Cluster cluster, RemoteOptions options)
             return new FunctionCodec.FunctionBytes(Payload.EMPTY, List.of());
         }
         return FunctionCodec.write(
-                policy.label() + ": the state for its tasks", new SentContext(values, new ArrayList<>(snapshots.values())));
+                plan().label() + ": the state for its tasks", new SentContext(values, new ArrayList<>(snapshots.values())));
     }
 }

@@ -3,8 +3,8 @@ package dev.braid.internal.remote;
 import dev.braid.Propagator;
 import dev.braid.TaskFunction;
 import dev.braid.internal.attempt.HedgeSource;
-import dev.braid.internal.crew.Source;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.crew.ElementSource;
+import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.stream.SourceLimit;
 import dev.braid.internal.wire.ObjectCodec;
 import dev.braid.internal.wire.Payload;
@@ -29,7 +29,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     final RemoteOptions options;
     final RunSettings settings;
     final Payload function;
-    private final Policy policy;
+    private final RunPlan plan;
 
     /** Gives the tasks; written once, before the run begins. */
     private volatile @Nullable CapacitySource source;
@@ -43,7 +43,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     /** The first attempts of hedged tasks, until one has ended. */
     private final Map<HedgeSource, SentTask> firstAttempts = new ConcurrentHashMap<>();
 
-    // All guarded by the cluster.
+    // Used only while the lock of the cluster is held. Other classes hold it, so Error Prone cannot check that.
     long lastUsable; // until when a member was known to take its tasks, if none does now
     boolean over; // whether it was cancelled, so that no more tasks begin
     final CapacityEstimator capacity = new CapacityEstimator();
@@ -51,17 +51,17 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     final Map<MemberLink, Long> probes = new HashMap<>(); // by member, the request that tells whether it can take tasks again
     final Set<MemberLink> stalled = new HashSet<>(); // members that have returned tasks, and have not ended one since
     boolean hasStalled; // whether any member has
-    final List<String> unconfirmed = new ArrayList<>(); // cancelled tasks that are not awaited any more, for the log
+    final List<String> unconfirmed = new ArrayList<>(); // cancelled tasks that are not awaited anymore, for the log
     private final Set<Pairing> doubted = new HashSet<>();
     private final Set<Pairing> logged = new HashSet<>(); // all that were ever doubted
 
     /** A member, and the class of elements that it could not run. */
     private record Pairing(MemberLink link, Class<?> type) {}
 
-    RemoteRun(Cluster cluster, int id, Policy policy, RemoteOptions options, RunSettings settings, Payload function) {
+    RemoteRun(Cluster cluster, int id, RunPlan plan, RemoteOptions options, RunSettings settings, Payload function) {
         this.cluster = cluster;
         this.id = id;
-        this.policy = policy;
+        this.plan = plan;
         this.options = options;
         this.settings = settings;
         this.function = function;
@@ -77,7 +77,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
 
     /** Returns a source that gives as many tasks as the members can use. */
     @Override
-    public Source limit(Source tasks) {
+    public ElementSource limit(ElementSource tasks) {
         var limited = new CapacitySource(tasks, () -> cluster.begin(this));
         source = limited;
         cluster.updateCapacity(this);
@@ -95,11 +95,11 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
 
     /** Returns the state that observers have set for the function of the calling task, such as its span, as bytes; empty if none. */
     Payload captureObservers() {
-        if (policy.observers().isEmpty()) {
+        if (!plan.hasObservers()) {
             return lastObserved.bytes;
         }
         List<Propagator.Snapshot> snapshots =
-                policy.captureObservers().snapshots().stream().filter(Serializable.class::isInstance).toList();
+                plan.captureObservers().snapshots().stream().filter(Serializable.class::isInstance).toList();
         ObserverState last = lastObserved;
         if (!last.snapshots.equals(snapshots)) {
             Payload bytes = ObjectCodec.writeTask(

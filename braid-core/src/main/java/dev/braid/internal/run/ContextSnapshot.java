@@ -8,6 +8,8 @@ import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.SafeText;
 import dev.braid.internal.observe.ObserverSnapshot;
 import dev.braid.internal.observe.TaskObservation;
+import dev.braid.internal.plan.Propagation;
+import dev.braid.internal.plan.RunPlan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,12 +27,12 @@ public final class ContextSnapshot {
     private static final ContextSnapshot NOTHING = new ContextSnapshot(null, List.of(), false, ObserverSnapshot.NONE);
 
     /** The snapshot of one propagator; {@code source} is that propagator, for its name in messages. */
-    private record Part(Object source, Propagator.Snapshot snapshot) {}
+    private record Captured(Object source, Propagator.Snapshot snapshot) {}
 
     /** The scoped values that were bound; null if none was. */
     private final ScopedValue.@Nullable Carrier bound;
 
-    private final List<Part> parts;
+    private final List<Captured> parts;
 
     /** Whether observers may set something as well, inside of all that. */
     private final boolean observed;
@@ -38,7 +40,7 @@ public final class ContextSnapshot {
     /** The state that observers captured on the calling thread, for a pipeline, whose stages start on other threads. */
     private final ObserverSnapshot observerSnapshot;
 
-    private ContextSnapshot(ScopedValue.@Nullable Carrier bound, List<Part> parts, boolean observed, ObserverSnapshot observerSnapshot) {
+    private ContextSnapshot(ScopedValue.@Nullable Carrier bound, List<Captured> parts, boolean observed, ObserverSnapshot observerSnapshot) {
         this.bound = bound;
         this.parts = parts;
         this.observed = observed;
@@ -50,28 +52,28 @@ public final class ContextSnapshot {
      *
      * @throws dev.braid.FanOutException if a propagator throws
      */
-    public static ContextSnapshot capture(Policy policy) {
-        return capture(policy, Propagator::capture);
+    public static ContextSnapshot capture(RunPlan plan) {
+        return capture(plan, Propagator::capture);
     }
 
     /** As {@link #capture}, for tasks that may outlast the work of the calling thread, or run on other machines. */
-    public static ContextSnapshot captureDetached(Policy policy) {
-        return capture(policy, Propagator::captureDetached);
+    public static ContextSnapshot captureDetached(RunPlan plan) {
+        return capture(plan, Propagator::captureDetached);
     }
 
-    private static ContextSnapshot capture(Policy policy, Function<Propagator, Propagator.Snapshot> method) {
-        PropagationSettings settings = policy.propagation();
-        boolean observed = !policy.observers().isEmpty();
-        if (settings == PropagationSettings.NONE && !observed) {
+    private static ContextSnapshot capture(RunPlan plan, Function<Propagator, Propagator.Snapshot> method) {
+        Propagation settings = plan.threads().propagation();
+        boolean observed = plan.hasObservers();
+        if (settings == Propagation.NONE && !observed) {
             return NOTHING;
         }
         ScopedValue.Carrier bound = null;
         for (ScopedValue<?> value : settings.scopedValues()) {
             bound = bind(bound, value);
         }
-        List<Part> parts = new ArrayList<>(settings.propagators().size());
+        List<Captured> parts = new ArrayList<>(settings.propagators().size());
         for (Propagator propagator : settings.propagators()) {
-            parts.add(new Part(propagator, capture(policy, propagator, method)));
+            parts.add(new Captured(propagator, capture(plan, propagator, method)));
         }
         return bound == null && parts.isEmpty() && !observed
                 ? NOTHING
@@ -88,12 +90,12 @@ public final class ContextSnapshot {
     }
 
     private static Propagator.Snapshot capture(
-            Policy policy, Propagator propagator, Function<Propagator, Propagator.Snapshot> method) {
+            RunPlan plan, Propagator propagator, Function<Propagator, Propagator.Snapshot> method) {
         try {
             return Objects.requireNonNull(method.apply(propagator), "capture() returned null");
         } catch (Exception e) {
             throw Exceptions.fanOutException(
-                    policy.label() + ": propagator " + SafeText.of(propagator)
+                    plan.label() + ": propagator " + SafeText.of(propagator)
                             + " could not capture the values of the caller; nothing was run: " + SafeText.of(e),
                     e);
         }
@@ -104,7 +106,7 @@ public final class ContextSnapshot {
         return bound == null && snapshots.isEmpty()
                 ? NOTHING
                 : new ContextSnapshot(
-                        bound, snapshots.stream().map(snapshot -> new Part(snapshot, snapshot)).toList(), false, ObserverSnapshot.NONE);
+                        bound, snapshots.stream().map(snapshot -> new Captured(snapshot, snapshot)).toList(), false, ObserverSnapshot.NONE);
     }
 
     /** Returns what each propagator has captured, in their order, with the propagator. Leaves out those that have captured nothing. */
@@ -115,16 +117,16 @@ public final class ContextSnapshot {
     }
 
     /** Returns this snapshot with the state that the policy's observers capture on the calling thread. */
-    public ContextSnapshot withObserversOf(Policy policy) {
-        return policy.observers().isEmpty() ? this : new ContextSnapshot(bound, parts, observed, policy.captureObservers());
+    public ContextSnapshot withObserversOf(RunPlan plan) {
+        return plan.hasObservers() ? new ContextSnapshot(bound, parts, observed, plan.captureObservers()) : this;
     }
 
     /**
      * Returns the same for code that is not part of a task, though a task's thread may run it; with the state that observers capture on the
      * calling thread.
      */
-    public ContextSnapshot betweenTasks(Policy policy) {
-        return isEmpty() ? this : new ContextSnapshot(bound, parts, false, policy.captureObservers());
+    public ContextSnapshot betweenTasks(RunPlan plan) {
+        return isEmpty() ? this : new ContextSnapshot(bound, parts, false, plan.captureObservers());
     }
 
     /** Returns the state that observers captured on the thread that took this snapshot. */
@@ -142,7 +144,7 @@ public final class ContextSnapshot {
         return this == NOTHING ? function : task -> call(() -> function.apply(task));
     }
 
-    /** Calls {@code block} with the captured values set in the calling thread, and restores the thread afterwards. */
+    /** Calls {@code block} with the captured values set in the calling thread, and restores the thread afterward. */
     public <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> block)
             throws X, InterruptedException {
         try {
@@ -157,7 +159,7 @@ public final class ContextSnapshot {
             TaskObservation task = observed ? TaskWorker.currentObservation() : null;
             return task == null ? observerSnapshot.call(block) : task.call(block);
         }
-        Part part = parts.get(index);
+        Captured part = parts.get(index);
         Propagator.Restore restore = set(part);
         R result;
         try {
@@ -182,7 +184,7 @@ public final class ContextSnapshot {
         return result;
     }
 
-    private static Propagator.Restore set(Part part) {
+    private static Propagator.Restore set(Captured part) {
         try {
             return Objects.requireNonNull(part.snapshot.set(), "set() returned null");
         } catch (Exception e) {
@@ -193,7 +195,7 @@ public final class ContextSnapshot {
         }
     }
 
-    private static void restore(Part part, Propagator.Restore restore) {
+    private static void restore(Captured part, Propagator.Restore restore) {
         try {
             restore.restore();
         } catch (Exception e) {

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /** Describes the progress of a run, for its {@link DeadlineExceededException}. */
-public final class DeadlineReport {
+final class DeadlineReport {
 
     /** How many running tasks are named in all; {@link #MAX_DETAILED} of them with age and stack in the message. */
     static final int MAX_NAMES = 16;
@@ -20,33 +20,30 @@ public final class DeadlineReport {
 
     private DeadlineReport() {}
 
-    private record RunningTask(long index, long startedAt, Thread thread, String text) {}
+    private record LateTask(long index, long startedAt, Thread thread, String text) {}
 
-    static DeadlineProgress of(Execution<?, ?, ?> execution) {
-        TaskCounts counts = execution.counts();
+    /** Describes a run at the time {@code now}; {@code deadline} says which deadline has passed. */
+    static DeadlineProgress of(RunProgress run, String deadline, long now) {
+        TaskCounts counts = run.counts();
         long done = counts.done();
-        List<RunningTask> running = new ArrayList<>();
-        execution.workers().forEach(worker -> {
+        List<LateTask> running = new ArrayList<>();
+        for (TaskWorker worker : run.workers()) {
             WorkerSnapshot task = worker.snapshot();
             if (task != null && !task.claims()) {
-                String text = execution.taskText(worker, task.epoch(), task.index());
-                running.add(new RunningTask(task.index(), worker.startOf(task), task.thread(), text));
+                String text = run.taskText(worker, task.epoch(), task.index());
+                running.add(new LateTask(task.index(), worker.startOf(task), task.thread(), text));
             }
-        });
-        long now = execution.context().host().nanoTime();
-        running.sort(Comparator.comparingLong((RunningTask task) -> task.startedAt() - now));
-        OptionalLong size = execution.source().size();
-        OptionalLong known = execution.source().sizeSoFar();
-        OptionalLong waiting = known.isEmpty()
-                ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, known.getAsLong() - counts.ended() - running.size()));
+        }
+        running.sort(Comparator.comparingLong((LateTask task) -> task.startedAt() - now));
+        OptionalLong size = run.size();
+        OptionalLong waiting = run.waiting(counts.ended() + running.size());
 
-        var message = new StringBuilder(deadline(execution))
+        var message = new StringBuilder(run.plan().label() + ": " + deadline)
                 .append(" passed with ")
                 .append(done)
                 .append(size.isPresent() ? " of " + size.getAsLong() + " tasks done" : " tasks done");
         if (!running.isEmpty()) {
-            message.append("; still running: ").append(describe(execution, running, now));
+            message.append("; still running: ").append(describe(run, running, now));
         }
         if (waiting.isEmpty()) {
             message.append("; the rest not started");
@@ -55,28 +52,17 @@ public final class DeadlineReport {
         }
         List<String> names = running.stream()
                 .limit(MAX_NAMES)
-                .map(task -> execution.taskName(task.index()))
+                .map(task -> run.plan().taskName(task.index()))
                 .toList();
         return new DeadlineProgress(message.toString(), done, names, waiting);
     }
 
-    private static String deadline(Execution<?, ?, ?> execution) {
-        var policy = execution.policy();
-        if (execution.hasSurroundingDeadline()) {
-            long before = execution.context().parentDeadlineNanos() - execution.context().deadlineNanos();
-            return policy.label() + ": the surrounding deadline" + (before == 0 ? "" : ", less a margin of " + Durations.text(before) + ",");
-        }
-        var timeout = policy.timeout();
-        return policy.label() + ": "
-                + (timeout == null ? "the deadline" : "deadline of " + Durations.text(Durations.nanos(timeout)));
-    }
-
-    private static String describe(Execution<?, ?, ?> execution, List<RunningTask> running, long now) {
+    private static String describe(RunProgress run, List<LateTask> running, long now) {
         String named = running.stream()
                 .limit(MAX_DETAILED)
-                .map(task -> execution.taskName(task.index()) + " (" + (task.text().isEmpty() ? "" : task.text() + ", ")
+                .map(task -> run.plan().taskName(task.index()) + " (" + (task.text().isEmpty() ? "" : task.text() + ", ")
                         + Durations.text(now - task.startedAt())
-                        + StackFrames.place(execution, task.thread(), task.thread().getStackTrace()) + ")")
+                        + run.placeOf(task.thread(), task.thread().getStackTrace()) + ")")
                 .collect(Collectors.joining(", "));
         int more = running.size() - MAX_DETAILED;
         return more > 0 ? named + " and " + more + " more" : named;

@@ -1,5 +1,6 @@
 package dev.braid.internal.run;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.fanin.Tolerance;
 import java.util.List;
@@ -7,16 +8,20 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the failures of one run against its tolerance. */
-public final class FailureCounter {
+final class FailureCounter {
 
     private final Tolerance tolerance;
 
     /** The tolerated failures, for the case that the run fails in the end. */
     private final Failures toleratedFailures = new Failures();
 
-    // All guarded by this.
+    @GuardedBy("this")
     private long maxFailures;
+
+    @GuardedBy("this")
     private long failed;
+
+    @GuardedBy("this")
     private @Nullable Throwable last;
 
     /** Creates a counter for {@code tasks} tasks, if their number is known. */
@@ -26,7 +31,7 @@ public final class FailureCounter {
     }
 
     /** Counts a failure; returns whether the run tolerates it. */
-    synchronized boolean tolerates(Throwable failure) {
+    synchronized boolean countFailure(Throwable failure) {
         failed++;
         if (failed > maxFailures) {
             return false;

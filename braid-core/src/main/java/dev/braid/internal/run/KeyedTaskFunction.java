@@ -6,25 +6,26 @@ import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.SafeText;
 import dev.braid.internal.crew.KeyedSource.KeyedTask;
 import dev.braid.internal.observe.TaskObservation;
-import java.util.Map;
+import dev.braid.internal.plan.RunPlan;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Calls a function for the tasks of a run that has a {@link KeyLimit}. A task whose key function threw fails with that exception. */
 final class KeyedTaskFunction<T, R extends @Nullable Object> implements TaskFunction<KeyedTask, R, Exception> {
 
-    private final Execution<?, ?, ?> run;
+    private final RunPlan plan;
     private final TaskFunction<? super T, ? extends R, ?> function;
 
-    private KeyedTaskFunction(Execution<?, ?, ?> run, TaskFunction<? super T, ? extends R, ?> function) {
-        this.run = run;
+    private KeyedTaskFunction(RunPlan plan, TaskFunction<? super T, ? extends R, ?> function) {
+        this.plan = plan;
         this.function = function;
     }
 
     /** Returns {@code function} as the run needs it, whose source gives a {@link KeyedTask} for each task. */
     @SuppressWarnings("unchecked")
     static <T, R extends @Nullable Object> TaskFunction<T, R, ?> of(
-            Execution<?, ?, ?> run, TaskFunction<? super T, ? extends R, ?> function) {
-        return (TaskFunction<T, R, ?>) (TaskFunction<?, R, ?>) new KeyedTaskFunction<T, R>(run, function);
+            RunPlan plan, TaskFunction<? super T, ? extends R, ?> function) {
+        return (TaskFunction<T, R, ?>) (TaskFunction<?, R, ?>) new KeyedTaskFunction<T, R>(plan, function);
     }
 
     @Override
@@ -38,7 +39,7 @@ final class KeyedTaskFunction<T, R extends @Nullable Object> implements TaskFunc
                 throw Exceptions.<RuntimeException>sneakyThrow(explained);
             }
         }
-        if (run.policy().hasObservers()) {
+        if (plan.hasObservers()) {
             reportKey(ElementText.of(keyed.key()));
         }
         return function.apply((T) keyed.task());
@@ -55,13 +56,8 @@ final class KeyedTaskFunction<T, R extends @Nullable Object> implements TaskFunc
         if (!(thrown instanceof ClassCastException)) {
             return thrown;
         }
-        Object argument =
-                switch (keyed.task()) {
-                    case Map.Entry<?, ?> entry -> entry.getValue();
-                    case ForkedTask fork -> fork.argument();
-                    case Object task -> task;
-                };
-        var explanation = new ClassCastException("FanOut.withLimitPer: the key function does not accept task " + run.taskName(keyed.index())
+        Object argument = Objects.requireNonNull(plan.elements().elementOf().apply(keyed.task()));
+        var explanation = new ClassCastException("FanOut.withLimitPer: the key function does not accept task " + plan.taskName(keyed.index())
                 + ", a " + argument.getClass().getName() + " (" + SafeText.message(thrown)
                 + "); use the policy with tasks of the type that the key function takes");
         explanation.initCause(thrown);

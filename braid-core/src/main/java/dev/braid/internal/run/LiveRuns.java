@@ -1,41 +1,61 @@
 package dev.braid.internal.run;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.braid.Context;
+import dev.braid.RunInfo;
+import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.context.Durations;
+import dev.braid.internal.context.Waiter;
+import dev.braid.internal.host.Host;
 import dev.braid.internal.host.IntrusiveList;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 
 /**
- * A list of runs that have not ended. There are several, chosen by thread, so that threads rarely meet at one. Nested runs are listed too,
- * because a context that nothing can cancel does not know the runs below it.
+ * The runs in this JVM that have not ended. They are kept in several lists, chosen by thread, so that threads rarely contend. Nested runs
+ * are listed too, because a context that nothing can cancel does not know the runs below it.
  */
 public final class LiveRuns {
 
-    private static final int LISTS = 64;
-    private static final LiveRuns[] ALL = new LiveRuns[LISTS];
+    // How often a thread that waits for several runs looks for them.
+    private static final long FIRST_PAUSE_NANOS = 1_000_000;
+    private static final long LONGEST_PAUSE_NANOS = 50_000_000;
+
+    private static final int STRIPES = 64;
+    private static final LiveRuns[] ALL = new LiveRuns[STRIPES];
 
     static {
-        for (int i = 0; i < LISTS; i++) {
+        for (int i = 0; i < STRIPES; i++) {
             ALL[i] = new LiveRuns();
         }
     }
 
-    /** Guarded by this. */
+    @GuardedBy("this")
     private final IntrusiveList<LiveRun> runs = new IntrusiveList<>();
 
     private LiveRuns() {}
 
-    /** Returns the list for runs that the calling thread begins. */
-    static LiveRuns ofCurrentThread() {
-        return ALL[(int) Thread.currentThread().threadId() & (LISTS - 1)];
+    static void add(LiveRun run) {
+        LiveRuns stripe = stripeOf(run);
+        synchronized (stripe) {
+            stripe.runs.add(run);
+        }
     }
 
-    /** Returns all live runs. Not an atomic snapshot. */
-    public static List<LiveRun> all() {
-        List<LiveRun> all = new ArrayList<>();
-        for (LiveRuns some : ALL) {
-            some.addTo(all);
+    /** Removes a run, if it is listed. */
+    static void remove(LiveRun run) {
+        LiveRuns stripe = stripeOf(run);
+        synchronized (stripe) {
+            stripe.runs.remove(run);
         }
-        return all;
+    }
+
+    /** Describes all live runs, the oldest first. */
+    public static List<RunInfo> describeAll() {
+        return describe(all());
     }
 
     /** Returns how many runs are live. */
@@ -45,21 +65,51 @@ public final class LiveRuns {
 
     /** Returns how many tasks of live runs are running. */
     public static int runningTasks() {
-        return all().stream().mapToInt(LiveRun::runningCount).sum();
+        return all().stream().mapToInt(LiveRun::runningTasks).sum();
+    }
+
+    /** Waits until no run in {@code context} is live, but at most for {@code timeout}. Returns those that still are. */
+    public static List<RunInfo> join(Context context, Duration timeout) throws InterruptedException {
+        Objects.requireNonNull(context, "context");
+        Host host = CurrentContext.host();
+        long end = host.nanoTime() + Durations.nanos(timeout);
+        long pause = FIRST_PAUSE_NANOS;
+        while (true) {
+            List<LiveRun> live = all().stream().filter(run -> run.isCalledIn(context)).toList();
+            long left = end - host.nanoTime();
+            if (live.isEmpty() || left <= 0) {
+                return describe(live);
+            }
+            new Waiter().awaitNanos(Math.min(pause, left)); // the end of a run signals nothing, so that it costs nothing
+            pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS);
+        }
+    }
+
+    /** Cancels the run with this id; returns false if it is not live or was cancelled before. */
+    public static boolean cancel(long id, Throwable cause) {
+        return all().stream().filter(run -> run.id() == id).anyMatch(run -> run.cancel(cause));
+    }
+
+    private static LiveRuns stripeOf(LiveRun run) {
+        return ALL[run.stripe & (STRIPES - 1)];
+    }
+
+    private static List<RunInfo> describe(List<LiveRun> runs) {
+        return runs.stream().map(LiveRun::info).sorted(Comparator.comparing(RunInfo::age).reversed()).toList();
+    }
+
+    /** Returns all live runs. Not an atomic snapshot. */
+    private static List<LiveRun> all() {
+        List<LiveRun> all = new ArrayList<>();
+        for (LiveRuns stripe : ALL) {
+            stripe.addTo(all);
+        }
+        return all;
     }
 
     private synchronized void addTo(List<LiveRun> all) {
         for (LiveRun run = runs.first(); run != null; run = runs.next(run)) {
             all.add(run);
         }
-    }
-
-    synchronized void add(LiveRun run) {
-        runs.add(run);
-    }
-
-    /** Removes an entry, if it was not removed before. */
-    synchronized void remove(LiveRun run) {
-        runs.remove(run);
     }
 }

@@ -2,72 +2,98 @@ package dev.braid.internal.run;
 
 import dev.braid.DeadlineExceededException;
 import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.DeadlineProgress;
+import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.observe.RunObservation;
+import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The context that a run gives to its tasks. Cancelling it cancels the run. */
-public final class RunContext extends ContextNode implements RunMember {
+final class RunContext extends ContextNode implements LiveRun.Member {
 
-    private final Execution<?, ?, ?> execution;
+    private final RunProgress progress;
+    private final LiveRun live;
+    private final Runnable cancelTasks;
 
-    /** The surrounding context, if anything can cancel it. */
-    private final @Nullable ContextNode around;
+    /** Whether the deadline, if there is one, is the enclosing one less a margin. */
+    private final boolean hasEnclosingDeadline;
 
-    RunContext(Execution<?, ?, ?> execution, ContextNode parent, long deadline) {
-        super(parent, deadline, false);
-        this.execution = execution;
-        this.around = isCancellable(parent) ? parent : null;
+    /**
+     * Creates the context of a run that starts now.
+     *
+     * @param enclosingDeadline the parent's deadline, less the margin
+     * @param cancelTasks called once, by the thread that cancels this context, before any listener
+     */
+    RunContext(
+            ContextNode parent,
+            long enclosingDeadline,
+            RunProgress progress,
+            String form,
+            @Nullable RunObservation observation,
+            Runnable cancelTasks) {
+        super(parent, progress.plan().run().deadlineNanos(parent, enclosingDeadline), false);
+        this.progress = progress;
+        this.cancelTasks = cancelTasks;
+        this.hasEnclosingDeadline = deadlineNanos() == enclosingDeadline;
+        this.live = new LiveRun(this, progress, form, observation);
     }
 
     /**
-     * Returns whether no more tasks may start. A cancel from above counts as soon as it has a cause, before it has reached this run: the
-     * canceller goes from run to run, and may find one that another thread is cancelling.
+     * Returns whether no more tasks may start. A cancellation from above counts as soon as it has a cause, before it has reached this run:
+     * the canceller goes from run to run, and may find one that another thread is cancelling.
      */
     boolean isOver() {
         return isCancelledHereOrAbove() && isCancelled(); // evaluated last, so that this run gets the cause
     }
 
-    /** Returns the surrounding run, if that has not ended. */
-    @Nullable LiveRun outer() {
-        for (ContextNode node = around(); node != null; node = node.around()) {
-            LiveRun run = node instanceof RunMember member ? member.liveRun() : null;
-            if (run != null) {
-                return run;
-            }
-        }
-        return null;
+    /** Returns whether the enclosing context was cancelled by a deadline. */
+    boolean isParentPastDeadline() {
+        ContextNode parent = Objects.requireNonNull(around());
+        return parent.isCancelled() && parent.isCancelledByDeadline();
+    }
+
+    LiveRun live() {
+        return live;
     }
 
     @Override
     public @Nullable LiveRun liveRun() {
-        return isCompleted() ? null : execution.live();
-    }
-
-    /** Returns whether the surrounding context was cancelled by a deadline. */
-    boolean isParentPastDeadline() {
-        return around != null && around.isCancelled() && around.isCancelledByDeadline();
+        return isCompleted() ? null : live;
     }
 
     @Override
-    public boolean isEnded() {
-        return isCompleted();
+    protected boolean belongsToTasks() {
+        return true;
     }
 
     @Override
     protected void cancelled() {
-        execution.cancelTasks();
+        cancelTasks.run();
     }
 
     @Override
     protected Throwable deadlineCause() {
-        return Exceptions.deadlineExceeded(DeadlineReport.of(execution));
+        return Exceptions.deadlineExceeded(report());
     }
 
     @Override
     protected Throwable inheritedDeadlineCause(Throwable parentCause) {
         // The deadline is the parent's, but this run reports its own unfinished tasks.
-        return parentCause instanceof DeadlineExceededException exceeded
-                ? Exceptions.aboutSameDeadline(exceeded, DeadlineReport.of(execution))
-                : parentCause;
+        return parentCause instanceof DeadlineExceededException exceeded ? Exceptions.aboutSameDeadline(exceeded, report()) : parentCause;
+    }
+
+    private DeadlineProgress report() {
+        return DeadlineReport.of(progress, describeDeadline(), host().nanoTime());
+    }
+
+    private String describeDeadline() {
+        if (hasEnclosingDeadline) {
+            long margin = parentDeadlineNanos() - deadlineNanos();
+            return "the surrounding deadline" + (margin == 0 ? "" : ", less a margin of " + Durations.text(margin) + ",");
+        }
+        Duration timeout = progress.plan().run().timeout();
+        return timeout == null ? "the deadline" : "deadline of " + Durations.text(Durations.nanos(timeout));
     }
 }

@@ -4,14 +4,17 @@ import dev.braid.CancelledException;
 import dev.braid.DeadlineExceededException;
 import dev.braid.Observer;
 import dev.braid.TaskCallable;
+import dev.braid.internal.context.CancellationReports;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.FailureNote;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.SafeText;
 import dev.braid.internal.fanin.FanIn;
+import dev.braid.internal.fanin.RacingFanIn;
 import dev.braid.internal.fanin.Tolerance;
 import dev.braid.internal.host.Interrupts;
+import dev.braid.internal.plan.RunPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,14 +24,26 @@ import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Decides how a run ends: which failures it tolerates, which failure cancels it, and what the caller receives. */
+/**
+ * Decides how a run ends: which failures it tolerates, which failure cancels it, and what the caller receives.
+ *
+ * <p>One CAS decides why a run ends early. It sets the cause of the run's context: a task's failure, the deadline, the caller's interrupt,
+ * the parent's cancellation, or a complete answer. Only the thread whose CAS succeeds cancels the tasks, so no consequence of the
+ * cancellation can be taken for its cause.
+ */
 public final class RunTermination implements FanIn.Control {
 
-    private final Execution<?, ?, ?> run;
+    private final RunPlan plan;
+    private final RunContext context;
+    private final RunProgress progress;
     private final FanIn<?, ?> fanIn;
     private final @Nullable FailureCounter failureCounter;
-    private final Failures laterErrors = new Failures(); // and exceptions that hold an error
+
+    /** Errors, and exceptions that hold one. Those that the caller's exception cannot show are logged. */
+    private final Failures laterErrors = new Failures();
+
     private final Failures laterFailures = new Failures();
+    private final CleanupFailures cleanupFailures = new CleanupFailures();
 
     /** The failure that cancelled the run; written by the thread that won, read after the join. */
     private @Nullable Throwable failure;
@@ -37,131 +52,134 @@ public final class RunTermination implements FanIn.Control {
     private boolean showsCallSite;
     private boolean reported;
 
-    RunTermination(Execution<?, ?, ?> run, FanIn<?, ?> fanIn, @Nullable Tolerance tolerance) {
-        this.run = run;
+    RunTermination(RunContext context, RunProgress progress, FanIn<?, ?> fanIn) {
+        this.plan = progress.plan();
+        this.context = context;
+        this.progress = progress;
         this.fanIn = fanIn;
-        this.failureCounter = tolerance == null ? null : new FailureCounter(tolerance, run.source().size());
+        Tolerance tolerance = plan.failures().tolerance();
+        this.failureCounter = tolerance == null ? null : new FailureCounter(tolerance, progress.size());
     }
 
     // While the run lasts
 
     @Override
     public boolean tolerates(Throwable thrown) {
-        return failureCounter != null && failureCounter.tolerates(thrown);
+        return failureCounter != null && failureCounter.countFailure(thrown);
     }
 
     /**
      * Cancels the run with a failure, or keeps the failure for later if the run was cancelled before. Everything thrown in a run ends up
-     * here, so this does not throw. The heap may be full of the run's results, so they are discarded first: even code that runs for the
+     * here, so this does not throw. The heap may be full of the run's results, so they are dropped first: even code that runs for the
      * first time needs memory.
      */
     @Override
     public void fail(Throwable thrown) {
-        if (!run.policy().partialOnDeadline()) {
+        if (!plan.failures().partialOnDeadline()) {
             fanIn.discard();
         }
-        if (run.context().cancel(thrown)) {
+        if (context.cancel(thrown)) {
             failure = thrown;
             fanIn.discard();
-        } else {
-            addLater(thrown);
+            return;
         }
-    }
-
-    /** Names a task in the exception that it threw. Called by its thread. */
-    void nameTask(Throwable thrown, long index, @Nullable Object element) {
-        if (fanIn.namesTasks()) {
-            FailureNote.addTo(thrown, () -> describe(index, element));
-        }
-    }
-
-    /** As {@link #nameTask}, for the exception of a cancelled task, if the caller gets that. */
-    void nameCancelledTask(Throwable thrown, long index, @Nullable Object element) {
-        if (!Failures.isPlainInterrupt(thrown) && (laterFailures.has(thrown) || laterErrors.has(thrown))) {
-            nameTask(thrown, index, element);
-        }
-    }
-
-    /** Returns {@code fetch: task 129 (https://shop.example/129) failed}; an empty string for a call, which is its run's only task. */
-    private String describe(long index, @Nullable Object element) {
-        boolean isCall = element instanceof TaskCallable || element instanceof Callable; // the latter is a whole pipeline
-        if (isCall && run.source().size().equals(OptionalLong.of(1))) {
-            return "";
-        }
-        String text = element == null ? "" : run.policy().taskNames().brief(element);
-        return run.policy().label() + ": task " + index + TaskNames.inBrackets(text) + " failed";
-    }
-
-    private void addLater(Throwable thrown) {
         try {
-            if (!Failures.holdsError(thrown, null)) {
+            if (!keepIfError(thrown)) {
                 laterFailures.add(thrown);
-            } else if (!laterErrors.add(thrown)) {
-                logErrors(List.of(thrown));
             }
         } catch (OutOfMemoryError full) {
-            // what cancelled the run is thrown, which is enough
+            // the caller still gets what cancelled the run
         }
     }
 
-    /**
-     * Keeps the exception of a cancelled task unless it only reports the cancel. It may come from the task's clean-up, and nobody else
-     * learns of it.
-     */
+    /** Keeps the real failures in what cancelled code has thrown. They may come from its cleanup, and nobody else learns of them. */
     @Override
     public void addThrownByCancelled(Throwable thrown) {
-        if (Failures.isPlainInterrupt(thrown)) {
-            return; // the other checks would take as long as all else that the end of a task needs
+        if (CancellationReports.isPlainInterrupt(thrown)) {
+            return; // the full search would take as long as everything else that the end of a task needs
         }
-        ContextNode context = run.context();
-        try {
-            if (Failures.holdsError(thrown, context.ownCause()) || !(context.isCauseOf(thrown) || Failures.namesCancel(thrown))) {
-                addLater(thrown);
+        for (Throwable real : CancellationReports.failuresIn(thrown, context.ownCause())) {
+            if (!keepIfError(real)) {
+                cleanupFailures.add(real);
             }
-        } catch (OutOfMemoryError full) {
-            // what cancelled the run is thrown, which is enough
         }
     }
 
-    /** The call throws nothing that could report the errors of cancelled tasks: logs them. Called after the join. */
-    public void logErrors() {
-        if (!reported) {
-            logErrors(laterErrors.all());
+    private boolean keepIfError(Throwable thrown) {
+        boolean isError = Failures.holdsError(thrown, null);
+        if (isError && !laterErrors.add(thrown)) {
+            logErrors(List.of(thrown));
         }
-    }
-
-    private void logErrors(List<Throwable> failures) {
-        Failures.logErrors(run.policy().label(), failures, run.context().ownCause());
+        return isError;
     }
 
     @Override
     public boolean cancelRest() {
-        return run.context().cancel(new CancelledException(run.policy().label() + " has its answer"));
+        return context.cancel(new CancelledException(plan.label() + " has its answer"));
+    }
+
+    /** Cancels the run because the caller was interrupted while it waited. */
+    public void cancelForInterrupt(InterruptedException interrupt) {
+        context.applyOverdueCancellation(); // if the caller was interrupted because an enclosing run was cancelled, that is the cause
+        context.cancel(interrupt);
     }
 
     @Override
     public int attempts() {
-        return run.policy().attempts().retry() == null ? 1 : TaskWorker.requireCurrent().attempts();
+        return plan.attempts().retry() == null ? 1 : TaskWorker.requireCurrent().attempts();
     }
 
     /** The number of tasks is known now: earlier failures may be too many for it. */
     public void onTaskCountKnown(long tasks) {
-        try {
-            Throwable last = failureCounter == null ? null : failureCounter.setTaskCount(tasks);
-            if (last != null) {
-                fail(last);
-            }
-        } catch (OutOfMemoryError full) {
-            fail(full);
+        Throwable last = failureCounter == null ? null : failureCounter.setTaskCount(tasks);
+        if (last != null) {
+            fail(last);
         }
     }
 
     /** All {@code tasks} tasks so far have ended, and more may follow: the failures may be too many for these. */
     public void checkFailuresSoFar(long tasks) {
-        Throwable last = failureCounter == null || run.context().ownCause() != null ? null : failureCounter.checkFailuresSoFar(tasks);
+        Throwable last = failureCounter == null || context.ownCause() != null ? null : failureCounter.checkFailuresSoFar(tasks);
         if (last != null) {
             fail(last);
         }
+    }
+
+    // Notes in exceptions
+
+    /** As {@link FailureNote#adopt}, if this run adds notes. */
+    void adoptNotes(Throwable thrown, @Nullable ContextNode call) {
+        if (plan.taskNames().addsNotes()) {
+            FailureNote.adopt(thrown, call);
+        }
+    }
+
+    /** Names a task in the exception that it threw. Called by its thread. */
+    void nameTask(Throwable thrown, @Nullable ContextNode call, long index, @Nullable Object element) {
+        if (plan.taskNames().addsNotes()) {
+            FailureNote.addTo(thrown, call, () -> describe(index, element));
+        }
+    }
+
+    /** As {@link #nameTask}, for those failures of a cancelled task that the caller gets. */
+    void nameCancelledTask(Throwable thrown, long index, @Nullable Object element) {
+        if (CancellationReports.isPlainInterrupt(thrown)) {
+            return;
+        }
+        for (Throwable real : CancellationReports.failuresIn(thrown, context.ownCause())) {
+            if (laterErrors.has(real) || cleanupFailures.all().stream().anyMatch(kept -> kept == real)) {
+                nameTask(real, context, index, element);
+            }
+        }
+    }
+
+    /** Returns {@code fetch: task 129 (https://shop.example/129) failed}; no note for a call that is its run's only task. */
+    private FailureNote.Text describe(long index, @Nullable Object element) {
+        boolean isCall = element instanceof TaskCallable || element instanceof Callable; // the latter is a whole pipeline
+        if (isCall && progress.size().equals(OptionalLong.of(1))) {
+            return FailureNote.Text.NONE;
+        }
+        return FailureNote.Text.failed(plan.label() + ": task " + index, element == null ? "" : plan.taskNames().brief(element));
     }
 
     // After the join
@@ -171,38 +189,47 @@ public final class RunTermination implements FanIn.Control {
         return failure;
     }
 
+    /** Returns whether the fan-in has the answer: nothing cancelled the run, or the answer itself did. */
+    boolean hasAnswer() {
+        return context.ownCause() == null || isSatisfied();
+    }
+
+    private boolean isSatisfied() {
+        return fanIn instanceof RacingFanIn<?, ?> race && race.isSatisfied();
+    }
+
+    /** Returns the summary for observers. */
+    Observer.Summary summary() {
+        TaskCounts counts = progress.counts();
+        OptionalLong size = progress.size();
+        return new Observer.Summary(
+                counts.succeeded(),
+                counts.failed(),
+                counts.cancelled(),
+                size.isPresent() ? OptionalLong.of(size.getAsLong() - counts.ended()) : size,
+                Duration.ofNanos(context.host().nanoTime() - progress.startedAt()),
+                end(),
+                Optional.ofNullable(context.ownCause()));
+    }
+
     private Observer.End end() {
-        Throwable cause = run.context().ownCause();
+        Throwable cause = context.ownCause();
         if (cause == null) {
             return Observer.End.COMPLETED;
         }
         if (failure != null) {
             return Observer.End.FAILED;
         }
-        if (fanIn.isSatisfied()) {
+        if (isSatisfied()) {
             return Observer.End.SATISFIED;
         }
-        if (run.context().isCancelledByDeadline()) {
+        if (context.isCancelledByDeadline()) {
             return Observer.End.DEADLINE_EXCEEDED;
         }
         return cause instanceof InterruptedException ? Observer.End.INTERRUPTED : Observer.End.CANCELLED;
     }
 
-    /** Returns the summary for observers. */
-    Observer.Summary summary() {
-        TaskCounts counts = run.counts();
-        OptionalLong size = run.source().size();
-        return new Observer.Summary(
-                counts.succeeded(),
-                counts.failed(),
-                counts.cancelled(),
-                size.isPresent() ? OptionalLong.of(size.getAsLong() - counts.ended()) : size,
-                Duration.ofNanos(run.context().host().nanoTime() - run.live().startedAt()),
-                end(),
-                Optional.ofNullable(run.context().ownCause()));
-    }
-
-    /** Returns all known failures, the one that cancelled the run first, then errors after it. */
+    /** Returns all known failures, the most important first, because an exception has room for only a few. */
     public List<Throwable> failures() {
         List<Throwable> all = new ArrayList<>();
         if (failure != null) {
@@ -213,88 +240,71 @@ public final class RunTermination implements FanIn.Control {
             all.addAll(failureCounter.failures());
         }
         all.addAll(laterFailures.all());
+        if (fanIn instanceof RacingFanIn<?, ?> race) {
+            all.addAll(race.failures());
+        }
+        all.addAll(cleanupFailures.all());
         return all;
-    }
-
-    /** Suppresses all known failures in {@code thrown}, which the caller gets. Errors for which it has no room are logged. */
-    public void attachFailures(Throwable thrown) {
-        suppress(thrown, failures());
-    }
-
-    private void suppress(Throwable thrown, List<Throwable> others) {
-        reported = true;
-        List<Throwable> leftOut = Failures.suppress(thrown, others);
-        logErrors(laterErrors.all().stream().filter(leftOut::contains).toList());
     }
 
     /**
      * Returns the exception for the caller, after the run was cancelled or the caller interrupted.
      *
-     * @param method the public method that the caller called; empty if the run is part of another
+     * @param method the public method that the caller called; empty if the exception should not show the call
      * @param interrupt the caller's, if it was interrupted meanwhile
      */
     public Throwable exception(String method, @Nullable InterruptedException interrupt) {
         boolean interruptedSince = Interrupts.interrupted(); // while the last task left; one exception stands for any number of interrupts
-        Throwable thrown;
-        List<Throwable> attached = new ArrayList<>();
         if (interrupt != null || interruptedSince) {
-            thrown = interrupt != null ? interrupt : new InterruptedException();
-        } else if (failure != null) {
-            thrown = failure; // its stack is that of the task's thread
+            return withFailures(interrupt != null ? interrupt : new InterruptedException(), "");
+        }
+        if (failure != null) {
+            return withFailures(failure, method);
+        }
+        return withFailures(cancelledBy(Objects.requireNonNull(context.ownCause())), "");
+    }
+
+    /** Suppresses all known failures in {@code thrown}, which the caller gets, and returns it. Logs errors for which it has no room. */
+    public Throwable withFailures(Throwable thrown) {
+        return withFailures(thrown, "");
+    }
+
+    private Throwable withFailures(Throwable thrown, String method) {
+        reported = true;
+        try {
+            adoptNotes(thrown, context);
             if (!method.isEmpty() && !showsCallSite) { // a scope may be joined many times
                 showsCallSite = true;
-                showPlace(method, failure);
+                FailureNote.addPlace(thrown, context, plan.label(), method + " was called here", StackFrames.ofCaller());
             }
-        } else {
-            thrown = cancelledBy(Objects.requireNonNull(run.context().ownCause()));
+            List<Throwable> leftOut = Failures.suppress(thrown, failures());
+            logErrors(laterErrors.all().stream().filter(leftOut::contains).toList());
+        } catch (OutOfMemoryError full) {
+            // the exception itself is enough
         }
-        passOnCleanUpFailures();
-        attached.addAll(failures());
-        attached.addAll(fanIn.failures());
-        suppress(thrown, attached);
         return thrown;
     }
 
-    private void showPlace(String method, Throwable thrown) {
-        try {
-            FailureNote.addPlace(thrown, run.policy().label(), method + " was called here", StackFrames.ofCaller());
-        } catch (OutOfMemoryError full) {
-            // the stack of the task is enough
-        }
-    }
-
-    /**
-     * If the caller is a task that was cancelled, too, its own run does not look into the exception of this one, which only reports that.
-     * So it gets what the clean-up has thrown here. An exception with an error in it is kept there anyway.
-     */
-    private void passOnCleanUpFailures() {
-        TaskWorker caller = TaskWorker.current();
-        if (failure == null && caller != null && caller.isCancelled()) {
-            laterFailures.all().forEach(caller.execution().termination()::addThrownByCancelled);
-        }
-    }
-
     private RuntimeException cancelledBy(Throwable cause) {
-        if (run.context().isCancelledByDeadline()) {
+        if (context.isCancelledByDeadline()) {
             return Exceptions.copyOf((DeadlineExceededException) cause);
         }
-        OptionalLong size = run.source().size();
-        String done = run.counts().done() + (size.isPresent() ? " of " + size.getAsLong() : "");
-        String message = run.policy().label() + " was cancelled with " + done + " tasks done: " + SafeText.of(cause);
-        return Exceptions.cancelledBy(message, cause);
+        OptionalLong size = progress.size();
+        String done = progress.counts().done() + (size.isPresent() ? " of " + size.getAsLong() : "");
+        return Exceptions.cancelledBy(plan.label() + " was cancelled with " + done + " tasks done: " + SafeText.of(cause), cause);
     }
 
-    /** Returns the exception of the deadline if that ended the run and the policy wants partial results; null if not. */
+    /** Returns the exception of the deadline if that ended the run and the plan wants partial results; null if not. */
     public @Nullable DeadlineExceededException deadlineOfPartialAnswer(@Nullable InterruptedException interrupt) {
-        Throwable cause = run.context().ownCause();
-        if (!run.policy().partialOnDeadline() || cause == null || !run.context().isCancelledByDeadline()) {
+        Throwable cause = context.ownCause();
+        if (!plan.failures().partialOnDeadline() || cause == null || !context.isCancelledByDeadline()) {
             return null;
         }
         if (interrupt != null) {
-            // Braid interrupts a caller that is itself a task when the surrounding deadline passes: the caller gets its answer, and keeps
-            // the flag.
+            // Braid interrupts a caller that is itself a task when the enclosing deadline passes. The caller gets its answer, and stays
+            // interrupted.
             TaskWorker caller = TaskWorker.current();
-            if (caller == null || !caller.isCancelled() || !run.context().isParentPastDeadline()) {
+            if (caller == null || !caller.isCancelled() || !context.isParentPastDeadline()) {
                 return null;
             }
             Thread.currentThread().interrupt();
@@ -302,6 +312,18 @@ public final class RunTermination implements FanIn.Control {
         DeadlineExceededException exceeded = Exceptions.copyOf((DeadlineExceededException) cause);
         Failures.suppress(exceeded, laterErrors.all());
         Failures.suppress(exceeded, laterFailures.all());
+        Failures.suppress(exceeded, cleanupFailures.all());
         return exceeded;
+    }
+
+    /** Logs the errors of cancelled tasks, unless an exception has reported them. Called after the join. */
+    public void logErrors() {
+        if (!reported && !laterErrors.all().isEmpty()) {
+            logErrors(laterErrors.all());
+        }
+    }
+
+    private void logErrors(List<Throwable> failures) {
+        Failures.logErrors(plan.label(), failures, context.ownCause());
     }
 }

@@ -1,13 +1,12 @@
 package dev.braid.internal.run;
 
 import dev.braid.internal.context.Waiter;
-import dev.braid.internal.crew.Worker;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Finds the frame of a stack that a reader recognises. */
+/** Finds the frame of a stack that a reader recognizes. */
 public final class StackFrames {
 
     // The beginnings of JDK frames above the method that waits.
@@ -21,30 +20,30 @@ public final class StackFrames {
 
     private static final String BRAID = "dev.braid.";
 
-    /** How many other threads of a run are searched for the initialiser of a class. */
+    /** How many other threads of a run are searched for the initializer of a class. */
     private static final int MAX_OTHERS = 16;
 
     private StackFrames() {}
 
     /**
-     * Returns {@code ", in java.net.Socket.read, called by com.acme.Page.load"} for a task of {@code execution} in {@code thread}; an empty
-     * string for an empty stack.
+     * Returns {@code ", in java.net.Socket.read, called by com.acme.Page.load"} for a task in {@code thread}; an empty string for an
+     * empty stack.
+     *
+     * @param others the threads of the task's run, the caller's first
      */
-    static String place(Execution<?, ?, ?> execution, Thread thread, StackTraceElement[] stack) {
+    static String place(Thread thread, StackTraceElement[] stack, List<Thread> others) {
         String elsewhere = Waiter.placeOf(thread);
         if (elsewhere != null) {
             return ", " + elsewhere;
         }
-        Stream<Thread> others = Stream.concat(
-                execution.crew().joining().stream(), execution.workers().stream().map(Worker::thread).filter(Objects::nonNull));
-        return place(stack, others.limit(MAX_OTHERS).map(Thread::getStackTrace));
+        return place(stack, others.stream().limit(MAX_OTHERS).map(Thread::getStackTrace));
     }
 
     /**
      * Returns the same, given the stacks of the run's other threads, the caller's first.
      *
-     * <p>If the function belongs to a class that another thread is initialising, the task waits for that without a frame of its own:
-     * Braid's frame that calls the function is on top. If the initialiser itself has called the run, it waits for ever. So the initialiser
+     * <p>If the function belongs to a class that another thread is initializing, the task waits for that without a frame of its own:
+     * Braid's frame that calls the function is on top. If the initializer itself has called the run, it waits forever. So the initializer
      * is named.
      */
     static String place(StackTraceElement[] stack, Stream<StackTraceElement[]> others) {
@@ -52,11 +51,11 @@ public final class StackFrames {
             return "";
         }
         if (stack[0].getClassName().startsWith(BRAID)) {
-            var initialiser = others.flatMap(Arrays::stream)
+            var initializer = others.flatMap(Arrays::stream)
                     .filter(frame -> frame.getMethodName().equals("<clinit>"))
                     .findFirst();
-            if (initialiser.isPresent()) {
-                return ", waiting for " + method(initialiser.get());
+            if (initializer.isPresent()) {
+                return ", waiting for " + method(initializer.get());
             }
         }
         List<StackTraceElement> known = Arrays.stream(stack).filter(frame -> !isJdkInternal(frame)).toList();

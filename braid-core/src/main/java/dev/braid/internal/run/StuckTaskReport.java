@@ -11,26 +11,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reports a task that was cancelled and still runs: to the log, the Flight Recorder and observers. */
-public final class StuckTaskReport {
+final class StuckTaskReport {
 
     private StuckTaskReport() {}
 
     static void report(
-            Execution<?, ?, ?> execution,
-            @Nullable RunObservation observation,
-            TaskWorker worker,
-            long epoch,
-            Thread thread,
-            long lateNanos) {
+            RunProgress progress, @Nullable RunObservation observation, TaskWorker worker, long epoch, Thread thread, long lateNanos) {
         TaskObservation task = worker.observation();
         List<StackTraceElement> stack = List.of(thread.getStackTrace());
-        String name = execution.taskName(worker.index());
-        String described = execution.describeTask(worker, epoch, worker.index());
+        String name = progress.plan().taskName(worker.index());
+        String described = progress.describeTask(worker, epoch, worker.index());
         if (!worker.isRunningCancelled(epoch)) {
-            return; // it has ended, and the stack may be that of the next task
+            return; // it has ended, and the stack may belong to the next task
         }
         Observer.Run run = observation == null ? null : observation.run();
-        String runName = run == null ? execution.policy().label() : run.name();
+        String runName = run == null ? progress.plan().label() : run.name();
         Flight.recordStuckTask(name, runName, run == null ? 0 : run.id(), lateNanos, thread, stack);
         System.getLogger("dev.braid")
                 .log(
@@ -38,7 +33,7 @@ public final class StuckTaskReport {
                         "task {0} was cancelled {1} ago and is still running{2}",
                         described,
                         Durations.text(lateNanos),
-                        StackFrames.place(execution, thread, stack.toArray(new StackTraceElement[0])));
+                        progress.placeOf(thread, stack.toArray(new StackTraceElement[0])));
         if (task != null) {
             task.stuck(() -> worker.isRunningCancelled(epoch), Duration.ofNanos(lateNanos), stack);
         }

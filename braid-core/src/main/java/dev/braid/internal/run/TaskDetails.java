@@ -2,13 +2,14 @@ package dev.braid.internal.run;
 
 import dev.braid.internal.context.ContextSupplier;
 import dev.braid.internal.context.HoldingContext;
+import dev.braid.internal.host.TimeSlice;
 import dev.braid.internal.observe.TaskObservation;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a worker's state that only some runs need: when its task began, its innermost context, and the number of its attempt. */
-public final class TaskDetails {
+final class TaskDetails {
 
     private static final VarHandle CONTEXT;
 
@@ -35,14 +36,14 @@ public final class TaskDetails {
     /** What the last attempt holds until its outcome is recorded; used by the worker's thread only. */
     private @Nullable HoldingContext held;
 
-    /** Whether the task waits for permits or its turn before its function; used by the worker's thread only. */
+    /** Whether the task waits for permits or a rate limit before its function; used by the worker's thread only. */
     private boolean queued;
 
     /** How many attempts have begun; used by the worker's thread only. */
     private int attempts = 1;
 
-    /** Created when a task first checks its context; used by the worker's thread only. */
-    private @Nullable CarrierYielder yielder;
+    /** Paces a task's cancellation checks. Created at the first one; used by the worker's thread only. */
+    private @Nullable TimeSlice slice;
 
     /** When the task began; written by the worker's thread before {@link #running}. */
     private long startedAt;
@@ -114,10 +115,10 @@ public final class TaskDetails {
         return taken;
     }
 
-    CarrierYielder yielder() {
-        CarrierYielder known = yielder;
+    TimeSlice slice() {
+        TimeSlice known = slice;
         if (known == null) {
-            yielder = known = new CarrierYielder();
+            slice = known = new TimeSlice();
         }
         return known;
     }

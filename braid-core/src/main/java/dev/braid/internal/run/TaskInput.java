@@ -2,9 +2,9 @@ package dev.braid.internal.run;
 
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.SafeText;
+import dev.braid.internal.crew.ElementSource;
 import dev.braid.internal.crew.IteratorSource;
 import dev.braid.internal.crew.ListSource;
-import dev.braid.internal.crew.Source;
 import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param closing closes the stream that they come from, if any
  */
 @SuppressWarnings("UnusedTypeParameter")
-public record TaskInput<T>(Source source, Runnable closing) {
+public record TaskInput<T>(ElementSource source, Runnable closing) {
 
     /**
      * The class of lists from {@code List.of} and {@code Stream.toList} with more than two elements. They never change, so they are not
@@ -45,6 +45,11 @@ public record TaskInput<T>(Source source, Runnable closing) {
             }
         }
         return new TaskInput<>(new ListSource(all), NOTHING);
+    }
+
+    /** Copies the entries of a map, which become the tasks. */
+    public static <K, T> TaskInput<Map.Entry<K, T>> ofEntries(Map<? extends K, ? extends T> tasks) {
+        return of(TaskInput.<K, T>entries(tasks));
     }
 
     /** Copies the entries of a map, in its order. */

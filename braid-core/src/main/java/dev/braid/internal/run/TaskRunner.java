@@ -6,244 +6,163 @@ import dev.braid.TaskTimeoutException;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
-import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.crew.Claim;
+import dev.braid.internal.crew.CrewListener;
 import dev.braid.internal.crew.KeyedSource.KeyedTask;
 import dev.braid.internal.crew.Source;
+import dev.braid.internal.crew.TaskEndListener;
 import dev.braid.internal.crew.Work;
 import dev.braid.internal.crew.Worker;
+import dev.braid.internal.crew.WorkerLoop;
 import dev.braid.internal.fanin.FanIn;
-import dev.braid.internal.observe.RunObservation;
-import dev.braid.internal.observe.TaskObservation;
-import dev.braid.internal.observe.TaskRecorder;
+import dev.braid.internal.fanin.RacingFanIn;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the tasks of one run for its crew: claims each from the source, applies the function, and reports the end to the fan-in and to
- * observers. Throws nothing to the crew: any exception of its own, even for lack of memory, ends the run.
+ * Runs the tasks of one run for its crew: claims each from the source, applies the function, and reports the end to the fan-in and the
+ * listener. Throws nothing to the crew: any exception of its own, even for lack of memory, fails the run.
  *
  * @param <T> the type of the tasks
  * @param <R> the type of the results
  */
 final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
-    private final Execution<T, R, ?> run;
+    /** What a runner needs from its run, besides what tasks do. */
+    interface Owner extends EnclosingRun, CrewListener {
+
+        @Override
+        RunContext context();
+
+        /** As {@link Work#onStuck}. */
+        void onStuck(TaskWorker worker, long epoch, Thread thread, long lateNanos);
+    }
+
+    private final Owner run;
     private final RunContext context;
     private final RunTermination termination;
     private final Source source;
+    private final TaskEndListener ends;
     private final TaskFunction<? super T, ? extends R, ?> function;
     private final FanIn<R, ?> fanIn;
-    private final @Nullable RunObservation observation;
-
-    /** Whether observers need the times of each task. */
-    private final boolean observed;
-
-    private final @Nullable TaskRecorder recorder;
+    private final TaskListener listener;
+    private final UnstartedTasks unstarted;
 
     /** Whether the number of tasks was known from the start. */
     private final boolean sized;
 
-    private final boolean tracksEnds;
-
-    /** Whether other code of the user's than tasks runs on the same threads: a source, a collector or an observer. */
-    private final boolean runsOtherCode;
-
-    private final boolean endedBySuccess;
-
-    private final @Nullable UnstartedTasks unstarted;
-
     TaskRunner(
-            Execution<T, R, ?> run,
+            Owner run,
+            RunTermination termination,
             TaskFunction<? super T, ? extends R, ?> function,
             FanIn<R, ?> fanIn,
-            @Nullable RunObservation observation) {
+            TaskListener listener,
+            UnstartedTasks unstarted) {
         this.run = run;
         this.context = run.context();
-        this.termination = run.termination();
+        this.termination = termination;
         this.source = run.source();
+        this.ends = TaskEndListener.of(source);
         this.function = function;
         this.fanIn = fanIn;
-        this.observation = observation;
-        this.observed = run.isObserved();
-        this.recorder = observation == null ? null : observation.taskRecorder();
+        this.listener = listener;
+        this.unstarted = unstarted;
         this.sized = source.size().isPresent();
-        this.tracksEnds = source.tracksEnds();
-        this.runsOtherCode = observed || !source.givesSeveral() || fanIn.window() != null;
-        this.endedBySuccess = fanIn.isEndedBySuccess();
-        this.unstarted = run.unstarted();
     }
 
-    Execution<T, R, ?> run() {
-        return run;
-    }
-
-    /** Returns whether a thread may claim several tasks at once: nothing needs to happen before each of them. */
-    boolean canClaimSeveral() {
-        return !observed && !run.policy().hasThreadPerTask() && source.givesSeveral();
-    }
+    // Claiming
 
     @Override
     public Claim claim(Worker worker, int maxTasks) {
-        if ((source.consumes() || unstarted != null) && context.isOver()) {
-            source.close(); // as the cancelling thread is about to: no more elements are taken
+        if ((source.consumes() || unstarted != UnstartedTasks.NONE) && context.isOver()) {
+            source.close(); // the cancelling thread is about to, and no more elements may be taken until then
         }
         Claim claim = Claim.NONE;
         try {
             claim = source.claim(worker, maxTasks);
-        } catch (Throwable t) {
-            if (!worker.isCancelled()) {
-                handleSourceFailure(t);
-            }
+        } catch (Throwable thrown) {
+            onSourceThrew(worker, thrown);
         }
         if (claim != Claim.TASK && !sized && context.ownCause() == null) {
-            checkSize();
+            reportTaskCount();
         }
         return claim;
     }
 
-    /** Handles an exception that the source threw while its thread was not cancelled. */
-    private void handleSourceFailure(Throwable thrown) {
-        if (!context.isCauseOf(thrown)) {
-            termination.fail(
-                    thrown instanceof InterruptedException
-                            ? Exceptions.foreignInterrupt(run.policy().label() + ": the source of tasks", thrown)
-                            : thrown);
+    private void onSourceThrew(Worker worker, Throwable thrown) {
+        if (worker.isCancelled() || context.isCauseOf(thrown)) {
+            termination.addThrownByCancelled(thrown);
+        } else if (thrown instanceof InterruptedException) {
+            termination.fail(Exceptions.foreignInterrupt(name() + ": the source of tasks", thrown));
+        } else {
+            termination.fail(thrown);
         }
     }
 
-    private void checkSize() {
+    private void reportTaskCount() {
         try {
-            source.size().ifPresent(this::reportTaskCount);
+            source.size().ifPresent(tasks -> {
+                fanIn.onTaskCountKnown(tasks);
+                termination.onTaskCountKnown(tasks);
+            });
         } catch (Throwable thrown) {
             termination.fail(thrown);
         }
     }
 
-    private void reportTaskCount(long tasks) {
-        fanIn.onTaskCountKnown(tasks);
-        termination.onTaskCountKnown(tasks);
-    }
-
-    @Override
-    public void onLimitReached() {
-        fanIn.onLimitReached();
-    }
-
-    @Override
-    public void onIdle() {
-        source.onIdle();
-        try {
-            fanIn.onIdle();
-        } catch (Throwable thrown) {
-            termination.fail(thrown);
-        }
-    }
-
-    @Override
-    public String taskName(long index) {
-        return run.taskName(index);
-    }
-
-    @Override
-    public String name() {
-        return run.policy().label();
-    }
-
-    @Override
-    public Worker newWorker() {
-        return new TaskWorker();
-    }
-
-    @Override
-    public void bind(Worker worker) {
-        ScopedValue.where(CurrentContext.BINDING, (TaskWorker) worker).run(worker);
-    }
+    // Performing
 
     @Override
     public void perform(Worker crewWorker) {
         TaskWorker worker = (TaskWorker) crewWorker;
         long index = worker.index();
-        Object claimed = source.task(worker);
+        Object claimed = Objects.requireNonNull(worker.task(index));
         try {
-            perform(worker, claimed);
+            perform(worker, claimed, index);
         } catch (Throwable thrown) { // from Braid's own code
             if (worker.isBusy()) {
                 worker.end();
             }
             termination.fail(thrown);
         } finally {
-            HoldingContext held = worker.takeHeld();
-            if (held != null) {
-                fanIn.takeHeld(held);
-            }
-            source.forget(worker, index);
-            if (tracksEnds && source.onEnded(claimed)) { // after the failure was recorded, or another task could start before the cancel
-                run.crew().ensureWorkers();
+            worker.releaseHeld();
+            worker.forgetTask(index);
+            if (ends.onEnded(claimed)) { // after a failure is recorded, or another task could start before the cancellation
+                run.ensureWorkers();
             }
         }
     }
 
     @SuppressWarnings("unchecked")
-    private void perform(TaskWorker worker, Object claimed) {
-        long index = worker.index();
+    private void perform(TaskWorker worker, Object claimed, long index) {
         Object task = KeyedTask.unwrap(claimed);
         if (context.isOver()) { // cancelled since the claim
-            if (!source.consumes()) {
-                worker.end();
-                keepUnstarted(index, task);
-                fanIn.onCancelled(task, index, Objects.requireNonNull(context.ownCause()), null);
+            if (!run.mustStart(task)) {
+                skip(worker, task, index);
                 return;
             }
-            run.crew().cancel(worker, worker.epoch()); // the claim may have come too late for the cancel of all workers
+            worker.cancelTask(); // the claim may have come too late for the cancellation of all workers
         }
-        if (observed) {
-            begin(worker, task, index);
-        }
-        if (recorder != null) {
-            worker.setFlightEvent(recorder.begin(waitNanos(task, context.host().nanoTime())));
-        }
-        R result;
+        listener.taskStarted(worker, task, index);
+        R value;
         try {
-            result = apply(worker, (T) claimed); // the slots of its key included: see KeyedTaskFunction
-        } catch (Throwable t) {
-            worker.setFailing(true);
-            try {
-                if (context.deadlineNanos() != ContextNode.NO_DEADLINE && !(t instanceof TaskTimeoutException)) {
-                    context.isCancelled(); // the timer may be late, and then the deadline caused the exception
-                }
-                endByException(worker, task, index, t, worker.end());
-            } finally {
-                worker.setFailing(false);
-            }
+            value = apply(worker, (T) claimed); // with the slots of its key, if any: see KeyedTaskFunction
+        } catch (Throwable thrown) {
+            onThrew(worker, task, index, thrown);
             return;
         }
-        if (observed) {
-            recordEnd(worker);
-        }
-        if (!endedBySuccess) {
-            worker.endRecordedAttempt(); // first, because a collector or a reader may need what the task holds
-        }
-        fanIn.onSucceeded(task, index, result);
-        releaseHeld(worker);
-        worker.counts().addSuccess();
-        if (recorder != null) { // before the next task of the batch begins
-            record(worker, index, new Outcome.Success<@Nullable Object>(null, worker.attempts()), recorder);
-        }
-        if (worker.advance()) {
-            return;
-        }
+        onReturned(worker, task, index, value);
+    }
+
+    private void skip(TaskWorker worker, Object task, long index) {
         worker.end();
-        if (observed) {
-            reportEndToObservers(worker, new Outcome.Success<@Nullable Object>(Wrapper.unwrap(result), worker.attempts()));
-        }
+        unstarted.add(task, index);
+        fanIn.onCancelled(task, index, Objects.requireNonNull(context.ownCause()), null);
     }
 
     private R apply(TaskWorker worker, T task) throws Exception {
-        if (runsOtherCode) {
-            worker.restoreThread();
-        }
+        worker.restoreThread(); // an iterator, a collector or an observer may have run on this thread
         try {
             return function.apply(task);
         } finally {
@@ -251,94 +170,88 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         }
     }
 
-    private void begin(TaskWorker worker, Object task, long index) {
-        long now = context.host().nanoTime();
-        worker.recordStart(index, now);
-        RunObservation ofRun = Objects.requireNonNull(observation);
-        TaskObservation ofTask = ofRun.observeTask(index, waitNanos(task, now));
-        worker.setObservation(ofTask); // before any observer is called, so that the watchdog sees one that blocks
-        Object element = Objects.requireNonNull(Wrapper.unwrap(task));
-        ofRun.begin(ofTask, element, () -> run.policy().taskNames().text(element));
-    }
-
-    private long waitNanos(Object task, long now) {
-        return task instanceof ForkedTask fork ? now - fork.forkedAt() : sized ? now - run.live().startedAt() : 0;
-    }
-
-    /** A task has thrown, by itself or because it was cancelled. */
-    private void endByException(TaskWorker worker, Object task, long index, Throwable thrown, boolean cancelled) {
-        if (observed) {
-            recordEnd(worker);
-        }
-        Throwable known = context.ownCause();
-        if (!cancelled && !context.isCauseOf(thrown)) {
-            fail(worker, task, index, asFailure(thrown, index));
+    private void onReturned(TaskWorker worker, Object task, long index, R value) {
+        listener.functionReturned(worker, index);
+        if (fanIn instanceof RacingFanIn) {
+            fanIn.onSucceeded(task, index, value); // this may cancel the run, and no other task may get the permits before that
+            worker.releaseHeld();
         } else {
-            worker.counts().addCancel();
-            Throwable cause = known == null ? thrown : known;
-            if (worker.isQueued()) {
-                keepUnstarted(index, task);
+            worker.endRecordedAttempt(); // first, because a collector or a reader may need the permits
+            fanIn.onSucceeded(task, index, value);
+        }
+        worker.counts().addSuccess();
+        if (!worker.advance()) {
+            worker.end();
+        }
+        listener.taskSucceeded(worker, value);
+    }
+
+    private void onThrew(TaskWorker worker, Object task, long index, Throwable thrown) {
+        worker.setFailing(true);
+        try {
+            if (context.deadlineNanos() != ContextNode.NO_DEADLINE && !(thrown instanceof TaskTimeoutException)) {
+                context.applyOverdueCancellation(); // the timer may be late, and then the deadline caused the exception
             }
-            Object element = Wrapper.unwrap(task);
-            fanIn.onCancelled(task, index, cause, thrown);
-            termination.nameCancelledTask(thrown, index, element);
-            releaseHeld(worker);
-            reportEnd(worker, index, new Outcome.Cancelled<>(cause, Optional.of(thrown), worker.attempts()));
+            boolean wasCancelled = worker.end();
+            listener.functionThrew(worker);
+            if (wasCancelled || context.isCauseOf(thrown)) {
+                onCancelled(worker, task, index, thrown);
+            } else if (thrown instanceof InterruptedException) {
+                onFailed(worker, task, index, Exceptions.foreignInterrupt("task " + taskName(index), thrown));
+            } else {
+                onFailed(worker, task, index, thrown);
+            }
+        } finally {
+            worker.setFailing(false);
         }
     }
 
-    private void fail(TaskWorker worker, Object task, long index, Throwable failure) {
+    private void onFailed(TaskWorker worker, Object task, long index, Throwable failure) {
         worker.counts().addFailure();
         Object element = Wrapper.unwrap(task); // before the task ends, because a fork forgets it then
+        ContextNode call = task instanceof ForkedTask fork ? fork.callContext(context) : context;
+        termination.adoptNotes(failure, call); // before the fan-in, which may hand the exception to another thread
         fanIn.onFailed(task, index, failure);
-        termination.nameTask(failure, index, element);
-        releaseHeld(worker);
-        reportEnd(worker, index, new Outcome.Failure<>(failure, worker.attempts()));
+        termination.nameTask(failure, call, index, element);
+        worker.releaseHeld(); // any cancellation that the failure causes has started, so no other task starts with these permits
+        listener.taskAborted(worker, index, new Outcome.Failure<>(failure, worker.attempts()));
     }
 
-    /** The outcome counts, and any cancel that it causes has begun: others may have what the task held. Observers may need it, too. */
-    private void releaseHeld(TaskWorker worker) {
-        if (!fanIn.passesOnHeld()) {
-            worker.releaseHeld();
+    private void onCancelled(TaskWorker worker, Object task, long index, Throwable thrown) {
+        worker.counts().addCancel();
+        Throwable cause = Objects.requireNonNullElse(context.ownCause(), thrown);
+        if (worker.isQueued()) {
+            unstarted.add(task, index);
         }
+        Object element = Wrapper.unwrap(task);
+        fanIn.onCancelled(task, index, cause, thrown);
+        termination.nameCancelledTask(thrown, index, element);
+        worker.releaseHeld();
+        listener.taskAborted(worker, index, new Outcome.Cancelled<>(cause, Optional.of(thrown), worker.attempts()));
     }
 
-    private void keepUnstarted(long index, Object task) {
-        if (unstarted != null) {
-            unstarted.add(index, task);
-        }
+    // Threads
+
+    @Override
+    public String name() {
+        return run.plan().label();
     }
 
-    /** Returns what the task threw, with an interrupt that does not come from Braid wrapped. */
-    private Throwable asFailure(Throwable thrown, long index) {
-        return thrown instanceof InterruptedException ? Exceptions.foreignInterrupt("task " + run.taskName(index), thrown) : thrown;
+    @Override
+    public String taskName(long index) {
+        return run.plan().taskName(index);
     }
 
-    /** The function has returned: the time of a collector, which may follow, is not the task's. */
-    private void recordEnd(TaskWorker worker) {
-        worker.recordEnd(context.host().nanoTime());
+    @Override
+    public Worker newWorker() {
+        return new TaskWorker(run);
     }
 
-    private void reportEnd(TaskWorker worker, long index, Outcome<?> outcome) {
-        if (recorder != null) {
-            record(worker, index, outcome, recorder);
-        }
-        reportEndToObservers(worker, outcome);
-    }
-
-    private static void record(TaskWorker worker, long index, Outcome<?> outcome, TaskRecorder recorder) {
-        Object event = worker.takeFlightEvent();
-        if (event != null) { // there was memory for it
-            recorder.end(event, index, outcome);
-        }
-    }
-
-    private void reportEndToObservers(TaskWorker worker, Outcome<?> outcome) {
-        TaskObservation task = worker.observation();
-        if (task != null) {
-            task.endStuckReports();
-            task.ended(outcome, worker.elapsed());
-        }
+    @Override
+    public void bind(WorkerLoop loop) {
+        TaskWorker worker = (TaskWorker) loop.worker();
+        worker.begin(loop);
+        ScopedValue.where(CurrentContext.BINDING, worker).run(loop);
     }
 
     @Override
@@ -348,16 +261,28 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
     @Override
     public void onStuck(Worker worker, long epoch, Thread thread, long lateNanos) {
-        StuckTaskReport.report(run, observation, (TaskWorker) worker, epoch, thread, lateNanos);
+        run.onStuck((TaskWorker) worker, epoch, thread, lateNanos);
+    }
+
+    @Override
+    public void onLimitReached() {
+        run.onLimitReached();
+    }
+
+    @Override
+    public void onIdle() {
+        ends.onIdle();
+        try {
+            run.onIdle();
+        } catch (Throwable thrown) {
+            termination.fail(thrown);
+        }
     }
 
     @Override
     public void onClosed() {
-        if (fanIn.endsWithItsTasks()) {
-            run.live().end(); // a stream may be concluded much later
-        }
         try {
-            fanIn.onClosed();
+            run.onClosed();
         } catch (Throwable thrown) {
             termination.fail(thrown);
         }

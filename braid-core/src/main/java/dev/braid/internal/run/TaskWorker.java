@@ -6,13 +6,19 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.context.RunningTask;
 import dev.braid.internal.context.ThreadContext;
-import dev.braid.internal.crew.Crew;
 import dev.braid.internal.crew.Worker;
+import dev.braid.internal.crew.WorkerLoop;
 import dev.braid.internal.crew.WorkerSnapshot;
 import dev.braid.internal.host.Cancellation;
+import dev.braid.internal.host.ContextClassLoader;
+import dev.braid.internal.host.Host;
+import dev.braid.internal.host.TimeSlice;
 import dev.braid.internal.observe.TaskObservation;
+import dev.braid.internal.plan.RunPlan;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +26,16 @@ import org.jspecify.annotations.Nullable;
  * no more than it must; what only some runs need is created on demand.
  */
 public final class TaskWorker extends Worker implements ThreadContext, RunningTask {
+
+    private final EnclosingRun run;
+
+    // The loop of the worker's thread, and that thread's properties before its first task; used by that thread only.
+    private @Nullable WorkerLoop loop;
+    private @Nullable ClassLoader loader;
+    private byte priority;
+
+    /** Whether the current code is in {@link #callWithoutInterrupts}; used by the worker's thread only. */
+    private boolean interruptsSuspended;
 
     /** Created by the worker's thread when its first task ends; other threads read it at any time. */
     private @Nullable TaskCounts counts;
@@ -35,6 +51,10 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
      * runs.
      */
     private volatile boolean failing;
+
+    TaskWorker(EnclosingRun run) {
+        this.run = run;
+    }
 
     void setFailing(boolean now) {
         failing = now;
@@ -55,27 +75,66 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         return Objects.requireNonNull(current());
     }
 
-    /** Restarts the clean-up time of the calling code, if that is a task ({@link Crew#beginCleanUp}). */
-    public static void beginOwnCleanUp() {
+    /** Restarts the cleanup time of the calling code if that is a cancelled task, because it had to wait for a nested run until now. */
+    public static void restartCleanupTimeOfCaller() {
         TaskWorker worker = current();
         if (worker != null) {
-            Crew.beginCleanUp(worker);
+            worker.restartCleanupTime();
         }
+    }
+
+    public EnclosingRun run() {
+        return run;
+    }
+
+    public RunPlan plan() {
+        return run.plan();
+    }
+
+    // The thread
+
+    /** The calling thread starts to run tasks in {@code loop}. */
+    void begin(WorkerLoop loop) {
+        Thread thread = Thread.currentThread();
+        this.loop = loop;
+        this.loader = thread.getContextClassLoader();
+        this.priority = (byte) thread.getPriority();
+    }
+
+    /** Gives the calling thread back the properties that user code may have changed, or the next task would find them so. */
+    void restoreThread() {
+        Thread thread = Thread.currentThread();
+        ContextClassLoader.set(thread, loader);
+        if (!thread.isVirtual() && thread.getPriority() != priority) { // a virtual thread's priority is fixed
+            thread.setPriority(priority);
+        }
+    }
+
+    /** The task has done nothing but wait, so its thread need not yield after it. */
+    public void onWaited() {
+        Objects.requireNonNull(loop).onWaited();
     }
 
     @Override
     public void yieldIfDue() {
-        details().yielder().yieldIfDue(execution().context().host());
+        TimeSlice slice = details().slice();
+        Host host = run.context().host();
+        if (slice.countStep() && slice.recordReading(host.workNanos())) {
+            // The task may be about to park, and yielding could use up the unpark that it waits for. So an unpark is always left behind,
+            // and the one from last time is consumed first, or the yield would return at once.
+            host.giveWay(1);
+            host.yieldCarrier();
+            LockSupport.unpark(Thread.currentThread());
+            slice.restartAt(host.workNanos());
+        }
     }
 
-    public Execution<?, ?, ?> execution() {
-        return ((TaskRunner<?, ?>) work()).run();
-    }
+    // The context
 
     @Override
     public ContextNode context() {
         ContextSupplier innermost = innermostContext();
-        return innermost == null ? execution().context() : innermost.context();
+        return innermost == null ? run.context() : innermost.context();
     }
 
     /** Returns the innermost context that the task or a policy has put around the function; null for that of the run. */
@@ -89,32 +148,66 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         return isCurrentThread() ? this : null;
     }
 
-    /** Returns a value only if cancels do not interrupt: then a cancel unparks the thread. */
+    // Cancellation
+
+    /** Returns a value only if cancellation does not interrupt the thread, but unparks it. */
     @Override
     public @Nullable Cancellation cancellation() {
-        return isCurrentThread() && !execution().policy().interrupts() ? context() : null;
+        return isCurrentThread() && !isInterruptible() ? context() : null;
     }
 
-    /** Returns whether the calling code is a task that a cancel interrupts. Other code must check its context. */
+    /** Returns whether the calling code is a task that cancellation interrupts. Other code must check its context. */
     public static boolean isCurrentInterruptible() {
         TaskWorker worker = current();
-        return worker != null && worker.execution().policy().interrupts();
+        return worker != null && worker.isInterruptible();
     }
 
     /** Returns whether the task was cancelled by an interrupt, and is not in a shield. */
     public boolean isInterrupted() {
-        return isCancelledOutsideOfShields() && execution().policy().interrupts();
+        return isCancelledOutsideOfShields() && isInterruptible();
     }
 
     @Override
     public boolean shield() {
-        return shield(execution().policy().interrupts());
+        return shield(isInterruptible());
     }
 
     @Override
     public void unshield() {
-        unshield(execution().policy().interrupts());
+        unshield(isInterruptible());
     }
+
+    /**
+     * Calls {@code block} as if the calling task ran {@linkplain dev.braid.FanOut#withoutInterrupts() without interrupts}: a cancellation
+     * ends Braid's own waits in it, and the interrupt follows when the block has finished.
+     */
+    public static <R extends @Nullable Object> R callWithoutInterrupts(Callable<R> block) throws Exception {
+        TaskWorker worker = requireCurrent();
+        if (!worker.isInterruptible()) {
+            return block.call();
+        }
+        boolean shielded = worker.shield();
+        worker.interruptsSuspended = true;
+        try {
+            return block.call();
+        } finally {
+            worker.interruptsSuspended = false;
+            if (shielded) {
+                worker.unshield();
+            }
+        }
+    }
+
+    private boolean isInterruptible() {
+        return !interruptsSuspended && plan().interruptsTasks();
+    }
+
+    /** Cancels the current task. Called by the worker's own thread. */
+    public void cancelTask() {
+        run.cancelTask(this, epoch());
+    }
+
+    // Counts and details
 
     /** Returns the counts of this worker, for its own thread. */
     TaskCounts counts() {
@@ -145,7 +238,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
 
     /** Discards a result of the task's function that does not become the result of the task. */
     public void discard(@Nullable Object result) {
-        execution().policy().discardHandler().discard(result);
+        plan().discardHandler().discard(result);
     }
 
     /** Makes {@code inner}, a child of the current context, the current one. To be followed by {@link #leave}. */
@@ -171,7 +264,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
 
     /**
      * An attempt has ended that holds something for which other tasks wait. They get it when the outcome of the attempt is recorded and any
-     * cancel that it causes has begun, or they could begin after the first failure.
+     * cancellation that it causes has begun, or they could begin after the first failure.
      */
     public void releaseWhenRecorded(HoldingContext held) {
         details().hold(held);
@@ -186,7 +279,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         }
     }
 
-    /** Lets code of the user's on the calling thread have what the attempt before it holds, if that has ended. */
+    /** Releases what the calling thread's last attempt holds, if that has ended, because the user code that follows may need it. */
     public static void releaseHeldByCaller() {
         TaskWorker worker = current();
         if (worker != null) {
@@ -217,28 +310,33 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         return details == null ? 1 : details.attempts();
     }
 
-    /** Returns whether the task must stop: it was cancelled, or its run is over. */
+    /** Returns whether the task must stop: it was cancelled, or its context was. */
     public boolean isOver() {
-        return isCancelled() || execution().context().isOver();
+        return isCancelled() || isContextCancelled();
     }
 
     /**
-     * Ends an attempt, so that cancels and interrupts that were meant for it do not reach the next one. If the run is over, they mean the
-     * whole task and stay.
+     * Ends an attempt, so that a cancellation that was meant for it does not reach the next one. If the context around the attempt is
+     * cancelled, the cancellation is meant for the whole task and stays.
      */
     public void endAttempt() {
-        if (execution().context().isOver()) {
+        if (isContextCancelled()) {
             return;
         }
         forgetAttempt();
-        if (execution().context().isOver()) {
-            execution().crew().cancel(this, epoch()); // the cancel of the run may have come in between and missed the new epoch
+        if (isContextCancelled()) {
+            cancelTask(); // the canceller may have come in between and missed the new epoch
         }
+    }
+
+    private boolean isContextCancelled() {
+        ContextSupplier innermost = innermostContext();
+        return run.isOver() || (innermost != null && innermost.context().isCancelled());
     }
 
     /** Ends an attempt even if the run is over, because no other attempt follows. */
     public void forgetAttempt() {
-        beginNextAttempt(execution().policy().interrupts());
+        beginNextAttempt(isInterruptible());
         restoreThread();
     }
 

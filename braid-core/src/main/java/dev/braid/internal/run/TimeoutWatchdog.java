@@ -1,27 +1,18 @@
 package dev.braid.internal.run;
 
-import dev.braid.internal.crew.Crew;
+import dev.braid.internal.crew.Roster;
 import dev.braid.internal.crew.Worker;
+import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Watchdog;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the attempts of one run that exceed their time-outs. It looks at the attempts of all workers, as often as the time-outs need; a timer
+ * Ends the attempts of one run that exceed their timeouts. It looks at the attempts of all workers, as often as the timeouts need; a timer
  * for each attempt would cost ten times as much as a short task.
  */
-public final class TimeoutWatchdog extends Watchdog {
-
-    /** An attempt with a time-out. */
-    public interface Attempt {
-
-        /** Returns how long the attempt may still take at {@code now}; not positive once the time-out has passed. */
-        long nanosLeft(long now);
-
-        /** Cancels the attempt, unless it has ended. Does not block. */
-        void expire();
-    }
+final class TimeoutWatchdog extends Watchdog {
 
     /** How much longer the timer pauses than it takes to look at all workers, of which a run may have very many. */
     private static final int PAUSE_FACTOR = 8;
@@ -29,20 +20,22 @@ public final class TimeoutWatchdog extends Watchdog {
     /** The most that a look at one worker costs. If a check takes longer, its thread was held up, which is no reason to pause. */
     private static final long MAX_NANOS_PER_WORKER = 1_000;
 
-    private final Execution<?, ?, ?> run;
     private final Host host;
+    private final Roster roster;
+    private final FanIn.Control run;
 
     /** The attempt that set the timer, until that goes off; written by the attempt's thread and by the timer. */
-    private volatile @Nullable Attempt first;
+    private volatile @Nullable Expiring first;
 
-    TimeoutWatchdog(Execution<?, ?, ?> run) {
-        super(run.context().host());
+    TimeoutWatchdog(Host host, Roster roster, FanIn.Control run) {
+        super(host);
+        this.host = host;
+        this.roster = roster;
         this.run = run;
-        this.host = run.context().host();
     }
 
     /** An attempt begins, which its worker has as its innermost context. */
-    public void begin(Attempt attempt, long timeoutNanos) {
+    void begin(Expiring attempt, long timeoutNanos) {
         VarHandle.fullFence(); // so that the timer sees the attempt if this thread sees the timer
         if (begin(timeoutNanos)) {
             first = attempt;
@@ -51,7 +44,7 @@ public final class TimeoutWatchdog extends Watchdog {
 
     @Override
     protected void onTimer() {
-        Attempt passed = first;
+        Expiring passed = first;
         if (passed != null) {
             first = null;
             passed.expire(); // even if the clock was set back meanwhile
@@ -61,11 +54,11 @@ public final class TimeoutWatchdog extends Watchdog {
     @Override
     protected long check() {
         long start = host.nanoTime();
-        Attempt next = null; // the one that is due next
+        Expiring next = null; // the one that is due next
         long maxCost = 0;
-        for (Worker worker = run.crew().newestWorker(); worker != null; worker = Crew.next(worker)) {
+        for (Worker worker = roster.newest(); worker != null; worker = worker.next()) {
             maxCost += MAX_NANOS_PER_WORKER;
-            if (((TaskWorker) worker).innermostContext() instanceof Attempt attempt) {
+            if (((TaskWorker) worker).innermostContext() instanceof Expiring attempt) {
                 if (attempt.nanosLeft(start) <= 0) {
                     attempt.expire();
                 } else if (next == null || attempt.nanosLeft(start) < next.nanosLeft(start)) {
@@ -78,10 +71,10 @@ public final class TimeoutWatchdog extends Watchdog {
     }
 
     /** The calling task waits between two attempts. If no other attempt runs, there is no timer meanwhile. */
-    void onPause() {
+    void onBackoff() {
         long now = host.nanoTime();
-        for (Worker worker = run.crew().newestWorker(); worker != null; worker = Crew.next(worker)) {
-            if (((TaskWorker) worker).innermostContext() instanceof Attempt attempt && attempt.nanosLeft(now) > 0) {
+        for (Worker worker = roster.newest(); worker != null; worker = worker.next()) {
+            if (((TaskWorker) worker).innermostContext() instanceof Expiring attempt && attempt.nanosLeft(now) > 0) {
                 return; // mostly found soon, however many workers there are
             }
         }
@@ -90,6 +83,6 @@ public final class TimeoutWatchdog extends Watchdog {
 
     @Override
     protected void onFailed(Throwable thrown) {
-        run.termination().fail(thrown); // no attempt may lose its time-out
+        run.fail(thrown); // no attempt may lose its timeout
     }
 }

@@ -1,20 +1,23 @@
 package dev.braid.internal.run;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.Outcome;
 import dev.braid.TaskFunction;
+import dev.braid.internal.plan.DiscardHandler;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of one run that its caller has not got, for a policy that {@linkplain dev.braid.FanOut#handlingDiscarded handles} discarded
- * results. Each form does three things with it: it {@linkplain #track tracks} the function of its tasks, {@linkplain #deliver delivers}
- * what the caller gets, and {@linkplain #discardRest discards the rest} after the join. A pipeline has one for all its parallel stages, and
- * delivers what a function or the sink receives.
+ * The results of one run that its caller has not received, for a policy that {@linkplain dev.braid.FanOut#handlingDiscarded handles}
+ * discarded results. Each form does three things with it: it {@linkplain #track tracks} the function of its tasks, {@linkplain #deliver
+ * delivers} what the caller gets, and {@linkplain #discardRest discards the rest} after the join. A pipeline has one for all its parallel
+ * stages, and delivers what a function or the sink receives.
  */
 public final class UndeliveredResults {
 
@@ -30,12 +33,18 @@ public final class UndeliveredResults {
 
     private final DiscardHandler handler;
 
-    // Both guarded by this, and compared by identity. A result may be on its way several times: tasks may return the same object, and a
-    // pipeline passes an element to several branches. So its number is kept, and it is discarded when the last one is left out.
+    /**
+     * How often each result is on its way, by identity: tasks may return the same object, and a pipeline passes an element to several
+     * branches. The result is discarded when the last one is left out.
+     */
+    @GuardedBy("this")
     private IdentityHashMap<Object, Integer> undelivered = new IdentityHashMap<>();
+
+    @GuardedBy("this")
     private Set<Object> discarded = Collections.emptySet();
 
-    /** The lists that a pipeline has made of results, and that nobody has got; guarded and compared as the results. */
+    /** The lists that a pipeline has made of results, and that nobody has received. */
+    @GuardedBy("this")
     private final Set<Object> lists = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private UndeliveredResults(DiscardHandler handler) {
@@ -80,11 +89,10 @@ public final class UndeliveredResults {
     }
 
     /** The caller gets this result, or the value of this outcome, now; returns false if it must not, because the result was discarded. */
-    public boolean deliver(@Nullable Object result) {
+    public boolean deliver(@Nullable Object value) {
         if (this == NONE) {
             return true;
         }
-        Object value = Wrapper.unwrap(result);
         synchronized (this) {
             undelivered.remove(value);
             if (value instanceof List<?> list && lists.remove(list)) {
@@ -112,7 +120,7 @@ public final class UndeliveredResults {
         }
     }
 
-    /** A result is left out once: discards it now, unless the caller has got it, or may still get it. */
+    /** A result is left out once: discards it now, unless the caller has received it, or may still get it. */
     public void discard(Object value) {
         if (this == NONE) {
             return;
@@ -137,16 +145,16 @@ public final class UndeliveredResults {
         }
     }
 
-    /** Returns a collector that gets results as {@code collector} does; they are delivered by that. */
+    /** Returns a collector that gets results as {@code collector} does, and delivers the values in them. */
     public <R extends @Nullable Object, S extends @Nullable Object, C extends @Nullable Object> Collector<R, S, C> deliverTo(
-            Collector<R, S, C> collector) {
+            Collector<R, S, C> collector, Function<? super R, ? extends @Nullable Object> toValue) {
         if (this == NONE) {
             return collector;
         }
         return Collector.of(
                 collector.supplier(),
                 (container, result) -> {
-                    deliver(result);
+                    deliver(toValue.apply(result));
                     collector.accumulator().accept(container, result);
                 },
                 collector.combiner(),

@@ -1,45 +1,58 @@
 package dev.braid.internal.run;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.crew.Source;
+import dev.braid.internal.plan.ElementOptions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 
 /**
- * The tasks that a cancelled run had taken and not begun, for a policy that {@linkplain dev.braid.FanOut#handlingUnstarted handles} them.
- * They are passed on in their order when the run has ended.
+ * The tasks that a cancelled run had taken and never started, for a policy that {@linkplain dev.braid.FanOut#handlingUnstarted handles}
+ * them. They are passed on in their order when the run has ended.
  */
 final class UnstartedTasks {
 
-    private final UnstartedHandler handler;
+    /** For policies without such an action: keeps nothing. */
+    static final UnstartedTasks NONE = new UnstartedTasks(ElementOptions.NONE);
 
-    /** Guarded by this. */
+    private final ElementOptions options;
+
+    @GuardedBy("this")
     private final List<UnstartedTask> tasks = new ArrayList<>();
 
-    /** Holds the user's object and not the task, because a fork forgets it when it is cancelled. */
+    /** Holds the user's element and not the task, because a fork forgets its element when it is cancelled. */
     private record UnstartedTask(long index, Object element) {}
 
-    private UnstartedTasks(UnstartedHandler handler) {
-        this.handler = handler;
+    private UnstartedTasks(ElementOptions options) {
+        this.options = options;
     }
 
-    /** Creates this for one run; null if its policy handles no such tasks. */
-    static @Nullable UnstartedTasks of(Policy policy) {
-        return policy.unstartedHandler() == UnstartedHandler.NONE ? null : new UnstartedTasks(policy.unstartedHandler());
+    static UnstartedTasks of(ElementOptions options) {
+        return options.handlesUnstarted() ? new UnstartedTasks(options) : NONE;
     }
 
-    void add(long index, Object task) {
-        Object element = handler.elementOf().apply(task);
-        if (element != null) {
+    /** Returns whether the policy has an action for the element of this task. */
+    boolean handles(Object task) {
+        return this != NONE && options.unstartedHandler().handles(options.elementOf().apply(task));
+    }
+
+    /** Keeps a task that will never start, if there is an action for it. */
+    void add(Object task, long index) {
+        if (handles(task)) {
+            var unstarted = new UnstartedTask(index, Objects.requireNonNull(options.elementOf().apply(task)));
             synchronized (this) {
-                tasks.add(new UnstartedTask(index, element));
+                tasks.add(unstarted);
             }
         }
     }
 
     /** Passes on these tasks, and those that {@code source} still has. Called when the run has ended. */
     void handOver(Source source) {
+        if (this == NONE) {
+            return;
+        }
         source.drainTo(this::add);
         List<UnstartedTask> all;
         synchronized (this) {
@@ -47,6 +60,6 @@ final class UnstartedTasks {
             tasks.clear();
         }
         all.sort(Comparator.comparingLong(UnstartedTask::index));
-        all.forEach(task -> handler.actions().discard(task.element));
+        all.forEach(task -> options.unstartedHandler().discard(task.element));
     }
 }

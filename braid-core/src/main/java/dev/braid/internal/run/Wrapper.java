@@ -2,7 +2,7 @@ package dev.braid.internal.run;
 
 import org.jspecify.annotations.Nullable;
 
-/** An object of Braid's that stands for one of the user's as a task or a result. Users' functions and observers receive the latter. */
+/** An object of Braid's that stands for one of the user's as a task or a value. Observers and name functions receive the latter. */
 public interface Wrapper {
 
     @Nullable Object wrapped();

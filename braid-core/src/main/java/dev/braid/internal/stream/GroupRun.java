@@ -2,7 +2,7 @@ package dev.braid.internal.stream;
 
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.crew.ForkSource;
-import dev.braid.internal.run.Execution;
+import dev.braid.internal.run.LocalRun;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 
@@ -11,14 +11,14 @@ public final class GroupRun extends NestedRun {
 
     private final ForkSource blocks;
 
-    GroupRun(Function<ContextNode, Execution<?, ?, ?>> opening, ForkSource blocks) {
-        super(opening);
+    GroupRun(String name, Function<ContextNode, LocalRun<?>> factory, ForkSource blocks) {
+        super(name, factory);
         this.blocks = blocks;
     }
 
     /** Adds a block. Called by one of the running blocks. Does not block. */
     public void add(Callable<?> block) {
         blocks.add(block);
-        execution().crew().ensureWorkers();
+        run().ensureWorkers();
     }
 }

@@ -1,32 +1,38 @@
 package dev.braid.internal.stream;
 
 import dev.braid.Outcome;
-import dev.braid.internal.fanin.FanIn;
+import dev.braid.internal.fanin.StreamingFanIn;
 import dev.braid.internal.fanin.Window;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fan-in of a parallel stage: results for one reader, in the order of the tasks or as completed. After a cancel, results that are done can
- * still be taken, in order up to the first gap.
+ * Fan-in of a parallel stage: results for one reader, in the order of the tasks or as completed. After a cancellation, results that are
+ * done can still be taken, in order up to the first gap.
  */
-public final class ParallelFanIn extends FanIn<Object, @Nullable Object> {
+final class ParallelFanIn extends StreamingFanIn<Object, @Nullable Object> {
 
-    private final Window window;
     private final ParallelStageSpec stage;
     private final ParallelStageSpec.@Nullable Arrival arrival;
     private final ResultBuffer results;
 
-    /** Creates a fan-in that puts the results of {@code stage} into {@code results}. */
-    ParallelFanIn(Window window, ParallelStageSpec stage, ResultBuffer results) {
-        this.window = window;
+    ParallelFanIn(Window window, ParallelStageSpec stage) {
+        super(window);
         this.stage = stage;
         this.arrival = stage.arrival();
-        this.results = results;
+        this.results = new ResultBuffer(window, stage.ordered());
     }
 
-    @Override
-    public Window window() {
-        return window;
+    /** As {@link ResultBuffer#take}. */
+    Object take(Runnable beforeWaiting, Runnable afterWaiting) throws InterruptedException {
+        return results.take(crew(), beforeWaiting, afterWaiting);
+    }
+
+    boolean isReady() {
+        return results.isReady();
+    }
+
+    int waiting() {
+        return results.waiting();
     }
 
     @Override
@@ -67,7 +73,6 @@ public final class ParallelFanIn extends FanIn<Object, @Nullable Object> {
     @Override
     public void onClosed() {
         results.close();
-        stage.ended().run();
     }
 
     @Override

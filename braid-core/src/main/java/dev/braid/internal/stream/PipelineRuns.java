@@ -2,21 +2,25 @@ package dev.braid.internal.stream;
 
 import dev.braid.FanOut;
 import dev.braid.TaskFunction;
-import dev.braid.internal.attempt.AttemptLayers;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.crew.ElementSource;
 import dev.braid.internal.crew.ForkSource;
 import dev.braid.internal.crew.IteratorSource;
 import dev.braid.internal.crew.Source;
 import dev.braid.internal.fanin.ListFanIn;
 import dev.braid.internal.fanin.NoResultFanIn;
-import dev.braid.internal.fanin.Window;
+import dev.braid.internal.form.Forms;
 import dev.braid.internal.observe.RunObservation;
+import dev.braid.internal.plan.DiscardHandler;
+import dev.braid.internal.plan.ElementOptions;
+import dev.braid.internal.plan.FailureOptions;
+import dev.braid.internal.plan.KeyLimit;
+import dev.braid.internal.plan.Policy;
+import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
-import dev.braid.internal.run.Execution;
-import dev.braid.internal.run.KeyLimit;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.UndeliveredResults;
@@ -26,37 +30,46 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the runs that carry out a pipeline. */
+/** Creates the runs that execute a pipeline. */
 public final class PipelineRuns {
+
+    private static final TaskFunction<Callable<?>, @Nullable Object, Exception> CALL_BLOCK = Callable::call;
 
     private PipelineRuns() {}
 
-    /** Captures from the calling thread the values that the policy passes to its tasks. */
-    public static ContextSnapshot capture(FanOut policy) {
-        return ContextSnapshot.capture(Policy.of(policy)).withObserversOf(Policy.of(policy));
+    /** Returns the plan of a whole pipeline, which runs as a single task. Limits, attempts and tolerance are for its parallel stages. */
+    public static RunPlan planOf(FanOut pipelinePolicy) {
+        RunPlan policy = Policy.planOf(pipelinePolicy);
+        return RunPlan.basedOn(policy).orNamed("pipeline").with(policy.run());
     }
 
-    /** Wraps a block so that it finds the captured values in any thread, and the state that observers capture on the calling thread. */
-    public static <R extends @Nullable Object> Callable<R> wrap(FanOut policy, ContextSnapshot captured, Callable<R> block) {
-        ContextSnapshot snapshot = captured.betweenTasks(Policy.of(policy));
-        return snapshot.isEmpty() ? block : () -> snapshot.<R, Exception>call(block::call);
+    /** Captures from the calling thread the values that the plan propagates to its tasks. */
+    public static ContextSnapshot capture(RunPlan plan) {
+        return ContextSnapshot.capture(plan).withObserversOf(plan);
+    }
+
+    /**
+     * Wraps the stages upstream of a parallel one, which the threads of that stage run. They still belong to the pipeline: they find its
+     * propagated values, and are interrupted only if its plan allows that.
+     */
+    public static <R extends @Nullable Object> Callable<R> wrapUpstream(RunPlan pipeline, ContextSnapshot captured, Callable<R> upstream) {
+        ContextSnapshot snapshot = captured.betweenTasks(pipeline);
+        Callable<R> propagating = snapshot.isEmpty() ? upstream : () -> snapshot.<R, Exception>call(upstream::call);
+        return pipeline.interruptsTasks() ? propagating : () -> TaskWorker.<R>callWithoutInterrupts(propagating);
     }
 
     /**
      * Runs {@code body} as the only task of a run. Blocking, fail-fast; checked exceptions are thrown as the cause of an unchecked one.
      *
-     * @param policy its limit, window, attempts and tolerance do not apply here
      * @param form the name of the method that was called
      */
-    public static <R extends @Nullable Object> R call(FanOut policy, ContextSnapshot captured, String form, Callable<R> body)
+    public static <R extends @Nullable Object> R call(RunPlan pipeline, ContextSnapshot captured, String form, Callable<R> body)
             throws InterruptedException {
-        Policy pipelinePolicy = Policy.of(policy).forPipeline();
         Source source = sourceOf(body);
         TaskFunction<Callable<R>, R, Exception> call = Callable::call;
         try {
-            var run = new Execution<>(
-                    pipelinePolicy, form, pipelinePolicy.callerContext(), source, captured.wrap(call), new ListFanIn<R>(source.size()));
-            return run.answer(run.run()).getFirst();
+            ContextNode parent = pipeline.run().callerContext();
+            return LocalRun.of(pipeline, form, parent, source, captured.wrap(call), ListFanIn.<R>of(source.size())).call().getFirst();
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
@@ -65,66 +78,96 @@ public final class PipelineRuns {
     }
 
     /**
+     * Creates a run of {@code body} that nobody waits for. Only observers receive what the body throws.
+     *
+     * @param finished called once, when the run is over, by the thread that concluded it; must not block
+     */
+    public static LocalRun<?> background(RunPlan pipeline, ContextSnapshot captured, String form, Callable<?> body, Runnable finished) {
+        return runOf(pipeline, captured, form, pipeline.run().callerContext(), sourceOf(body)).finishWhenTasksEnd(finished);
+    }
+
+    /**
+     * Creates a run of {@code body}, in the context of this call, whose results are read from outside.
+     *
+     * @param closed called once, by the last thread, when nothing runs and no more results come; must not block
+     * @param closing called at the end of the run, after the join, by the thread that reads or closes it, or by another one if the reader
+     *     is lost; also called if the run never started, unless its reader is lost
+     */
+    public static StreamRun read(
+            RunPlan pipeline,
+            ContextSnapshot captured,
+            ReaderForm reader,
+            Callable<?> body,
+            ResultSource results,
+            Runnable closed,
+            Runnable closing) {
+        ContextNode parent = pipeline.run().callerContext();
+        ElementSource source = sourceOf(body);
+        Supplier<LocalRun<?>> factory = () -> runOf(pipeline, captured, reader.name(), parent, source).whenTasksEnd(closed);
+        return new StreamRun(pipeline.label(), reader, results, factory, new TaskInput<>(source, closing));
+    }
+
+    /**
      * Creates a run of blocks that each have a thread.
      *
      * @param closed called once, by the last thread, when no block runs
      */
     public static GroupRun group(
-            FanOut policy, ContextSnapshot captured, String name, List<? extends Callable<?>> blocks, Runnable closed) {
-        Policy own = Policy.of(policy);
-        Policy group = own.forNestedRun(name);
-        TaskFunction<Callable<?>, @Nullable Object, Exception> call = Callable::call;
+            RunPlan pipeline, ContextSnapshot captured, String name, List<? extends Callable<?>> blocks, Runnable closed) {
+        RunPlan plan = RunPlan.insideOf(pipeline, name);
         var source = new ForkSource(_ -> {});
         blocks.forEach(source::add);
         source.seal(); // only a running block adds more
-        return new GroupRun(
-                parent -> {
-                    var function = captured.withObserversOf(own).wrap(call); // by the task that starts the run
-                    return new Execution<>(group, "", parent, source, function, new NoResultFanIn(closed), null);
-                },
-                source);
+        Function<ContextNode, LocalRun<?>> factory = parent -> {
+            var function = captured.withObserversOf(pipeline).wrap(CALL_BLOCK); // by the task that starts the run
+            return LocalRun.<Callable<?>, @Nullable Object, @Nullable Object>observedAs(
+                    plan, "", parent, source, function, new NoResultFanIn(), null).whenTasksEnd(closed);
+        };
+        return new GroupRun(name, factory, source);
     }
 
     /**
-     * Creates the run of a parallel stage, under the whole policy.
+     * Creates the run of a parallel stage.
      *
+     * @param policy the stage's own policy
      * @param onTheirWay gets the results of the stage
      */
-    public static ParallelRun parallel(FanOut policy, ParallelStageSpec stage, UndeliveredResults onTheirWay) {
-        Policy own = Policy.of(policy).forStage(stage.name(), stage.isTask(), keyLimit(Policy.of(policy), stage), onTheirWay.handler());
+    public static ParallelRun parallel(RunPlan policy, ParallelStageSpec stage, UndeliveredResults onTheirWay) {
+        RunPlan plan = planOfStage(policy, stage, onTheirWay.handler());
         ContextSnapshot captured = capture(policy);
-        var function = captured.wrap(stage.function());
-        StageTimer timer = own.hasObservers() ? new StageTimer(stage.pipeline(), CurrentContext.node().host()) : null;
+        StageTimer timer = plan.hasObservers() ? new StageTimer(stage.pipeline(), CurrentContext.node().host()) : null;
         Supplier<@Nullable Object> tasks = timer == null ? stage.tasks() : () -> timer.pull(stage.tasks());
-        var source = new IteratorSource(tasks, own.computing() ? stage.tasks()::isRepeatable : null);
+        var source = new IteratorSource(tasks, plan.threads().computing() ? stage.tasks()::isRepeatable : null);
         Source limited = stage.limit().limit(source);
-        Window window = own.newWindow();
-        var results = new ResultBuffer(window, stage.ordered());
-        var fanIn = new ParallelFanIn(window, stage, results);
-        return new ParallelRun(
-                parent -> new Execution<>(
-                        own,
-                        "",
-                        parent,
-                        limited,
-                        ofTasks(stage, onTheirWay.<Object, Object>track(AttemptLayers.wrap(function, own.attempts(), parent))),
-                        fanIn,
-                        ofStage(own.observation(source.size(), captured.observerSnapshot()), timer)),
-                results,
-                source,
-                timer);
+        var fanIn = new ParallelFanIn(plan.newWindow(), stage);
+        Function<ContextNode, LocalRun<?>> factory = parent -> {
+            var function = ofTasks(stage, Forms.<Object, Object>layered(stage.function(), plan, captured, parent, onTheirWay));
+            RunObservation observation = plan.observation(source.size(), captured.observerSnapshot());
+            if (observation != null && timer != null) {
+                observation.setStageWaits(timer);
+            }
+            return LocalRun.<Object, Object, @Nullable Object>observedAs(plan, "", parent, limited, function, fanIn, observation)
+                    .whenTasksEnd(stage.ended());
+        };
+        return new ParallelRun(plan.label(), factory, fanIn, source, timer);
     }
 
-    private static @Nullable RunObservation ofStage(@Nullable RunObservation observation, @Nullable StageTimer timer) {
-        if (observation != null && timer != null) {
-            observation.setStageWaits(timer);
-        }
-        return observation;
-    }
-
-    /** Returns a number for a pipeline that begins, which nothing else has. */
+    /** Returns a number for a pipeline that starts, which nothing else has. */
     public static long nextId() {
         return RunObservation.nextId();
+    }
+
+    private static RunPlan planOfStage(RunPlan policy, ParallelStageSpec stage, DiscardHandler ofPipeline) {
+        Function<Object, ? extends @Nullable Object> key = stage.key();
+        ElementOptions elements = key == null ? policy.elements() : policy.elements().withLimitPerKey(new KeyLimit(key, 1));
+        return RunPlan.basedOn(policy)
+                .orNamed(stage.name())
+                .with(policy.run())
+                .with(policy.limits())
+                .with(new FailureOptions(policy.failures().tolerance(), false))
+                .with(elements.foundBy(element -> stage.isTask().test(element) ? element : null))
+                .with(policy.attempts())
+                .with(ofPipeline);
     }
 
     /** Returns {@code function} for tasks; other elements pass through it, and no policy sees them. */
@@ -139,57 +182,12 @@ public final class PipelineRuns {
         };
     }
 
-    private static @Nullable KeyLimit keyLimit(Policy policy, ParallelStageSpec stage) {
-        Function<Object, ? extends @Nullable Object> key = stage.key();
-        KeyLimit perKey = key == null ? policy.limitPerKey() : new KeyLimit(key, 1);
-        return perKey == null
-                ? null
-                : new KeyLimit(task -> stage.isTask().test(task) ? perKey.key().apply(task) : null, perKey.limit());
+    private static LocalRun<?> runOf(RunPlan pipeline, ContextSnapshot captured, String form, ContextNode parent, Source body) {
+        var function = captured.<Callable<?>, @Nullable Object, Exception>wrap(CALL_BLOCK);
+        return LocalRun.<Callable<?>, @Nullable Object, @Nullable Object>of(pipeline, form, parent, body, function, new NoResultFanIn());
     }
 
-    /**
-     * Creates a run of {@code body} that ends itself. Only observers receive what the body throws.
-     *
-     * @param closed called once, when the run is over, by the thread that ended it; must not block
-     */
-    public static SelfEndingRun selfEnding(FanOut policy, ContextSnapshot captured, String form, Callable<?> body, Runnable closed) {
-        TaskFunction<Callable<?>, @Nullable Object, Exception> call = Callable::call;
-        var function = captured.wrap(call);
-        Policy pipelinePolicy = Policy.of(policy).forPipeline();
-        return new SelfEndingRun(
-                fanIn -> new Execution<>(pipelinePolicy, form, pipelinePolicy.callerContext(), sourceOf(body), function, fanIn),
-                closed);
-    }
-
-    /**
-     * Creates a run of {@code body}, in the context of this call, whose results are read from outside.
-     *
-     * @param closed called once, by the last thread, when nothing runs and no more results come; must not block
-     * @param closing called at the end of the run, after the join, by the thread that reads or closes it, or by another one if the reader
-     * is lost; also called if the run never started, unless its reader is lost
-     */
-    public static StreamRun read(
-            FanOut policy,
-            ContextSnapshot captured,
-            ReaderForm reader,
-            Callable<?> body,
-            ResultSource results,
-            Runnable closed,
-            Runnable closing) {
-        Policy pipelinePolicy = Policy.of(policy).forPipeline();
-        ContextNode parent = pipelinePolicy.callerContext();
-        TaskFunction<Callable<?>, @Nullable Object, Exception> call = Callable::call;
-        var function = captured.wrap(call);
-        Source source = sourceOf(body);
-        return new StreamRun(
-                pipelinePolicy.label(),
-                reader,
-                results,
-                () -> new Execution<>(pipelinePolicy, reader.name(), parent, source, function, new NoResultFanIn(closed)),
-                new TaskInput<>(source, closing));
-    }
-
-    private static Source sourceOf(Callable<?> body) {
+    private static ElementSource sourceOf(Callable<?> body) {
         return TaskInput.of(List.<Callable<?>>of(body)).source();
     }
 }

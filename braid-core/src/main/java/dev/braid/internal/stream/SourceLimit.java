@@ -1,6 +1,6 @@
 package dev.braid.internal.stream;
 
-import dev.braid.internal.crew.Source;
+import dev.braid.internal.crew.ElementSource;
 
 /** Limits how many tasks a run takes from its source at a time, besides its policy. */
 @FunctionalInterface
@@ -10,5 +10,5 @@ public interface SourceLimit {
     SourceLimit NONE = tasks -> tasks;
 
     /** Returns a source of the same tasks that may give fewer at a time. Called once for a run, before it begins. */
-    Source limit(Source tasks);
+    ElementSource limit(ElementSource tasks);
 }

@@ -1,5 +1,6 @@
 package dev.braid.internal.stream;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.Observer.StageWaits;
 import dev.braid.internal.host.Host;
 import java.time.Duration;
@@ -56,9 +57,13 @@ final class StageTimer implements StageWaits {
 
     private static final class Stopwatch {
 
-        // Guarded by this.
+        @GuardedBy("this")
         private long nanos;
+
+        @GuardedBy("this")
         private long since;
+
+        @GuardedBy("this")
         private boolean isRunning;
 
         synchronized void start(long now) {
@@ -75,6 +80,7 @@ final class StageTimer implements StageWaits {
             return Duration.ofNanos(nanos + current(now));
         }
 
+        @GuardedBy("this")
         private long current(long now) {
             return isRunning ? Math.max(0, now - since) : 0;
         }

@@ -1,32 +1,30 @@
 package dev.braid.internal.stream;
 
-import dev.braid.internal.fanin.FanIn;
+import dev.braid.internal.fanin.ResultMapper;
+import dev.braid.internal.fanin.StreamingFanIn;
 import dev.braid.internal.fanin.Window;
 import dev.braid.internal.host.Interrupts;
 import org.jspecify.annotations.Nullable;
 
 /** Fan-in of {@code stream}: a queue of results, as completed, for the reader of the stream. */
-public final class StreamFanIn<R extends @Nullable Object> extends FanIn<R, @Nullable Object> implements ResultSource {
+public final class StreamFanIn<V extends @Nullable Object> extends StreamingFanIn<V, @Nullable Object> implements ResultSource {
 
     private static final Object NULL = new Object();
     private static final Runnable NOTHING = () -> {};
 
-    private final Window window;
+    private final ResultMapper<V, ?> mapper;
     private final ResultBuffer results;
 
-    StreamFanIn(Window window) {
-        this.window = window;
+    StreamFanIn(Window window, ResultMapper<V, ?> mapper) {
+        super(window);
+        this.mapper = mapper;
         this.results = new ResultBuffer(window, false);
     }
 
     @Override
-    public Window window() {
-        return window;
-    }
-
-    @Override
-    public void onSucceeded(Object task, long index, R value) {
-        results.put(index, value == null ? NULL : value);
+    public void onSucceeded(Object task, long index, V value) {
+        Object result = mapper.toResult(task, value);
+        results.put(index, result == null ? NULL : result);
     }
 
     @Override

@@ -1,49 +1,59 @@
 package dev.braid.internal.stream;
 
 import dev.braid.FanOut;
-import dev.braid.TaskForms;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.fanin.ResultMapper;
 import dev.braid.internal.form.Forms;
+import dev.braid.internal.form.MapForms;
+import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
-import dev.braid.internal.run.Execution;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.internal.run.UndeliveredResults;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out {@link FanOut}'s form {@code stream}. */
+/** Implements {@link FanOut}'s form {@code stream}. It accepts all options, so it takes the plan as it is. */
 public final class StreamForm {
 
     private StreamForm() {}
 
     public static <T, R extends @Nullable Object> Stream<R> stream(
-            TaskForms fanOut, TaskInput<T> tasks, TaskFunction<? super T, ? extends R, ?> function) {
+            RunPlan plan, TaskInput<T> tasks, TaskFunction<? super T, ? extends R, ?> function) {
+        return StreamForm.<T, R, R>stream(plan, tasks, function, ResultMapper.values());
+    }
+
+    /** As {@link #stream}, for the tasks of a map. */
+    public static <K, T, R extends @Nullable Object> Stream<Map.Entry<K, R>> streamEntries(
+            RunPlan plan, TaskInput<Map.Entry<K, T>> tasks, TaskFunction<? super T, ? extends R, ?> function) {
+        return stream(MapForms.forEntries(plan), tasks, MapForms.<K, T, R>ofValue(function), ResultMapper.<K, R>entries());
+    }
+
+    private static <T, V extends @Nullable Object, R extends @Nullable Object> Stream<R> stream(
+            RunPlan plan, TaskInput<T> tasks, TaskFunction<? super T, ? extends V, ?> function, ResultMapper<V, R> mapper) {
         tasks.closeOnFailure(() -> Objects.requireNonNull(function, "function"));
-        Policy policy = Policy.of(fanOut);
-        ContextNode parent = tasks.closeOnFailure(policy::callerContext);
-        ContextSnapshot snapshot = tasks.closeOnFailure(() -> ContextSnapshot.capture(policy));
-        StreamFanIn<R> fanIn = new StreamFanIn<>(policy.newWindow());
-        UndeliveredResults results = UndeliveredResults.of(policy.discardHandler());
-        return ResultSpliterator.of(new StreamRun(
-                policy.label(),
-                ReaderForm.STREAM,
-                results == UndeliveredResults.NONE ? fanIn : () -> takeUndiscarded(fanIn, results),
-                () -> new Execution<T, R, @Nullable Object>(
-                        policy,
-                        "stream",
-                        parent,
-                        tasks.source(),
-                        Forms.<T, R>layered(function, policy, snapshot, parent, results),
-                        fanIn),
-                tasks.closingFirst(results::discardRest)));
+        ContextNode parent = tasks.closeOnFailure(plan.run()::callerContext);
+        ContextSnapshot snapshot = tasks.closeOnFailure(() -> ContextSnapshot.capture(plan));
+        var fanIn = new StreamFanIn<V>(plan.newWindow(), mapper);
+        UndeliveredResults results = UndeliveredResults.of(plan.discardHandler());
+        Supplier<LocalRun<?>> factory = () -> {
+            var layered = Forms.<T, V>layered(function, plan, snapshot, parent, results);
+            return LocalRun.<T, V, @Nullable Object>of(plan, "stream", parent, tasks.source(), layered, fanIn).whenTasksEnd(() -> {});
+        };
+        ResultSource source = results == UndeliveredResults.NONE ? fanIn : () -> takeUndiscarded(fanIn, mapper, results);
+        var run = new StreamRun(plan.label(), ReaderForm.STREAM, source, factory, tasks.closingFirst(results::discardRest));
+        return ResultSpliterator.of(run);
     }
 
     /** Returns the next result, or the end if another thread has closed the stream, and so discarded the result. */
-    private static @Nullable Object takeUndiscarded(ResultSource source, UndeliveredResults results) throws InterruptedException {
+    @SuppressWarnings({"unchecked", "NullAway"}) // the mapper has made the result
+    private static <R extends @Nullable Object> @Nullable Object takeUndiscarded(
+            ResultSource source, ResultMapper<?, R> mapper, UndeliveredResults results) throws InterruptedException {
         Object next = source.take();
-        return results.deliver(next) ? next : ResultSource.END;
+        return next != ResultSource.END && results.deliver(mapper.toValue((R) next)) ? next : ResultSource.END;
     }
 }

@@ -1,9 +1,10 @@
 package dev.braid.internal.stream;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.host.ContextClassLoader;
 import dev.braid.internal.host.SystemHost;
-import dev.braid.internal.run.Execution;
+import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskInput;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,27 +20,30 @@ public final class StreamRun {
     private final ReaderForm form;
     private final String title;
     private final ResultSource results;
-    private final Supplier<Execution<?, ?, ?>> opening;
+    private final Supplier<LocalRun<?>> factory;
     private final TaskInput<?> tasks;
     private final @Nullable ClassLoader loader = ContextClassLoader.current();
 
-    // Written under the lock of this, read without it.
-    private volatile @Nullable Execution<?, ?, ?> execution;
-    private volatile boolean ended;
+    /** Null until the first read. Written under the lock. */
+    private volatile @Nullable LocalRun<?> run;
+
+    /** Whether the reader was closed before its first read. */
+    @GuardedBy("this")
+    private boolean closedUnstarted;
 
     /**
      * Creates a run that has not started.
      *
      * @param form how it is read
-     * @param opening creates the execution when the first result is wanted
+     * @param factory creates the run when the first result is wanted
      * @param tasks the tasks' origin, to be closed at the end
      */
-    StreamRun(String name, ReaderForm form, ResultSource results, Supplier<Execution<?, ?, ?>> opening, TaskInput<?> tasks) {
+    StreamRun(String name, ReaderForm form, ResultSource results, Supplier<LocalRun<?>> factory, TaskInput<?> tasks) {
         this.name = name;
         this.form = form;
         this.title = "the " + form.name() + " of " + name;
         this.results = results;
-        this.opening = opening;
+        this.factory = factory;
         this.tasks = tasks;
     }
 
@@ -48,117 +52,90 @@ public final class StreamRun {
      * one.
      */
     public @Nullable Object take() {
-        Execution<?, ?, ?> running = startUnlessEnded();
-        if (running == null) {
+        LocalRun<?> started = run == null ? start() : run;
+        if (started == null || started.isConcluded()) {
             return ResultSource.END;
         }
-        InterruptedException interrupt = null;
         try {
             Object next = results.take();
             if (next != ResultSource.END) {
                 return next;
             }
         } catch (InterruptedException e) {
-            interrupt = e;
-            running.cancelForInterrupt(e);
+            started.onCallerInterrupted(e);
         }
-        if (isFirstToEnd(running)) {
-            try {
-                running.conclude();
-                answer(running, interrupt);
-            } catch (Throwable thrown) {
-                tasks.closeAfter(thrown);
-                throw thrown;
-            }
-            tasks.closing().run();
-        }
+        finish(started);
         return ResultSource.END;
     }
 
-    private @Nullable Execution<?, ?, ?> startUnlessEnded() {
-        Execution<?, ?, ?> known = execution;
-        if (known == null) {
-            known = start();
+    /** Cancels the tasks and joins them. Idempotent. */
+    public void close() {
+        LocalRun<?> started;
+        synchronized (this) {
+            started = run;
+            if (started == null && !closedUnstarted) {
+                closedUnstarted = true;
+                tasks.closing().run();
+            }
         }
-        return ended ? null : known;
+        if (started != null) {
+            abort(started, " was closed");
+        }
     }
 
-    private synchronized @Nullable Execution<?, ?, ?> start() {
-        Execution<?, ?, ?> known = execution;
-        if (known == null && !ended) {
-            known = opening.get();
-            known.start();
-            execution = known; // results can be read from here on
+    /** Cancels the tasks of a lost reader, and logs that. Does not block. */
+    public void abandon() {
+        LocalRun<?> lost = run;
+        if (lost != null && !lost.isConcluded()) {
+            // On a thread of its own, because the cleaner must not wait for tasks, observers or closing actions.
+            SystemHost.INSTANCE.execute(() -> ContextClassLoader.run(loader, () -> abort(lost, " was lost")));
+            LostRunLog.INSTANCE.add(form, name);
         }
-        return known;
     }
 
-    private static void answer(Execution<?, ?, ?> run, @Nullable InterruptedException interrupt) {
+    private synchronized @Nullable LocalRun<?> start() {
+        if (run == null && !closedUnstarted) {
+            LocalRun<?> created = factory.get();
+            created.start();
+            run = created; // results can be read from here on
+        }
+        return run;
+    }
+
+    private void finish(LocalRun<?> started) {
         try {
-            run.answer(interrupt);
+            if (!started.finish()) {
+                return; // another thread has closed the reader
+            }
+            throwFailure(started);
+        } catch (Throwable thrown) {
+            tasks.closeAfter(thrown);
+            throw thrown;
+        }
+        tasks.closing().run();
+    }
+
+    private void throwFailure(LocalRun<?> finished) {
+        try {
+            finished.answer();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw Exceptions.fanOutException("interrupted while reading the results of " + run.policy().label(), e);
+            throw Exceptions.fanOutException("interrupted while reading the results of " + name, e);
         } catch (Exception e) {
             throw Exceptions.unchecked(e);
         }
     }
 
-    /** Cancels the tasks and joins them. Idempotent. */
-    public void close() {
-        Execution<?, ?, ?> running;
-        synchronized (this) {
-            running = execution;
-            if (running == null && !ended) {
-                ended = true;
-                tasks.closing().run();
+    private void abort(LocalRun<?> started, String why) {
+        try {
+            if (!started.abort(Exceptions.cancelled(title, why))) {
+                return; // the reader, or an earlier close, has concluded the run
             }
+            started.termination().logErrors();
+        } catch (Throwable thrown) {
+            tasks.closeAfter(thrown);
+            throw thrown;
         }
-        if (running != null) {
-            cancel(running, " was closed");
-            end(running);
-        }
-    }
-
-    private void cancel(Execution<?, ?, ?> run, String why) {
-        run.context().cancel(Exceptions.cancelled(title, why));
-    }
-
-    private void end(Execution<?, ?, ?> run) {
-        if (isFirstToEnd(run)) {
-            try {
-                run.concludeWithoutAnswer();
-            } finally {
-                tasks.closing().run();
-            }
-        }
-    }
-
-    /** Joins the run; returns true if the caller must conclude it and close the tasks' origin. */
-    private boolean isFirstToEnd(Execution<?, ?, ?> run) {
-        run.joinUninterruptibly();
-        synchronized (this) {
-            if (ended) {
-                return false;
-            }
-            ended = true;
-        }
-        return true;
-    }
-
-    /** Cancels the tasks of a lost reader, and logs that. Does not block. */
-    public void abandon() {
-        Execution<?, ?, ?> lost;
-        synchronized (this) {
-            lost = ended ? null : execution;
-        }
-        if (lost != null) {
-            // On a thread of its own, because the cleaner must not wait for tasks, observers or closing actions.
-            SystemHost.INSTANCE.execute(() -> ContextClassLoader.run(loader, () -> {
-                cancel(lost, " was lost");
-                end(lost);
-            }));
-            LostRunLog.INSTANCE.add(form, name);
-        }
+        tasks.closing().run();
     }
 }

@@ -43,7 +43,7 @@ class HedgeDelayTest {
 
     @Test
     void the_percentile_follows_recent_latencies() {
-        var window = new Latencies.Window();
+        var window = new Latencies.Recent();
 
         IntStream.range(0, 1_000).forEach(i -> window.add(1_000_000));
         assertThat(window.p95()).isEqualTo(1_000_000);

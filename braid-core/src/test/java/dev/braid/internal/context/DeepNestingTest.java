@@ -149,4 +149,18 @@ class DeepNestingTest {
             assertThat(late).hasValue(0);
         }
     }
+
+    @Test
+    void isEnded_needs_no_stack_for_the_contexts_above() throws Exception {
+        Context deepest = FanOut.limit(1).call(() -> {
+            Context context = Context.current();
+            for (int i = 0; i < 100_000; i++) {
+                context = context.withCancel();
+            }
+            assertThat(context.isEnded()).isFalse();
+            return context;
+        });
+
+        assertThat(deepest.isEnded()).isTrue();
+    }
 }

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.ManualHost;
 import dev.braid.internal.host.Host;
+import dev.braid.internal.host.TimeSlice;
 import dev.braid.internal.host.TimedPark;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -26,7 +30,7 @@ class CarrierYieldTest {
     void P4_a_worker_without_further_work_does_not_pause() {
         var crew = Crews.of(new NoWork(), Crews.settings(BUSY_HOST, Thread.ofVirtual().factory(), 1));
 
-        crew.yieldCarrier(new TaskPace());
+        crew.absentWorkers().yieldCarrier(new TimeSlice());
 
         assertThat(crew.isClosed()).isFalse();
     }
@@ -36,7 +40,7 @@ class CarrierYieldTest {
     void P4_a_worker_without_work_for_the_moment_does_not_pause() {
         var crew = Crews.of(new NoWorkYet(), Crews.settings(BUSY_HOST, Thread.ofVirtual().factory(), 1));
 
-        crew.yieldCarrier(new TaskPace());
+        crew.absentWorkers().yieldCarrier(new TimeSlice());
 
         assertThat(crew.isClosed()).isFalse();
     }
@@ -95,7 +99,7 @@ class CarrierYieldTest {
     void P4_new_threads_start_after_pausing_workers_have_returned() throws InterruptedException {
         var work = new YieldingWork(1, 1);
         var crew = Crews.of(work, Crews.settings(Thread.ofVirtual().factory(), 1));
-        crew.yieldCarrier(new TaskPace());
+        crew.absentWorkers().yieldCarrier(new TimeSlice());
 
         crew.start();
         crew.join();
@@ -131,10 +135,17 @@ class CarrierYieldTest {
         private final CountDownLatch otherStarted;
         final CountDownLatch otherMayProceed = new CountDownLatch(1);
         private final CompletableFuture<Thread> yielded = new CompletableFuture<>();
+        private final Map<Worker, WorkerLoop> loops = new ConcurrentHashMap<>();
 
         YieldingWork(int tasks, int threads) {
             this.tasks = tasks;
             this.otherStarted = new CountDownLatch(threads - 1);
+        }
+
+        @Override
+        public void bind(WorkerLoop loop) {
+            loops.put(loop.worker(), loop);
+            loop.run();
         }
 
         @Override
@@ -155,7 +166,7 @@ class CarrierYieldTest {
                 otherStarted.countDown();
                 Crews.await(otherMayProceed);
             } else if (!yielded.isDone()) {
-                Crews.yieldAfterTask(worker);
+                Crews.yieldAfterTask(Objects.requireNonNull(loops.get(worker)));
                 yielded.complete(Thread.currentThread());
             }
             ended.incrementAndGet();

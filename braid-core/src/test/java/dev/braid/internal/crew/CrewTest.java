@@ -8,7 +8,6 @@ import dev.braid.internal.host.Timer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
@@ -170,13 +169,13 @@ class CrewTest {
         var work = new SingleClaimWork();
         var first = new AtomicBoolean(true);
         var crew = Crews.of(work, Crews.settings(task -> first.getAndSet(false) ? runningOnStart(task) : new Thread(), 8));
-        crew.reserve(3);
+        crew.claimer().reserve(3);
 
         crew.start();
 
         assertThat(work.granted).as("the limit of 8 less 3 reserved by others").isEqualTo(5);
         assertThat(work.reserved).as("3 of others, and all claimed tasks but the running one").isEqualTo(7);
-        assertThat(crew.reserved()).as("reserved after the last task").isZero();
+        assertThat(crew.claimer().reserved()).as("reserved after the last task").isZero();
     }
 
     @Test
@@ -208,7 +207,7 @@ class CrewTest {
         assertThat(crew.isClosed()).isTrue();
         assertThat(work.claims).as("claims, each by a new thread").isEqualTo(5);
         assertThat(work.workers).isEqualTo(1);
-        assertThat(crew.newestWorker()).isNotNull().extracting(Worker::thread).as("the thread of the worker").isNull();
+        assertThat(crew.roster().newest()).isNotNull().extracting(Worker::thread).as("the thread of the worker").isNull();
     }
 
     /** An error outside of the tasks, such as a lack of memory, must fail the run, or a task would be lost silently. */
@@ -220,7 +219,7 @@ class CrewTest {
             private boolean finished;
 
             @Override
-            public void bind(Worker worker) {
+            public void bind(WorkerLoop loop) {
                 finished = true;
                 throw error;
             }
@@ -271,9 +270,9 @@ class CrewTest {
             volatile boolean finished;
 
             @Override
-            public void bind(Worker worker) {
+            public void bind(WorkerLoop loop) {
                 workers.add(Thread.currentThread());
-                worker.run();
+                loop.run();
             }
 
             @Override
@@ -282,11 +281,11 @@ class CrewTest {
             }
         };
         var crew = Crews.of(work, Crews.settings(Thread.ofVirtual().factory(), carriers));
-        crew.reserve(1);
+        crew.claimer().reserve(1);
         var owner = Thread.ofVirtual().start(() -> {
             Crews.await(allWait);
             work.finished = true;
-            crew.release(1);
+            crew.claimer().release(1);
         });
 
         while (workers.size() < carriers) {
@@ -332,17 +331,17 @@ class CrewTest {
         private final List<Long> begunTasks = new CopyOnWriteArrayList<>();
 
         @Override
-        public void bind(Worker worker) {
-            Crews.settlePace(worker, 2);
+        public void bind(WorkerLoop loop) {
+            Crews.settlePace(loop, 2);
             threads.add(Thread.currentThread());
             fourThreads.countDown();
-            worker.run();
+            loop.run();
         }
 
         @Override
         public Claim claim(Worker worker, int maxTasks) {
             if (next.compareAndSet(0, maxTasks)) {
-                Objects.requireNonNull(worker.crew).ensureWorkers();
+                worker.claimer().crew.ensureWorkers();
                 Crews.await(fourThreads);
                 // The others claim what they can, then wait: in their tasks, or for this claim.
                 threads.stream().filter(thread -> thread != Thread.currentThread()).forEach(CrewTest::awaitParked);
@@ -378,9 +377,9 @@ class CrewTest {
         private int reserved;
 
         @Override
-        public void bind(Worker worker) {
-            Crews.settlePace(worker, 100);
-            worker.run();
+        public void bind(WorkerLoop loop) {
+            Crews.settlePace(loop, 100);
+            loop.run();
         }
 
         @Override
@@ -396,9 +395,9 @@ class CrewTest {
         @Override
         public void perform(Worker worker) {
             if (reserved == 0) {
-                Crew crew = Objects.requireNonNull(worker.crew);
-                reserved = crew.reserved();
-                crew.release(reserved - granted + 1);
+                Crew crew = worker.claimer().crew;
+                reserved = crew.claimer().reserved();
+                crew.claimer().release(reserved - granted + 1);
             }
             worker.end();
         }
@@ -449,8 +448,8 @@ class CrewTest {
         }
 
         @Override
-        public void bind(Worker worker) {
-            worker.run();
+        public void bind(WorkerLoop loop) {
+            loop.run();
             if (claims.get() == 2) {
                 secondLeaves.countDown();
                 Crews.await(secondRuns);

@@ -100,7 +100,7 @@ class CrewWithoutThreadsTest {
             }
             return new Thread();
         }, 8));
-        crew.reserve(1);
+        crew.claimer().reserve(1);
 
         crew.ensureWorkers();
 

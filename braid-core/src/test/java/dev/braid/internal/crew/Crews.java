@@ -2,6 +2,8 @@ package dev.braid.internal.crew;
 
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.SystemHost;
+import dev.braid.internal.host.TimeSlice;
+import dev.braid.internal.run.TaskWorker;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.CountDownLatch;
@@ -13,47 +15,49 @@ public final class Crews {
     /** A stride so long that a worker never reads the clock. */
     private static final int ENDLESS_STRIDE = Integer.MAX_VALUE / 2;
 
-    private static final VarHandle TASKS_LEFT;
-    private static final VarHandle BATCH_SIZE;
-
-    static {
-        try {
-            var lookup = MethodHandles.privateLookupIn(TaskPace.class, MethodHandles.lookup());
-            TASKS_LEFT = lookup.findVarHandle(TaskPace.class, "tasksUntilReading", int.class);
-            BATCH_SIZE = lookup.findVarHandle(TaskPace.class, "batchSize", int.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
-    }
+    private static final VarHandle STEPS_LEFT = field(TimeSlice.class, "stepsUntilReading", int.class);
+    private static final VarHandle BATCH_SIZE = field(TimeSlice.class, "batchSize", int.class);
+    private static final VarHandle SLICE = field(WorkerLoop.class, "slice", TimeSlice.class);
+    private static final VarHandle LOOP = field(TaskWorker.class, "loop", WorkerLoop.class);
 
     private Crews() {}
 
-    /**
-     * Fixes the pace of {@code worker}, which the calling thread runs. A pace adapts to real time, so without this no run could be
-     * repeated.
-     */
-    public static void settlePace(Worker worker, int batchSize) {
-        TaskPace pace = worker.pace();
-        if (pace == null) {
-            pace = new TaskPace();
-            worker.setPace(pace);
-        }
-        if ((int) TASKS_LEFT.get(pace) < ENDLESS_STRIDE / 2) {
-            TASKS_LEFT.set(pace, ENDLESS_STRIDE);
-            BATCH_SIZE.set(pace, batchSize);
+    private static VarHandle field(Class<?> owner, String name, Class<?> type) {
+        try {
+            return MethodHandles.privateLookupIn(owner, MethodHandles.lookup()).findVarHandle(owner, name, type);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError(name, e);
         }
     }
 
-    /** Makes {@code worker} yield its carrier after its current task, which must not be its first. */
-    static void yieldAfterTask(Worker worker) {
-        var pace = new TaskPace();
-        pace.checkClock(System.nanoTime() - 2 * Host.TIME_SLICE_NANOS);
-        worker.setPace(pace);
+    /** Fixes the pace of {@code worker}, which the calling thread runs. */
+    public static void settlePace(TaskWorker worker, int batchSize) {
+        settlePace((WorkerLoop) LOOP.get(worker), batchSize);
+    }
+
+    /** Fixes the pace of the calling thread's {@code loop}. A pace adapts to real time, so without this no run could be repeated. */
+    static void settlePace(WorkerLoop loop, int batchSize) {
+        TimeSlice slice = (TimeSlice) SLICE.get(loop);
+        if (slice == null) {
+            slice = new TimeSlice();
+            SLICE.set(loop, slice);
+        }
+        if ((int) STEPS_LEFT.get(slice) < ENDLESS_STRIDE / 2) {
+            STEPS_LEFT.set(slice, ENDLESS_STRIDE);
+            BATCH_SIZE.set(slice, batchSize);
+        }
+    }
+
+    /** Makes {@code loop} yield its carrier after its current task, which must not be its first. */
+    static void yieldAfterTask(WorkerLoop loop) {
+        var slice = new TimeSlice();
+        slice.recordReading(System.nanoTime() - 2 * TimeSlice.NANOS);
+        SLICE.set(loop, slice);
     }
 
     /** Creates a crew whose work is its own source. */
     static Crew of(NoWork work, CrewSettings settings) {
-        return new Crew(work, work, settings);
+        return new Crew(work, work, settings, new Roster());
     }
 
     /** Creates a crew on {@code host} that has nothing to do. */

@@ -24,7 +24,7 @@ class ForkSourceTest {
         for (String task : List.of("a", "b")) {
             assertThat(source.isQuiet()).isFalse();
             assertThat(claim()).isEqualTo(Claim.TASK);
-            assertThat(source.task(worker)).isEqualTo(task);
+            assertThat(worker.task()).isEqualTo(task);
         }
         assertThat(worker.index()).isEqualTo(1);
         source.onEnded("b");

@@ -21,7 +21,7 @@ class IteratorSourceTest {
         assertThat(source.size()).isEmpty();
         for (String task : List.of("a", "b")) {
             assertThat(claim(source)).isEqualTo(Claim.TASK);
-            assertThat(source.task(worker)).isEqualTo(task);
+            assertThat(worker.task()).isEqualTo(task);
         }
         assertThat(worker.index()).isEqualTo(1);
         assertThat(source.exhausted()).isFalse();

@@ -235,7 +235,7 @@ class KeyedSourceTest {
 
     private KeyedTask claimTask(KeyedSource source) throws Throwable {
         assertThat(claim(source)).isEqualTo(Claim.TASK);
-        return (KeyedTask) source.task(worker);
+        return (KeyedTask) worker.task();
     }
 
     private Claim claim(Source source) throws Throwable {

@@ -20,7 +20,7 @@ class ListSourceTest {
 
         List<Object> given = new ArrayList<>();
         while (claim(source, 1) == Claim.TASK) {
-            given.add(source.task(worker));
+            given.add(worker.task());
         }
 
         assertThat(given).isEqualTo(IntStream.range(0, size).boxed().toList());

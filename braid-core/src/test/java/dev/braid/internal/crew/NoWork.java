@@ -34,9 +34,6 @@ class NoWork implements Source, Work {
     }
 
     @Override
-    public void onIdle() {}
-
-    @Override
     public void perform(Worker worker) {
         worker.end();
     }
@@ -47,8 +44,8 @@ class NoWork implements Source, Work {
     }
 
     @Override
-    public void bind(Worker worker) {
-        worker.run();
+    public void bind(WorkerLoop loop) {
+        loop.run();
     }
 
     @Override
@@ -60,7 +57,4 @@ class NoWork implements Source, Work {
     public void onStuck(Worker worker, long epoch, Thread thread, long lateNanos) {
         throw new AssertionError("nothing was cancelled");
     }
-
-    @Override
-    public void onClosed() {}
 }

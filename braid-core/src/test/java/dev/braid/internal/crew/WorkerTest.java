@@ -2,6 +2,7 @@ package dev.braid.internal.crew;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.internal.host.ContextClassLoader;
 import dev.braid.internal.host.SystemHost;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ class WorkerTest {
             public void interrupt() {
                 lateDuringInterrupt.add(worker.isRunningCancelled(worker.epoch()));
             }
-        }, null);
+        });
         worker.begin();
         worker.assign(0, "task");
 
@@ -47,7 +48,7 @@ class WorkerTest {
     @Test
     void P5_a_cancel_in_a_shield_counts_and_interrupts_when_the_shield_ends() {
         var worker = new BareWorker();
-        worker.attach(Thread.currentThread(), Thread.currentThread().getContextClassLoader());
+        worker.attach(Thread.currentThread());
         worker.begin();
         worker.shield(true);
 
@@ -94,16 +95,16 @@ class WorkerTest {
     @Test
     void P5_a_worker_knows_its_thread() {
         var worker = new BareWorker();
-        worker.attach(new Thread(), null);
+        worker.attach(new Thread());
         assertThat(worker.isCurrentThread()).isFalse();
 
-        worker.attach(Thread.currentThread(), Thread.currentThread().getContextClassLoader());
+        worker.attach(Thread.currentThread());
         assertThat(worker.isCurrentThread()).isTrue();
     }
 
     private static BareWorker runningWorker() {
         var worker = new BareWorker();
-        worker.attach(Thread.currentThread(), Thread.currentThread().getContextClassLoader());
+        worker.attach(Thread.currentThread());
         worker.begin();
         worker.assign(7, "task");
         return worker;
@@ -179,14 +180,21 @@ class WorkerTest {
     }
 
     @Test
-    void P11_a_thread_gets_the_class_loader_of_the_run() {
-        var worker = new BareWorker();
+    void P11_a_thread_gets_the_class_loader_of_the_run() throws InterruptedException {
         var loader = new ClassLoader() {};
-        var thread = new Thread();
+        Crew crew = ContextClassLoader.call(loader, () -> Crews.idle(SystemHost.INSTANCE));
+        var thread = new Thread(new WorkerLoop(crew, workerOf(crew))::start);
 
-        worker.attach(thread, loader);
+        thread.start();
+        thread.join();
 
         assertThat(thread.getContextClassLoader()).isSameAs(loader);
+    }
+
+    private static Worker workerOf(Crew crew) {
+        var worker = new BareWorker();
+        worker.claimer = crew.claimer();
+        return worker;
     }
 
     /** The index of a remaining task depends on whether the previous one still runs. */
@@ -195,9 +203,9 @@ class WorkerTest {
         var crew = Crews.of(new NoWork(), Crews.settings(Thread.ofVirtual().factory(), 8));
         var victim = new BareWorker();
         var thief = new BareWorker();
-        victim.crew = crew;
-        thief.crew = crew;
-        crew.reserve(2);
+        victim.claimer = crew.claimer();
+        thief.claimer = crew.claimer();
+        crew.claimer().reserve(2);
         victim.begin();
         victim.assign(5, 3);
         victim.end();
@@ -208,14 +216,14 @@ class WorkerTest {
         assertThat(thief.index()).isEqualTo(7);
         assertThat(victim.beginNextOfBatch()).isTrue();
         assertThat(victim.index()).isEqualTo(6);
-        assertThat(crew.reserved()).isZero();
+        assertThat(crew.claimer().reserved()).isZero();
     }
 
     /** Whatever the task's thread throws, the worker can be reused. */
     @Test
     void P5_a_detached_worker_has_no_task() {
         var worker = new BareWorker();
-        worker.attach(Thread.currentThread(), Thread.currentThread().getContextClassLoader());
+        worker.attach(Thread.currentThread());
         worker.begin();
         long epoch = worker.epoch();
 
@@ -235,7 +243,7 @@ class WorkerTest {
     void P5_a_batch_that_is_assigned_during_a_cancel_is_not_lost() throws InterruptedException {
         var crew = Crews.of(new NoWork(), Crews.settings(Thread.ofVirtual().factory(), 8));
         var worker = new BareWorker();
-        worker.crew = crew;
+        worker.claimer = crew.claimer();
         var thread = new Thread(() -> worker.assign(5, 6));
         worker.attach(new Thread() {
             @Override
@@ -245,8 +253,8 @@ class WorkerTest {
                     Thread.onSpinWait(); // until it waits for this canceller, or has made the mistake
                 }
             }
-        }, null);
-        crew.reserve(5);
+        });
+        crew.claimer().reserve(5);
         worker.begin();
 
         worker.cancel(worker.epoch(), true, SystemHost.INSTANCE.nanoTime());
@@ -259,6 +267,6 @@ class WorkerTest {
             worker.end();
         }
         assertThat(indices).containsExactly(6L, 7L, 8L, 9L, 10L);
-        assertThat(crew.reserved()).isZero();
+        assertThat(crew.claimer().reserved()).isZero();
     }
 }

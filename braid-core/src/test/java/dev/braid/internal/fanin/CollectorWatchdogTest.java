@@ -6,7 +6,6 @@ import dev.braid.ManualHost;
 import dev.braid.internal.crew.CrewControl;
 import dev.braid.internal.host.Host;
 import java.time.Duration;
-import java.util.OptionalLong;
 import java.util.stream.Collector;
 import org.junit.jupiter.api.Test;
 
@@ -21,14 +20,16 @@ class CollectorWatchdogTest {
     private static final class SlowCrew implements CrewControl {
 
         private final ManualHost host = new ManualHost();
-        private final CollectorFanIn<Integer, int[], int[]> fanIn;
+        private final CollectorFanIn<Integer, Integer, int[], int[]> fanIn;
         private int lentSlots;
         private int mostLentSlots;
         private int stalls;
 
         SlowCrew() {
-            fanIn = new CollectorFanIn<>(new Window(WINDOW, true), Collector.of(() -> new int[0], (_, _) -> stall(), (a, _) -> a));
-            fanIn.begin(new NoControl(), this, OptionalLong.empty());
+            fanIn = new CollectorFanIn<>(
+                    new Window(WINDOW, true), ResultMapper.values(), Collector.of(() -> new int[0], (_, _) -> stall(), (a, _) -> a));
+            fanIn.attach(new NoControl());
+            fanIn.attachCrew(this);
         }
 
         /** Lets the timer check several times, while another thread finds the limit reached. */

@@ -10,6 +10,8 @@ import dev.braid.FanOutException;
 import dev.braid.Outcome;
 import dev.braid.Propagator;
 import dev.braid.TaskFunction;
+import dev.braid.internal.plan.Policy;
+import dev.braid.internal.plan.RunPlan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -130,9 +132,9 @@ class ContextSnapshotTest {
     @Test
     void a_function_is_not_wrapped_if_nothing_was_captured() throws InterruptedException {
         TaskFunction<Integer, Integer, RuntimeException> function = task -> task;
-        Policy named = (Policy) ONE.withScopedValues(USER);
+        RunPlan named = Policy.planOf(ONE.withScopedValues(USER));
 
-        assertThat(ContextSnapshot.capture((Policy) ONE).wrap(function)).isSameAs(function);
+        assertThat(ContextSnapshot.capture(Policy.planOf(ONE)).wrap(function)).isSameAs(function);
         assertThat(ContextSnapshot.capture(named).wrap(function)).as("the value is not bound").isSameAs(function);
         assertThat(ContextSnapshot.capture(named).<String, RuntimeException>call(() -> "called")).isEqualTo("called");
     }

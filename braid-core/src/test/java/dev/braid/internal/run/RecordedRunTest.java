@@ -10,6 +10,8 @@ import dev.braid.FanOut;
 import dev.braid.FlightRecording;
 import dev.braid.internal.observe.ObserverSnapshot;
 import dev.braid.internal.observe.RunObservation;
+import dev.braid.internal.plan.Policy;
+import dev.braid.internal.plan.RunPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -24,7 +26,7 @@ class RecordedRunTest {
 
     @Test
     void without_a_recording_a_run_is_not_observed() throws Exception {
-        Policy policy = Policy.of(CRAWL);
+        RunPlan policy = Policy.planOf(CRAWL);
         assertThat(policy.observation(OptionalLong.empty(), ObserverSnapshot.NONE)).isNull();
 
         try (Recording recording = FlightRecording.start(DEFAULT)) {
@@ -42,7 +44,7 @@ class RecordedRunTest {
     @Test
     void if_only_runs_are_recorded_tasks_are_not_observed() throws Exception {
         try (Recording recording = FlightRecording.start(ONLY_RUNS)) {
-            assertThat(Policy.of(CRAWL).observation(OptionalLong.empty(), ObserverSnapshot.NONE))
+            assertThat(Policy.planOf(CRAWL).observation(OptionalLong.empty(), ObserverSnapshot.NONE))
                     .isNotNull()
                     .returns(false, RunObservation::observesTasks);
 
@@ -59,7 +61,7 @@ class RecordedRunTest {
     @Test
     void recording_does_not_wrap_functions() throws Exception {
         try (Recording _ = FlightRecording.start(ALL)) {
-            assertThat(ContextSnapshot.capture(Policy.of(CRAWL)).isEmpty()).isTrue();
+            assertThat(ContextSnapshot.capture(Policy.planOf(CRAWL)).isEmpty()).isTrue();
         }
     }
 }

@@ -7,8 +7,10 @@ import dev.braid.LogRecorder;
 import dev.braid.Observer;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.CurrentContext;
-import dev.braid.internal.run.Execution;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.fanin.ResultMapper;
+import dev.braid.internal.plan.Policy;
+import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.pipeline.Pipeline;
 import java.time.Duration;
@@ -50,17 +52,17 @@ class LostStreamTest {
 
     /** Returns the run behind a stream, without the stream. */
     private StreamRun run(TaskFunction<Integer, Integer, RuntimeException> function) {
-        Policy policy = Policy.of(crawl);
+        RunPlan policy = Policy.planOf(crawl);
         var tasks = new TaskInput<Integer>(TaskInput.of(endless()).source(), () -> {
             closes.incrementAndGet();
             sourceClosed.countDown();
         });
-        var results = new StreamFanIn<Integer>(policy.newWindow());
+        var results = new StreamFanIn<Integer>(policy.newWindow(), ResultMapper.values());
         return new StreamRun(
                 "crawl",
                 ReaderForm.STREAM,
                 results,
-                () -> new Execution<Integer, Integer, @Nullable Object>(
+                () -> LocalRun.<Integer, Integer, @Nullable Object>of(
                         policy, "stream", CurrentContext.node(), tasks.source(), function, results),
                 tasks);
     }

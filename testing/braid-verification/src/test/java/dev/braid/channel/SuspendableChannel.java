@@ -112,8 +112,8 @@ public abstract class SuspendableChannel {
         }
 
         @Override
-        Claim claim(int index) {
-            return super.claim(index) == Claim.FAILED ? Claim.FAILED : Claim.PARKED;
+        ClaimResult claim(int index) {
+            return super.claim(index) == ClaimResult.FAILED ? ClaimResult.FAILED : ClaimResult.PARKED;
         }
 
         @Override

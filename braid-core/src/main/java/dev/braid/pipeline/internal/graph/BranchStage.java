@@ -7,7 +7,12 @@ import java.util.List;
 import java.util.Objects;
 
 /** The beginning of one branch of a {@link SplitterStage}, as the functions of {@code broadcast} and the like receive it. */
-public record BranchStage(SplitterStage splitter, int number) implements BufferedStage {
+public record BranchStage(SplitterStage splitter, int number) implements Stage {
+
+    @Override
+    public Pull open(OpeningContext opening) {
+        return open(opening, Lane.CAPACITY);
+    }
 
     @Override
     public Pull open(OpeningContext opening, int capacity) {
@@ -15,8 +20,8 @@ public record BranchStage(SplitterStage splitter, int number) implements Buffere
     }
 
     @Override
-    public boolean isFilledByTask() {
-        return splitter.hasBuffers();
+    public boolean has(Trait trait) {
+        return trait == Trait.FILLED_BY_TASK && splitter.hasBuffers();
     }
 
     @Override
@@ -45,7 +50,7 @@ public record BranchStage(SplitterStage splitter, int number) implements Buffere
         boolean isReadLater = false;
         Deque<Stage> unvisited = new ArrayDeque<>(List.of(joined));
         for (Stage stage = unvisited.poll(); stage != null; stage = unvisited.poll()) {
-            isReadLater |= stage.unnamed().readsLater();
+            isReadLater |= stage.unnamed().has(Trait.READS_LATER);
             if (uses.computeIfPresent(stage.unnamed(), (_, count) -> count + 1) == null) {
                 unvisited.addAll(stage.openedStages());
             }

@@ -14,25 +14,25 @@ public record BufferStage(Stage input, int capacity) implements Stage {
 
     @Override
     public Pull open(OpeningContext opening) {
-        return input.unnamed() instanceof BufferedStage buffered && buffered.isFilledByTask()
+        return input.unnamed().has(Trait.FILLED_BY_TASK)
                 ? openForLane(opening, this)
                 : new PrefetchingPull(opening, "buffer", this);
     }
 
     /**
      * Opens a stage for a caller that puts its elements into a lane of {@link #laneCapacity}. A buffer at the end then needs no lane of its
-     * own. It sets the capacity of those of the stage before it.
+     * own. It sets the capacity of the buffers of the stage before it.
      */
     static Pull openForLane(OpeningContext opening, Stage stage) {
         // Without further calls, because the stages of a long chain are opened one inside the other.
         if (!(stage.unnamed() instanceof BufferStage(Stage input, int capacity))) {
             return opening.open(stage);
         }
-        Pull pull = input.unnamed() instanceof BufferedStage buffered ? buffered.open(opening, capacity) : input.open(opening);
+        Pull pull = input.unnamed().open(opening, capacity);
         return opening.register(stage, opening.register(input, pull));
     }
 
-    /** Returns the capacity of a lane for the elements of {@code stage}: that of a buffer at its end, otherwise {@code usual}. */
+    /** Returns the capacity of a lane for the elements of {@code stage}: the capacity of a buffer at its end, otherwise {@code usual}. */
     public static int laneCapacity(Stage stage, int usual) {
         return stage.unnamed() instanceof BufferStage buffer ? buffer.capacity : usual;
     }

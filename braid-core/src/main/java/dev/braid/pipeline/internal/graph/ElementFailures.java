@@ -1,10 +1,11 @@
 package dev.braid.pipeline.internal.graph;
 
 import dev.braid.Outcome;
+import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.FailureNote;
 import dev.braid.internal.context.SafeText;
-import dev.braid.internal.run.TaskNames;
+import dev.braid.internal.run.TaskWorker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,11 +67,11 @@ public final class ElementFailures {
     private void nameElement(Throwable thrown, Object received) {
         if (received instanceof Signal signal) {
             if (signal != Signal.END && !passesOn(thrown, signal.failure())) {
-                FailureNote.addTo(thrown, () -> describe("", signal.element()));
+                FailureNote.addTo(thrown, CurrentContext.node(), () -> describe("", signal.element()));
             }
         } else if (!(received instanceof Outcome.Failure<?> failed && passesOn(thrown, failed.exception()))) {
             long index = upstream.emitted() - 1;
-            FailureNote.addTo(thrown, () -> describe(index < 0 ? "" : " " + index, received));
+            FailureNote.addTo(thrown, CurrentContext.node(), () -> describe(index < 0 ? "" : " " + index, received));
         }
     }
 
@@ -78,10 +79,9 @@ public final class ElementFailures {
         return thrown == earlier || SafeText.cause(thrown) == earlier;
     }
 
-    /** Returns {@code map: element 129 (https://shop.example/129) failed}; an empty string if nothing is known of the element. */
-    private String describe(String index, @Nullable Object element) {
-        String text = element == null ? "" : TaskNames.current().brief(element);
-        String known = index + TaskNames.inBrackets(text);
-        return known.isEmpty() ? "" : stage + ": element" + known + " failed";
+    /** Returns {@code map: element 129 (https://shop.example/129) failed}; no note if nothing is known of the element. */
+    private FailureNote.Text describe(String index, @Nullable Object element) {
+        String text = element == null ? "" : TaskWorker.requireCurrent().plan().taskNames().brief(element);
+        return index.isEmpty() && text.isEmpty() ? FailureNote.Text.NONE : FailureNote.Text.failed(stage + ": element" + index, text);
     }
 }

@@ -18,12 +18,12 @@ final class FollowedPull extends Pull {
     FollowedPull(Pull upstream, UndeliveredResults results, FusedStage description, boolean handled) {
         this.results = results;
         this.withheld = description.withheld();
-        this.stage = description.factory().create(new Input(upstream), handled);
+        this.stage = description.factory().create(new Intake(upstream), handled);
     }
 
-    private final class Input extends FusedPull {
+    private final class Intake extends FusedPull {
 
-        Input(Pull upstream) {
+        Intake(Pull upstream) {
             super(upstream);
         }
 

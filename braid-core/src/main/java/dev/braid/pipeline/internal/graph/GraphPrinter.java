@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 /** Prints the graph of a pipeline. Numbers its visible stages, beginning at the sources. */
 public final class GraphPrinter {
 
-    private final List<Node> nodes = new ArrayList<>();
+    private final List<NumberedStage> nodes = new ArrayList<>();
 
     /** For each visited stage the numbers that {@link #number} returned. */
     private final IdentityHashMap<Stage, List<Integer>> numbers = new IdentityHashMap<>();
@@ -18,7 +18,7 @@ public final class GraphPrinter {
      *
      * @param inputs the numbers of the stages upstream
      */
-    public record Node(int number, Stage stage, List<Integer> inputs) {}
+    public record NumberedStage(int number, Stage stage, List<Integer> inputs) {}
 
     /** Numbers {@code last} and all stages upstream. */
     public GraphPrinter(Stage last) {
@@ -26,7 +26,7 @@ public final class GraphPrinter {
     }
 
     /** Returns the visible stages, each after its inputs. */
-    public List<Node> nodes() {
+    public List<NumberedStage> nodes() {
         return List.copyOf(nodes);
     }
 
@@ -42,7 +42,7 @@ public final class GraphPrinter {
         }
         List<Integer> own = inputs;
         if (!stage.label().isEmpty()) {
-            Node node = new Node(nodes.size() + 1, stage, List.copyOf(inputs));
+            NumberedStage node = new NumberedStage(nodes.size() + 1, stage, List.copyOf(inputs));
             nodes.add(node);
             own = List.of(node.number);
         }
@@ -55,7 +55,7 @@ public final class GraphPrinter {
     public interface Note {
 
         /** Returns the text, which may be empty. */
-        String of(Node node);
+        String of(NumberedStage node);
     }
 
     /** Returns one line for each stage. */
@@ -76,7 +76,7 @@ public final class GraphPrinter {
     /** Returns a Mermaid flowchart. */
     public String mermaid(Note note) {
         StringBuilder chart = new StringBuilder("flowchart LR\n");
-        for (Node node : nodes) {
+        for (NumberedStage node : nodes) {
             String text = note.of(node);
             chart.append("    s").append(node.number).append("[\"").append(escape(node.stage.label()));
             if (!text.isEmpty()) {

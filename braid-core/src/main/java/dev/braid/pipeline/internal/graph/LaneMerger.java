@@ -54,7 +54,7 @@ public final class LaneMerger {
     /** All tasks have ended; written by the last one's thread. */
     private volatile boolean closed;
 
-    // Only the reader uses these: the inputs whose turn comes next, the input of this turn, and how many more elements it may deliver.
+    // Only the reader uses these: the inputs whose turn comes next, the input of this turn, and how manymore elements it may deliver.
     private final Deque<Input> ready = new ArrayDeque<>();
     private @Nullable Input current;
     private int remainingTurn;
@@ -203,6 +203,19 @@ public final class LaneMerger {
         return next();
     }
 
+    /** As {@link #next(long)}, but the deadlock detector sees the wait. */
+    @Nullable Object nextWhileHeldBack(long nanos) throws Exception {
+        opening.segment().enterWait(new Wait(this::isReady, this::writers, null));
+        try {
+            if (!gate.await(this::isReady, nanos)) {
+                return null;
+            }
+        } finally {
+            opening.segment().leaveWait();
+        }
+        return next();
+    }
+
     private void startOnce() {
         if (run == null) {
             GroupRun starting = opening.run().newGroup(name, firstFeeders, this::onClosed);
@@ -283,7 +296,7 @@ public final class LaneMerger {
     }
 
     /** Returns the segments that may still put something. */
-    private List<Segment> writers() {
+    List<Segment> writers() {
         return inputs.stream()
                 .map(input -> input.lane)
                 .filter(lane -> !lane.hasEnded())

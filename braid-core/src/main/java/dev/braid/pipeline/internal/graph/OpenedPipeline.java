@@ -1,6 +1,6 @@
 package dev.braid.pipeline.internal.graph;
 
-import dev.braid.FanOut;
+import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.UndeliveredResults;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +29,8 @@ public final class OpenedPipeline {
     }
 
     /** Returns the policy of the whole pipeline. */
-    public FanOut policy() {
-        return run.policy();
+    public RunPlan plan() {
+        return run.plan();
     }
 
     /** Returns the values that the policy passes from the thread that called the sink to the pipeline's threads. */

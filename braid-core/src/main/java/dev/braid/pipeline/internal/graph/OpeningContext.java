@@ -53,7 +53,7 @@ public final class OpeningContext {
 
     /** As {@link #open(Stage)}; if the stage returns its elements from buffers of its own, these get {@code capacity}. */
     public Pull open(Stage stage, int capacity) {
-        return stage.unnamed() instanceof BufferedStage buffered ? register(stage, buffered.open(this, capacity)) : open(stage);
+        return register(stage, stage.unnamed().open(this, capacity));
     }
 
     /** As {@link #open(Stage)}, for a stage whose elements the caller passes to a function that may make something else of them. */
@@ -72,7 +72,7 @@ public final class OpeningContext {
 
     /** Records a stage that was opened by other means than {@link #open(Stage)}, and returns it. */
     public <C extends StageCounters> C register(Stage stage, C counters) {
-        if (stage.unnamed() instanceof SourceStage source && !source.isRepeatable()) {
+        if (stage.unnamed().has(Stage.Trait.UNREPEATABLE)) {
             run.setUnrepeatable();
         }
         if (inner == null) {
@@ -150,7 +150,7 @@ public final class OpeningContext {
         return Objects.requireNonNull(unread);
     }
 
-    /** Called by a stage that {@linkplain Stage#readsLater() reads later}, when it is opened. */
+    /** Called by a stage that {@linkplain Stage.Trait#READS_LATER reads later}, when it is opened. */
     public LateReader newLateReader() {
         return LateReader.of(segment, unread);
     }

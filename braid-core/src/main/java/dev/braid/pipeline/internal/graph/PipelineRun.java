@@ -1,9 +1,10 @@
 package dev.braid.pipeline.internal.graph;
 
 import dev.braid.FanOut;
+import dev.braid.internal.plan.DiscardHandler;
+import dev.braid.internal.plan.Policy;
+import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
-import dev.braid.internal.run.DiscardHandler;
-import dev.braid.internal.run.Policy;
 import dev.braid.internal.run.UndeliveredResults;
 import dev.braid.internal.stream.GroupRun;
 import dev.braid.internal.stream.PipelineRuns;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** One run of a pipeline, from the sink's call to its return. */
 public final class PipelineRun {
 
-    private final FanOut policy;
+    private final RunPlan plan;
     private final ContextSnapshot contextSnapshot;
     private final long id = PipelineRuns.nextId();
     private final GraphPrinter printer;
@@ -37,17 +38,17 @@ public final class PipelineRun {
     private final IdentityHashMap<Stage, StageCounters> counters = new IdentityHashMap<>();
 
     private PipelineRun(FanOut policy, Stage last) {
-        this.policy = policy;
+        this.plan = PipelineRuns.planOf(policy);
         this.printer = new GraphPrinter(last);
         this.results = UndeliveredResults.of(discardHandler());
-        this.contextSnapshot = PipelineRuns.capture(policy);
+        this.contextSnapshot = PipelineRuns.capture(plan);
     }
 
     /** Returns the actions of the pipeline's policy and of those of its parallel stages: an element may pass through several of these. */
     private DiscardHandler discardHandler() {
-        DiscardHandler all = Policy.of(policy).discardHandler();
-        for (GraphPrinter.Node node : printer.nodes()) {
-            all = all.and(Policy.of(node.stage().unnamed().policy()).discardHandler());
+        DiscardHandler all = plan.discardHandler();
+        for (GraphPrinter.NumberedStage node : printer.nodes()) {
+            all = all.and(Policy.planOf(node.stage().unnamed().policy()).discardHandler());
         }
         return all;
     }
@@ -100,7 +101,7 @@ public final class PipelineRun {
         OpeningContext opening = OpeningContext.of(this);
         Pull pull = open(opening, last, OpeningContext::open, watcher);
         try {
-            A answer = PipelineRuns.call(policy, contextSnapshot, form, () -> runAndClose(pull, opening.segment(), loop));
+            A answer = PipelineRuns.call(plan, contextSnapshot, form, () -> runAndClose(pull, opening.segment(), loop));
             results.deliverAll(elements.apply(answer));
             return answer;
         } catch (Throwable thrown) {
@@ -162,8 +163,8 @@ public final class PipelineRun {
         return !unrepeatable;
     }
 
-    FanOut policy() {
-        return policy;
+    RunPlan plan() {
+        return plan;
     }
 
     ContextSnapshot contextSnapshot() {
@@ -189,19 +190,19 @@ public final class PipelineRun {
     }
 
     /**
-     * Returns a block that runs {@code block} with the context that the policy passes on, in any thread. Called by the task that hands the
-     * block to other threads.
+     * Returns a block that runs {@code block} under the pipeline's policy in the threads of a parallel stage. Called by the task that
+     * starts that stage.
      */
     <R extends @Nullable Object> Callable<R> withContext(Callable<R> block) {
-        return PipelineRuns.wrap(policy, contextSnapshot, block);
+        return PipelineRuns.wrapUpstream(plan, contextSnapshot, block);
     }
 
     /**
      * Creates a nested run of tasks that each have a thread, without starting it.
      *
-     * @param closed called by the last thread when no task runs any more
+     * @param closed called by the last thread when no task runs anymore
      */
     GroupRun newGroup(String name, List<? extends Callable<?>> bodies, Runnable closed) {
-        return PipelineRuns.group(policy, contextSnapshot, name, bodies, closed);
+        return PipelineRuns.group(plan, contextSnapshot, name, bodies, closed);
     }
 }

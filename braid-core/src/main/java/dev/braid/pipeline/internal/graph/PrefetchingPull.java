@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.graph;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An opened stage whose one input is pulled ahead by a task of its own: a buffer, or a stage with a time. */
@@ -26,6 +27,16 @@ public class PrefetchingPull extends Pull {
     /** Returns the next element of the input, or a signal; null if none comes for {@code nanos}. */
     protected final @Nullable Object take(long nanos) throws Exception {
         return merger.next(nanos);
+    }
+
+    /** As {@link #take(long)}, for a reader that would wait again if the time passes. The deadlock detector counts it as waiting. */
+    protected final @Nullable Object takeWhileHeldBack(long nanos) throws Exception {
+        return merger.nextWhileHeldBack(nanos);
+    }
+
+    /** Returns the segments from which the next element can come. */
+    protected final List<Segment> writers() {
+        return merger.writers();
     }
 
     @Override

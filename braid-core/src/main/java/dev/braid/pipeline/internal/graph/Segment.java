@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.graph;
 
+import dev.braid.internal.context.CurrentContext;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>what must be done before its thread waits, such as to flush an output ({@link #onBeforeWaiting});
  * <li>what it waits for, so that the {@link DeadlockDetector} finds segments that wait for one another;
- * <li>when no thread will pull here any more, so that no writer waits for room in a lane that nobody reads ({@link #onEnd}).
+ * <li>when no thread will pull here anymore, so that no writer waits for room in a lane that nobody reads ({@link #onEnd}).
  * </ul>
  */
 public final class Segment {
@@ -23,7 +24,10 @@ public final class Segment {
     //   running      may do something at any time;
     //   waiting      its thread has registered a Wait: await() at a gate, or enterWait() elsewhere;
     //   idle         no thread pulls here for the moment; `idleWait` is the wait until the next one comes;
-    //   ended        no thread will pull here any more.
+    //   ended        no thread will pull here anymore.
+
+    /** In place of the time of something that has not happened. */
+    private static final long NOT_YET = Long.MIN_VALUE;
 
     private final DeadlockDetector deadlocks;
     private final List<Runnable> beforeWaiting = new CopyOnWriteArrayList<>();
@@ -40,6 +44,12 @@ public final class Segment {
     /** The gate at which the segment's thread waits; written by that thread, read by the deadlock detector, which may wake it there. */
     private volatile @Nullable Gate waitingAt;
 
+    // Written by the segment's thread and read by Backpressure: the latest wait and the latest wait for room, and when each ended.
+    private volatile @Nullable Wait lastWait;
+    private volatile long lastWaitEndedAt = NOT_YET;
+    private volatile @Nullable Wait lastWaitForRoom;
+    private volatile long roomFoundAt = NOT_YET;
+
     /** The message of a deadlock. Written by the deadlock detector before it wakes the waiting thread, which throws it and resets this. */
     private volatile @Nullable String deadlock;
 
@@ -49,7 +59,7 @@ public final class Segment {
     /** Actions for the end of the segment. The thread that removes an action runs it, so each runs once. */
     private final Set<Runnable> onEnd = ConcurrentHashMap.newKeySet();
 
-    /** No thread will pull here any more. Written before the actions for the end are run, so that {@link #onEnd} misses none. */
+    /** No thread will pull here anymore. Written before the actions for the end are run, so that {@link #onEnd} misses none. */
     private volatile boolean ended;
 
     /** Threads pull here or are about to. Written by the thread that starts them, before it does. */
@@ -111,7 +121,7 @@ public final class Segment {
         return startWait == null || started ? idleWait : startWait;
     }
 
-    /** Registers an action that must not block, for the moment when no thread will pull here any more; runs it at once if that has come. */
+    /** Registers an action that must not block, for the moment when no thread will pull here anymore; runs it at once if that has come. */
     public void onEnd(Runnable action) {
         onEnd.add(action);
         if (ended && onEnd.remove(action)) {
@@ -125,8 +135,8 @@ public final class Segment {
     }
 
     /**
-     * Called by any thread when no thread will pull here any more: after the end, after a failure, or because no more elements are wanted.
-     * Retries while there is no memory for the few bytes that this needs; otherwise other threads would wait for ever.
+     * Called by any thread when no thread will pull here anymore: after the end, after a failure, or because no more elements are wanted.
+     * Retries while there is no memory for the few bytes that this needs; otherwise other threads would wait forever.
      */
     public void end() {
         ended = true;
@@ -178,11 +188,11 @@ public final class Segment {
         beforeWaiting();
         if (!gate.spin(ready)) {
             waitingAt = gate;
-            deadlocks.enter(this, wait);
+            enterWait(wait);
             try {
                 gate.awaitOrCancel(() -> ready.getAsBoolean() || deadlock != null);
             } finally {
-                deadlocks.leave(this);
+                leaveWait();
                 waitingAt = null;
             }
             String message = deadlock;
@@ -196,11 +206,41 @@ public final class Segment {
 
     /** Registers a wait that is not at a gate. The deadlock detector sees it but cannot end it. */
     public void enterWait(Wait wait) {
+        lastWait = wait;
+        lastWaitEndedAt = NOT_YET;
+        if (wait.fullLane() != null) {
+            roomFoundAt = NOT_YET;
+            lastWaitForRoom = wait;
+        }
         deadlocks.enter(this, wait);
     }
 
     /** Ends a wait that {@link #enterWait} has registered. */
     public void leaveWait() {
+        long now = CurrentContext.host().nanoTime();
+        if (lastWait == lastWaitForRoom) {
+            roomFoundAt = now;
+        }
+        lastWaitEndedAt = now;
         deadlocks.leave(this);
+    }
+
+    /** Returns the current wait, or one that ended less than {@code limit} before {@code now}; null if there is none. */
+    @Nullable Wait recentWait(long now, long limit) {
+        long endedAt = lastWaitEndedAt;
+        return endedAt == NOT_YET || now - endedAt < limit ? lastWait : null;
+    }
+
+    /**
+     * Returns how long ago the segment last waited for room in a lane: 0 if it still does. Returns {@link Long#MAX_VALUE} if it never has,
+     * or if one of {@code except} reads that lane.
+     */
+    long nanosSinceWaitForRoom(long now, Set<Segment> except) {
+        Wait wait = lastWaitForRoom;
+        if (wait == null || wait.blockedBy().get().stream().anyMatch(except::contains)) {
+            return Long.MAX_VALUE;
+        }
+        long at = roomFoundAt;
+        return at == NOT_YET ? 0 : Math.max(0, now - at);
     }
 }

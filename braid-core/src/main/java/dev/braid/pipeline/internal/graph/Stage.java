@@ -2,8 +2,12 @@ package dev.braid.pipeline.internal.graph;
 
 import dev.braid.FanOut;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The description of one stage of a pipeline: immutable, opened anew for each run. */
+/**
+ * One stage of a pipeline: immutable, opened anew for each run. Most stages are a {@link StageDescription}, or a {@link FusedStage} if they
+ * run in the thread that pulls from them.
+ */
 public interface Stage {
 
     /**
@@ -11,6 +15,18 @@ public interface Stage {
      * no function of the user.
      */
     Pull open(OpeningContext opening);
+
+    /**
+     * As {@link #open(OpeningContext)}. If the stage returns its elements from buffers of its own, each holds {@code capacity} elements.
+     */
+    default Pull open(OpeningContext opening, int capacity) {
+        return open(opening);
+    }
+
+    /** Opens the stage so that it returns outcomes instead of results, if it knows more about them than its elements show; else null. */
+    default @Nullable Pull openOutcomes(OpeningContext opening) {
+        return null;
+    }
 
     /** Releases the resources that the user passed to this stage, because the pipeline could not be opened. */
     default void discard(PipelineCloser closing) {}
@@ -23,8 +39,7 @@ public interface Stage {
         return FanOut.unlimited();
     }
 
-    /** Whether a function of this stage may read other pipelines during the run, among them branches and groups that it was given. */
-    default boolean readsLater() {
+    default boolean has(Trait trait) {
         return false;
     }
 
@@ -39,5 +54,21 @@ public interface Stage {
     /** Returns the stages that {@link #open} opens, each as often as it does. */
     default List<Stage> openedStages() {
         return inputs();
+    }
+
+    /** What other stages need to know about a stage. */
+    enum Trait {
+
+        /** It is a source whose elements cannot be read again, so they are lost if a run ends before they reach a task. */
+        UNREPEATABLE,
+
+        /** Its function may read other pipelines during the run, among them branches and groups that it was given. */
+        READS_LATER,
+
+        /** A task of the run fills its buffers, so that the stages before and after them run concurrently. */
+        FILLED_BY_TASK,
+
+        /** Nested stages with its label are the same as one stage with all their inputs, as with a merge of merges. */
+        ASSOCIATIVE
     }
 }

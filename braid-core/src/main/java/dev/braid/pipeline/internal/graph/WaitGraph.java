@@ -16,24 +16,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class WaitGraph {
 
-    private final Map<Segment, Node> nodes = new HashMap<>();
+    private final Map<Segment, Vertex> nodes = new HashMap<>();
 
     /** Nodes found to be free, whose dependents have not been visited yet. */
-    private final Deque<Node> free = new ArrayDeque<>();
+    private final Deque<Vertex> free = new ArrayDeque<>();
 
     private WaitGraph() {}
 
     /** One segment, in the state in which it was found. */
-    private static final class Node {
+    private static final class Vertex {
 
         /** The wait of the segment, idle or not; null if it runs. */
         private final @Nullable Wait wait;
 
         /** The segments that this one may wake. */
-        private final List<Node> dependents = new ArrayList<>();
+        private final List<Vertex> dependents = new ArrayList<>();
 
         /** The segment whose thread pulls here and waits, if that is another. */
-        private @Nullable Node puller;
+        private @Nullable Vertex puller;
 
         /** In how many segments this one's thread waits: one at most, but the snapshot may show it in two. */
         private int pulledSegments;
@@ -41,7 +41,7 @@ final class WaitGraph {
         /** Whether the segment can continue, or may be woken by one that can. */
         private boolean isFree;
 
-        private Node(@Nullable Wait wait) {
+        private Vertex(@Nullable Wait wait) {
             this.wait = wait;
         }
     }
@@ -50,7 +50,7 @@ final class WaitGraph {
     static Map<Segment, ActiveWait> findStuck(Map<Segment, ActiveWait> waiting) {
         Map<Segment, ActiveWait> stuck = new HashMap<>(waiting);
         WaitGraph graph = new WaitGraph();
-        stuck.forEach((segment, active) -> graph.nodes.put(segment, new Node(active.wait)));
+        stuck.forEach((segment, active) -> graph.nodes.put(segment, new Vertex(active.wait)));
         stuck.keySet().forEach(graph::addPullers);
         List.copyOf(graph.nodes.values()).forEach(graph::addWait);
         graph.findFree();
@@ -58,7 +58,7 @@ final class WaitGraph {
         return stuck;
     }
 
-    private Node node(Segment segment) {
+    private Vertex node(Segment segment) {
         return Objects.requireNonNull(nodes.get(segment));
     }
 
@@ -66,7 +66,7 @@ final class WaitGraph {
     private void addPullers(Segment segment) {
         Segment pulled = segment;
         for (Segment puller = pulled.puller(); puller != null && node(pulled).puller == null; puller = pulled.puller()) {
-            Node node = nodes.computeIfAbsent(puller, _ -> new Node(null));
+            Vertex node = nodes.computeIfAbsent(puller, _ -> new Vertex(null));
             node(pulled).puller = node;
             node.pulledSegments++;
             pulled = puller;
@@ -74,18 +74,18 @@ final class WaitGraph {
     }
 
     /** Adds the segments for which a node waits. They may be idle, and so wait for others in turn. */
-    private void addWait(Node first) {
-        Deque<Node> added = new ArrayDeque<>(List.of(first));
-        for (Node node = added.poll(); node != null; node = added.poll()) {
+    private void addWait(Vertex first) {
+        Deque<Vertex> added = new ArrayDeque<>(List.of(first));
+        for (Vertex node = added.poll(); node != null; node = added.poll()) {
             Wait wait = node.wait;
             List<Segment> blockers = wait == null ? List.of() : wait.blockedBy().get();
             if (wait != null && (blockers.isEmpty() || wait.isOver().getAsBoolean())) {
                 free(node);
             }
             for (Segment blocker : blockers) {
-                Node known = nodes.get(blocker);
+                Vertex known = nodes.get(blocker);
                 if (known == null) {
-                    known = new Node(blocker.idleWait());
+                    known = new Vertex(blocker.idleWait());
                     nodes.put(blocker, known);
                     added.add(known);
                 }
@@ -95,21 +95,21 @@ final class WaitGraph {
     }
 
     private void findFree() {
-        for (Node node : nodes.values()) {
+        for (Vertex node : nodes.values()) {
             if (node.wait == null && node.pulledSegments == 0) {
                 free(node);
             }
         }
-        for (Node node = free.poll(); node != null; node = free.poll()) {
+        for (Vertex node = free.poll(); node != null; node = free.poll()) {
             node.dependents.forEach(this::free);
-            Node puller = node.puller;
+            Vertex puller = node.puller;
             if (puller != null && --puller.pulledSegments == 0 && puller.wait == null) {
                 free(puller);
             }
         }
     }
 
-    private void free(Node node) {
+    private void free(Vertex node) {
         if (!node.isFree) {
             node.isFree = true;
             free.add(node);

@@ -11,7 +11,7 @@
  *     dev.braid.pipeline.internal.graph.Lane}, a bounded buffer; a {@link dev.braid.pipeline.internal.graph.LaneMerger} runs the tasks that
  *     fill lanes and reads them. Threads wait for one another at a {@link dev.braid.pipeline.internal.graph.Gate}.
  * <li>A {@link dev.braid.pipeline.internal.graph.SplitterStage} splits a stream into branches. Where they meet again, segments may wait for
- *     one another for ever; the {@code DeadlockDetector} finds that and fails the run.
+ *     one another forever; the {@code DeadlockDetector} finds that and fails the run.
  * <li>If a policy handles discarded results, a {@code FollowedPull} and a {@code DeliveringPull} find out which of them functions and sinks
  *     receive. The run discards the others.
  * <li>At the end a {@link dev.braid.pipeline.internal.graph.PipelineCloser} closes all stages and collects what they throw.

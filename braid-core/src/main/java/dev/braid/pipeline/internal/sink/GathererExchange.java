@@ -1,14 +1,12 @@
 package dev.braid.pipeline.internal.sink;
 
 import dev.braid.internal.stream.ResultSource;
-import dev.braid.pipeline.internal.graph.BufferedStage;
 import dev.braid.pipeline.internal.graph.Gate;
 import dev.braid.pipeline.internal.graph.Lane;
 import dev.braid.pipeline.internal.graph.LanePull;
-import dev.braid.pipeline.internal.graph.OpeningContext;
-import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.SingleUseGuard;
-import dev.braid.pipeline.internal.graph.SourceStage;
+import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,22 +31,13 @@ final class GathererExchange implements ResultSource {
     private boolean inputEnded;
 
     /** Returns the source that emits the offered elements. It can be opened once. */
-    SourceStage source() {
-        return new InputSource(input, pipelineGate, new SingleUseGuard());
-    }
-
-    private record InputSource(Lane lane, Gate gate, SingleUseGuard once) implements SourceStage, BufferedStage {
-
-        @Override
-        public Pull open(OpeningContext opening, int capacity) {
+    Stage source() {
+        var once = new SingleUseGuard();
+        StageDescription.Opener opener = (opening, capacity) -> {
             once.useIn("Pipeline.gatherer", "use the given pipeline only once in its function");
-            return new LanePull(lane, gate, opening.segment(), capacity);
-        }
-
-        @Override
-        public String label() {
-            return "gatherer";
-        }
+            return new LanePull(input, pipelineGate, opening.segment(), capacity);
+        };
+        return StageDescription.source("gatherer", opener, Stage.Trait.UNREPEATABLE, Stage.Trait.FILLED_BY_TASK);
     }
 
     /** Returns the gate at which the stream's thread waits. */

@@ -2,6 +2,7 @@ package dev.braid.pipeline.internal.sink;
 
 import dev.braid.Context;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.context.Failures;
 import dev.braid.internal.stream.PipelineRuns;
 import dev.braid.internal.stream.ReaderForm;
 import dev.braid.internal.stream.ResultSource;
@@ -14,6 +15,7 @@ import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.PipelineDescription;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Segment;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the elements of a pipeline into a lane, for a reader outside the run. */
@@ -31,8 +33,11 @@ final class Outlet {
      */
     private volatile @Nullable Throwable unreported;
 
-    /** The failure that ended the pipeline before a cancel did; the pipeline may still be closing. Used by the task only. */
+    /** The failure that ended the pipeline before a cancellation did; the pipeline may still be closing. Used by the task only. */
     private @Nullable Throwable failure;
+
+    /** What a stage threw after the run was cancelled. Used by the task only. */
+    private @Nullable Throwable thrownWhenCancelled;
 
     /** Creates an outlet for a reader that waits at {@code reader}. */
     Outlet(PipelineDescription pipeline, Gate reader) {
@@ -44,7 +49,7 @@ final class Outlet {
 
     /** Creates the run, not started, whose results {@code results} reads. */
     StreamRun newRun(ReaderForm form, ResultSource results) {
-        return PipelineRuns.read(opened.policy(), opened.contextSnapshot(), form, this::fill, results, lane::end, this::closeRest);
+        return PipelineRuns.read(opened.plan(), opened.contextSnapshot(), form, this::fill, results, lane::end, this::closeRest);
     }
 
     // The reader
@@ -85,7 +90,14 @@ final class Outlet {
             registration.remove();
             lane.end();
         }
-        context.throwIfCancelled(); // a cancel closes the lane, and the pipeline then ends without an exception
+        try {
+            context.throwIfCancelled(); // a cancellation closes the lane, and the pipeline then ends without an exception
+        } catch (RuntimeException cancelled) {
+            if (thrownWhenCancelled != null) {
+                Failures.suppress(cancelled, List.of(thrownWhenCancelled)); // the run looks for real failures there
+            }
+            throw cancelled;
+        }
         return null;
     }
 
@@ -97,6 +109,7 @@ final class Outlet {
                 failure = thrown;
                 throw thrown;
             }
+            thrownWhenCancelled = thrown;
         }
         return null;
     }

@@ -1,22 +1,21 @@
 package dev.braid.pipeline.internal.sink;
 
 import dev.braid.pipeline.internal.graph.PipelineDescription;
-import dev.braid.pipeline.internal.graph.SingleUseGuard;
 import dev.braid.pipeline.internal.graph.Stage;
-import dev.braid.pipeline.internal.source.Inbox;
 import dev.braid.pipeline.internal.source.PublisherPull;
+import dev.braid.pipeline.internal.source.SubscriberInbox;
 import java.util.concurrent.Flow;
 import java.util.function.Function;
 
 /** A pipeline as a processor: passes the elements it receives through the stages to its subscriber. */
 public final class PipelineProcessor<T, R> implements Flow.Processor<T, R> {
 
-    private final Inbox inbox = new Inbox();
+    private final SubscriberInbox inbox = new SubscriberInbox();
     private final Flow.Publisher<R> publisher;
 
     /** Creates a processor with the pipeline that {@code stages} makes of its input. */
     public PipelineProcessor(Function<Stage, PipelineDescription> stages) {
-        PipelineDescription pipeline = stages.apply(new PublisherPull.ProcessorInput(inbox, new SingleUseGuard()));
+        PipelineDescription pipeline = stages.apply(PublisherPull.ofProcessor(inbox));
         publisher = new PipelinePublisher<>(pipeline, PipelineSubscription.Start.WHEN_SUBSCRIBED);
     }
 

@@ -6,8 +6,8 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.host.ContextClassLoader;
 import dev.braid.internal.host.Host;
+import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.stream.PipelineRuns;
-import dev.braid.internal.stream.SelfEndingRun;
 import dev.braid.pipeline.internal.graph.Gate;
 import dev.braid.pipeline.internal.graph.OpenedPipeline;
 import dev.braid.pipeline.internal.graph.Pull;
@@ -44,7 +44,7 @@ public final class PipelineSubscription implements Flow.Subscription {
     private final Start start;
     private final Flow.Subscriber<Object> subscriber;
     private final LastSignal lastSignal;
-    private final SelfEndingRun run;
+    private final LocalRun<?> run;
     private final Host host = CurrentContext.host();
     private final @Nullable ClassLoader loader = ContextClassLoader.current();
 
@@ -93,7 +93,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         this.start = start;
         this.subscriber = subscriber;
         this.lastSignal = new LastSignal(subscriber);
-        this.run = PipelineRuns.selfEnding(opened.policy(), opened.contextSnapshot(), "publisher", this::serve, this::onRunClosed);
+        this.run = PipelineRuns.background(opened.plan(), opened.contextSnapshot(), "publisher", this::serve, this::onRunClosed);
     }
 
     @SuppressWarnings("unchecked") // the pipeline's elements are of its type
@@ -134,7 +134,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         }
         Objects.requireNonNull(pipelineContext).cancel();
         if (before == PULLING) {
-            run.cancel(": its subscription was cancelled");
+            run.context().cancel(Exceptions.cancelled(opened.plan().label(), ": its subscription was cancelled"));
         }
         gate.wake();
     }
@@ -238,7 +238,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         }
     }
 
-    /** Logs a failure that came after the subscriber had cancelled, unless it is only the cancel itself. */
+    /** Logs a failure that came after the subscriber had cancelled, unless it is only the cancellation itself. */
     private static void logUndelivered(@Nullable Throwable thrown) {
         if (thrown != null && (!StageFailures.isCausedByCancel(thrown) || thrown.getSuppressed().length > 0)) {
             LastSignal.logUndelivered(thrown);
@@ -262,7 +262,7 @@ public final class PipelineSubscription implements Flow.Subscription {
     private void endUnstarted() {
         Throwable cause;
         try {
-            run.throwIfCancelled();
+            run.context().throwIfCancelled();
             throw new AssertionError("a run that was not cancelled has not run its task");
         } catch (Throwable thrown) {
             cause = thrown;

@@ -1,11 +1,11 @@
 package dev.braid.pipeline.internal.sink;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.Combiner.Of2;
 import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.host.Host;
-import dev.braid.internal.run.Policy;
 import dev.braid.internal.run.Wrapper;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
@@ -25,10 +25,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines the elements of one run with an associative function, in the tasks of a parallel stage. A task combines neighbours: elements, or
+ * Combines the elements of one run with an associative function, in the tasks of a parallel stage. A task combines neighbors: elements, or
  * results of other tasks. So all calls of the function are under the policy, and its limit says how many run at once.
  *
- * <p>Spans stand in the order of their elements. A span is being combined by a task, or holds results that wait for neighbours. Waiting
+ * <p>Spans stand in the order of their elements. A span is being combined by a task, or holds results that wait for neighbors. Waiting
  * spans that are adjacent are joined at once. A span with enough results becomes the next task; how many are enough depends on how long
  * tasks take ({@link TaskSize}).
  */
@@ -41,16 +41,23 @@ public final class Reduction {
     /** Where the thread that takes the next task waits for results. */
     private final Gate gate = new Gate();
 
-    // Guarded by this.
+    @GuardedBy("this")
     private final Span head = new Span();
+
+    @GuardedBy("this")
     private final Span tail = new Span();
+
+    @GuardedBy("this")
     private int runningTasks;
+
+    /** Written under the lock by the threads that take tasks. They run one at a time, and so read it without the lock. */
     private boolean inputEnded;
 
     /** Spans that had enough results when they were added; they may have been taken or joined with others since. */
+    @GuardedBy("this")
     private final Deque<Span> ready = new ArrayDeque<>();
 
-    /** Neighbouring elements that a task combines or has combined. Guarded by the reduction. */
+    /** Neighboring elements that a task combines or has combined. Used only while the lock of the reduction is held. */
     private static final class Span {
 
         private Span before = this;
@@ -86,7 +93,7 @@ public final class Reduction {
     }
 
     /**
-     * How many neighbours a task combines: two at first, doubled while tasks are short compared with the cost of another task, halved when
+     * How many neighbors a task combines: two at first, doubled while tasks are short compared with the cost of another task, halved when
      * they are long.
      */
     private static final class TaskSize {
@@ -119,11 +126,11 @@ public final class Reduction {
     /** Returns the stage whose results {@link #reduce} takes. */
     public Stage taskStage(Stage input, FanOut policy) {
         Stage tasks = new FusedStage("", input, (upstream, _) -> new TaskPull(upstream));
-        return new ParallelPull.Description(
+        return ParallelPull.of(
                 tasks,
                 ParallelPull.Order.NONE,
                 null,
-                StageFunction.local(Policy.of(policy).withoutRulesForElements(), task -> combine((ReduceTask) task)));
+                StageFunction.combining(policy, task -> combine((ReduceTask) task)));
     }
 
     // In a task
@@ -241,7 +248,10 @@ public final class Reduction {
             }
             gate.wake();
         }
-        List<Object> all = head.after.waiting;
+        List<Object> all;
+        synchronized (this) {
+            all = head.after.waiting;
+        }
         return all == null ? Optional.empty() : Optional.of((T) all.getFirst());
     }
 
@@ -280,6 +290,7 @@ public final class Reduction {
         }
     }
 
+    @GuardedBy("this")
     private void addIfReady(Span span) {
         List<Object> waiting = span.waiting;
         if (waiting != null && waiting.size() >= (inputEnded ? TaskSize.MIN : resultTaskSize.current)) {

@@ -1,6 +1,5 @@
 package dev.braid.pipeline.internal.source;
 
-import dev.braid.pipeline.internal.graph.BufferedStage;
 import dev.braid.pipeline.internal.graph.LaneMerger;
 import dev.braid.pipeline.internal.graph.LateReader;
 import dev.braid.pipeline.internal.graph.OpeningContext;
@@ -8,7 +7,9 @@ import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Segment;
 import dev.braid.pipeline.internal.graph.Signal;
-import dev.braid.pipeline.internal.graph.SourceStage;
+import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.Stage.Trait;
+import dev.braid.pipeline.internal.graph.StageDescription;
 
 /** Emits the elements of a generator, which runs in a task of its own. */
 public final class GeneratorPull extends Pull {
@@ -28,23 +29,13 @@ public final class GeneratorPull extends Pull {
                 segment);
     }
 
-    /** The description of this source. */
-    public record Description(LaneMerger.Feeder generator) implements SourceStage, BufferedStage {
-
-        @Override
-        public Pull open(OpeningContext opening, int capacity) {
-            return new GeneratorPull(opening, capacity, generator);
-        }
-
-        @Override
-        public boolean readsLater() {
-            return true;
-        }
-
-        @Override
-        public String label() {
-            return "generate";
-        }
+    public static Stage of(LaneMerger.Feeder generator) {
+        return StageDescription.source(
+                "generate",
+                (opening, capacity) -> new GeneratorPull(opening, capacity, generator),
+                Trait.UNREPEATABLE,
+                Trait.READS_LATER,
+                Trait.FILLED_BY_TASK);
     }
 
     @Override

@@ -1,22 +1,20 @@
 package dev.braid.pipeline.internal.source;
 
-import dev.braid.pipeline.internal.graph.LoopTicker;
-import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
-import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.SingleUseGuard;
-import dev.braid.pipeline.internal.graph.SourceStage;
+import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.Stage.Trait;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.Iterator;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Emits the elements of an iterator, or of a stream, which is closed at the end. Can be run once. */
-public final class IteratorPull extends Pull {
+public final class IteratorPull extends SourcePull {
 
     private final Supplier<? extends Iterator<?>> opener;
-    private final LoopTicker ticks = new LoopTicker();
     private @Nullable Callable<?> closeAction;
     private @Nullable Iterator<?> iterator;
     private long count;
@@ -27,31 +25,26 @@ public final class IteratorPull extends Pull {
     }
 
     /**
-     * The description of this source.
+     * Describes a source that can be run once.
      *
      * @param closeAction closes the stream; null for an iterator
      */
-    public record Description(
-            String label, Supplier<? extends Iterator<?>> iterator, @Nullable Callable<?> closeAction, SingleUseGuard once)
-            implements SourceStage {
-
-        @Override
-        public Pull open(OpeningContext opening) {
+    public static Stage of(String label, Supplier<? extends Iterator<?>> iterator, @Nullable Callable<?> closeAction) {
+        var once = new SingleUseGuard();
+        StageDescription.Opener opener = (_, _) -> {
             once.use("from", label);
             return new IteratorPull(iterator, closeAction);
-        }
-
-        @Override
-        public void discard(PipelineCloser closing) {
+        };
+        return StageDescription.source(label, opener, Trait.UNREPEATABLE).withDiscard(closing -> {
             if (closeAction != null && once.isFirstUse()) {
                 closing.run(closeAction);
             }
-        }
+        });
     }
 
     @Override
     public Object next() throws Exception {
-        ticks.tick();
+        tick();
         Iterator<?> from = iterator;
         if (from == null) {
             iterator = from = opener.get();

@@ -1,13 +1,11 @@
 package dev.braid.pipeline.internal.source;
 
-import dev.braid.pipeline.internal.graph.LoopTicker;
-import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
-import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.SingleUseGuard;
-import dev.braid.pipeline.internal.graph.SourceStage;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.Stage.Trait;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import dev.braid.pipeline.internal.graph.UserFunctions;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,48 +17,44 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Emits the lines of a text. */
-public final class LinePull extends Pull {
+public final class LinePull extends SourcePull {
 
     private final String label;
     private final BufferedReader reader;
-    private final LoopTicker ticks = new LoopTicker();
 
     private LinePull(String label, BufferedReader reader) {
         this.label = label;
         this.reader = reader;
     }
 
-    /** The description of a source that reads from an open reader and does not close it. */
-    private record Description(String label, BufferedReader reader, boolean isRepeatable, SingleUseGuard once) implements SourceStage {
-
-        @Override
-        public Pull open(OpeningContext opening) {
+    private static Stage of(String label, BufferedReader reader, Trait... traits) {
+        var once = new SingleUseGuard();
+        StageDescription.Opener opener = (_, _) -> {
             once.use("lines", label);
             return new LinePull(label, reader);
-        }
+        };
+        return StageDescription.source(label, opener, traits);
     }
 
     /** Returns a source for the lines of a file, which each run opens and closes. */
     public static Stage of(Path file) {
-        return new ResourcePull.Description(
+        return ResourcePull.of(
                 "lines of " + file,
                 () -> Files.newBufferedReader(file),
-                reader -> new Description(file.toString(), (BufferedReader) reader, Files.isRegularFile(file), new SingleUseGuard()),
+                reader -> Files.isRegularFile(file)
+                        ? of(file.toString(), (BufferedReader) reader)
+                        : of(file.toString(), (BufferedReader) reader, Trait.UNREPEATABLE),
                 UserFunctions.untypedConsumer((BufferedReader reader) -> reader.close()));
     }
 
     /** Returns a source for the lines of a stream, which is not closed. */
     public static Stage of(InputStream in) {
-        return new Description(
-                "input stream",
-                new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8.newDecoder())),
-                false,
-                new SingleUseGuard());
+        return of("input stream", new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8.newDecoder())), Trait.UNREPEATABLE);
     }
 
     @Override
     public Object next() throws Exception {
-        ticks.tick();
+        tick();
         String line;
         try {
             line = reader.readLine();

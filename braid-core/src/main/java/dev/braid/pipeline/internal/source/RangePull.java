@@ -1,18 +1,15 @@
 package dev.braid.pipeline.internal.source;
 
 import dev.braid.pipeline.internal.graph.Downstream;
-import dev.braid.pipeline.internal.graph.LoopTicker;
-import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
-import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
-import dev.braid.pipeline.internal.graph.SourceStage;
+import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
 
 /** Emits the integers from a first one, inclusive, to an end, exclusive. */
-public final class RangePull extends Pull {
+public final class RangePull extends SourcePull {
 
     private final long end;
-    private final LoopTicker ticks = new LoopTicker();
     private long position;
 
     private RangePull(long first, long end) {
@@ -20,23 +17,8 @@ public final class RangePull extends Pull {
         this.end = end;
     }
 
-    /** The description of this source. */
-    public record Description(long first, long end) implements SourceStage {
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new RangePull(first, end);
-        }
-
-        @Override
-        public boolean isRepeatable() {
-            return true;
-        }
-
-        @Override
-        public String label() {
-            return "range " + first + " to " + end;
-        }
+    public static Stage of(long first, long end) {
+        return StageDescription.source("range " + first + " to " + end, (_, _) -> new RangePull(first, end));
     }
 
     @Override
@@ -44,7 +26,7 @@ public final class RangePull extends Pull {
         if (position >= end) {
             return Signal.END;
         }
-        ticks.tick();
+        tick();
         return emit(position++);
     }
 
@@ -52,7 +34,7 @@ public final class RangePull extends Pull {
     public void pushTo(Downstream to) throws Exception {
         boolean wanted = true;
         while (wanted && position < end) {
-            ticks.tick();
+            tick();
             wanted = to.push(emit(position++));
         }
     }

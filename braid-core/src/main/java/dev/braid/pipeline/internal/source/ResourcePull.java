@@ -7,61 +7,54 @@ import dev.braid.pipeline.internal.graph.LateReader;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
-import dev.braid.pipeline.internal.graph.SourceStage;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.Stage.Trait;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** Emits the elements of a resource that each run opens and always closes. */
 public final class ResourcePull extends Pull {
 
-    private final Description description;
+    private final TaskCallable<?, ?> open;
+    private final TaskFunction<Object, Stage, Exception> elementsOf;
+    private final TaskConsumer<Object, Exception> closeAction;
     private final OpeningContext opening;
     private final LateReader reader;
     private @Nullable Object resource;
     private @Nullable Pull elements;
 
-    private ResourcePull(Description description, OpeningContext opening) {
-        this.description = description;
+    private ResourcePull(
+            OpeningContext opening,
+            TaskCallable<?, ?> open,
+            TaskFunction<Object, Stage, Exception> elementsOf,
+            TaskConsumer<Object, Exception> closeAction) {
+        this.open = open;
+        this.elementsOf = elementsOf;
+        this.closeAction = closeAction;
         this.opening = opening;
         this.reader = opening.newLateReader();
     }
 
-    /** The description of this source. */
-    public record Description(
+    /** Describes this source. Whether its elements can be read again is up to the source inside. */
+    public static Stage of(
             String label,
             TaskCallable<?, ?> open,
-            TaskFunction<Object, Stage, Exception> elements,
-            TaskConsumer<Object, Exception> closeAction)
-            implements SourceStage {
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new ResourcePull(this, opening);
-        }
-
-        /** The source of the elements inside answers for itself. */
-        @Override
-        public boolean isRepeatable() {
-            return true;
-        }
-
-        @Override
-        public boolean readsLater() {
-            return true;
-        }
+            TaskFunction<Object, Stage, Exception> elementsOf,
+            TaskConsumer<Object, Exception> closeAction) {
+        return StageDescription.source(label, (opening, _) -> new ResourcePull(opening, open, elementsOf, closeAction), Trait.READS_LATER);
     }
 
     @Override
     public Object next() throws Exception {
         Pull from = elements;
         if (from == null) {
-            Object opened = description.open.call();
+            Object opened = open.call();
             if (opened == null) {
                 throw new NullPointerException("Pipeline.using: the function that opens the resource returned null");
             }
             resource = opened;
-            elements = from = opening.openInner(description.elements.apply(opened));
+            elements = from = opening.openInner(elementsOf.apply(opened));
             reader.end();
         }
         return forward(from.next());
@@ -76,7 +69,7 @@ public final class ResourcePull extends Pull {
         Object opened = resource;
         if (opened != null) {
             Callable<?> closeResource = () -> {
-                description.closeAction.accept(opened);
+                closeAction.accept(opened);
                 return true;
             };
             resource = null;

@@ -4,11 +4,12 @@ import dev.braid.Context;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.host.Host;
 import dev.braid.pipeline.internal.graph.ArgumentChecks;
-import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Segment;
-import dev.braid.pipeline.internal.graph.SourceStage;
+import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.Stage.Trait;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import java.time.Duration;
 
 /** Emits the time at even intervals. If the pipeline is too slow, ticks are skipped, as by Go's ticker. */
@@ -24,22 +25,9 @@ public final class TickPull extends Pull {
         this.segment = segment;
     }
 
-    /** The description of this source. */
-    public record Description(Duration period, long nanos) implements SourceStage {
-
-        public static Description of(Duration period) {
-            return new Description(period, ArgumentChecks.nanos(period, "ticks", "period"));
-        }
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new TickPull(nanos, opening.segment());
-        }
-
-        @Override
-        public String label() {
-            return "ticks " + period;
-        }
+    public static Stage of(Duration period) {
+        long nanos = ArgumentChecks.nanos(period, "ticks", "period");
+        return StageDescription.source("ticks " + period, (opening, _) -> new TickPull(nanos, opening.segment()), Trait.UNREPEATABLE);
     }
 
     @Override

@@ -1,22 +1,20 @@
 package dev.braid.pipeline.internal.source;
 
 import dev.braid.TaskFunction;
-import dev.braid.pipeline.internal.graph.LoopTicker;
-import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
-import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
-import dev.braid.pipeline.internal.graph.SourceStage;
+import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.Stage.Trait;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.Optional;
 
 /** Emits elements computed from a state, until the function returns none. */
-public final class UnfoldPull extends Pull {
+public final class UnfoldPull extends SourcePull {
 
     /** The message for a function that returns null. */
     public static final String NULL_STEP = "unfold: the function returned null; return Optional.empty() for the end";
 
     private final TaskFunction<Object, Optional<Step>, Exception> function;
-    private final LoopTicker ticks = new LoopTicker();
     private Object state;
 
     private UnfoldPull(Object first, TaskFunction<Object, Optional<Step>, Exception> function) {
@@ -27,23 +25,13 @@ public final class UnfoldPull extends Pull {
     /** An element to emit, and the next state. */
     public record Step(Object element, Object state) {}
 
-    /** The description of this source. */
-    public record Description(Object first, TaskFunction<Object, Optional<Step>, Exception> function) implements SourceStage {
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new UnfoldPull(first, function);
-        }
-
-        @Override
-        public String label() {
-            return "unfold";
-        }
+    public static Stage of(Object first, TaskFunction<Object, Optional<Step>, Exception> function) {
+        return StageDescription.source("unfold", (_, _) -> new UnfoldPull(first, function), Trait.UNREPEATABLE);
     }
 
     @Override
     public Object next() throws Exception {
-        ticks.tick();
+        tick();
         Optional<Step> next = function.apply(state);
         if (next.isEmpty()) {
             return Signal.END;

@@ -41,7 +41,7 @@ public final class BranchingStages {
                     for (BranchStage start : all) { // no stream: its frames would add to the stack for each level of nested branches
                         ends.add(branch.apply(start));
                     }
-                    return new MergePull.Description(ends);
+                    return MergePull.of(ends);
                 });
     }
 
@@ -61,6 +61,6 @@ public final class BranchingStages {
         List<String> edges = all.stream()
                 .map(branch -> splitter.label() + " \u2192 " + readers.get(branch.number()) + " (branch " + branch.number() + ")")
                 .toList();
-        return new JoinPull.Description(splitter, edges, branchesFactory, joined, areAllRead);
+        return JoinPull.of(splitter, edges, branchesFactory, joined, areAllRead);
     }
 }

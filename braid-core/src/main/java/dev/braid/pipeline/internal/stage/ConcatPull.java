@@ -1,10 +1,11 @@
 package dev.braid.pipeline.internal.stage;
 
-import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.Stage.Trait;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.List;
 
 /** Returns the elements of several inputs, one input after the other. */
@@ -17,23 +18,13 @@ public final class ConcatPull extends Pull {
         this.inputs = inputs;
     }
 
-    /** A concatenation. Nested ones are flattened, so that a program may build one of any length in a loop. */
-    public record Description(List<Stage> parts) implements Stage {
-
-        @Override
-        public List<Stage> inputs() {
-            return StageFlattener.flatten(this, stage -> stage instanceof Description inner ? inner.parts : List.of());
-        }
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new ConcatPull(opening.openAll(inputs()));
-        }
-
-        @Override
-        public String label() {
-            return "concat";
-        }
+    /** Describes a concatenation. Nested ones are flattened, so that a program may build one of any length in a loop. */
+    public static Stage of(List<Stage> parts) {
+        return StageDescription.of(
+                "concat",
+                parts,
+                (opening, _) -> new ConcatPull(opening.openAll(StageDescription.flatten("concat", parts))),
+                Trait.ASSOCIATIVE);
     }
 
     @Override

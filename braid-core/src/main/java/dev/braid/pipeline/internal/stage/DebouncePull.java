@@ -6,10 +6,9 @@ import dev.braid.pipeline.internal.graph.DeferredSignal;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.PrefetchingPull;
-import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import java.time.Duration;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Returns an element once no other has followed it for a given time, and always the last one. */
@@ -19,32 +18,15 @@ public final class DebouncePull extends PrefetchingPull {
     private final UndeliveredResults results;
     private final DeferredSignal deferred = new DeferredSignal();
 
-    private DebouncePull(OpeningContext opening, Description stage) {
-        super(opening, "debounce", stage.input);
+    private DebouncePull(OpeningContext opening, Stage input, long quietNanos) {
+        super(opening, "debounce", input);
         this.results = opening.run().results();
-        this.quietNanos = stage.nanos;
+        this.quietNanos = quietNanos;
     }
 
-    public record Description(Stage input, Duration quiet, long nanos) implements Stage {
-
-        public static Description of(Stage input, Duration quiet) {
-            return new Description(input, quiet, ArgumentChecks.nanos(quiet, "debounce", "quiet"));
-        }
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new DebouncePull(opening, this);
-        }
-
-        @Override
-        public String label() {
-            return "debounce " + quiet;
-        }
-
-        @Override
-        public List<Stage> inputs() {
-            return List.of(input);
-        }
+    public static Stage of(Stage input, Duration quiet) {
+        long nanos = ArgumentChecks.nanos(quiet, "debounce", "quiet");
+        return StageDescription.of("debounce " + quiet, input, (opening, _) -> new DebouncePull(opening, input, nanos));
     }
 
     @Override

@@ -9,7 +9,8 @@ import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
-import java.util.List;
+import dev.braid.pipeline.internal.graph.Stage.Trait;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,27 +36,9 @@ public final class FlatMapPull extends FusedPull {
         this.reader = opening.newLateReader();
     }
 
-    public record Description(Stage input, TaskFunction<Object, Stage, Exception> function) implements Stage {
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new FlatMapPull(opening.openForFunction(input), opening, function);
-        }
-
-        @Override
-        public boolean readsLater() {
-            return true;
-        }
-
-        @Override
-        public String label() {
-            return "flatMap";
-        }
-
-        @Override
-        public List<Stage> inputs() {
-            return List.of(input);
-        }
+    public static Stage of(Stage input, TaskFunction<Object, Stage, Exception> function) {
+        return StageDescription.of(
+                "flatMap", input, (opening, _) -> new FlatMapPull(opening.openForFunction(input), opening, function), Trait.READS_LATER);
     }
 
     @Override

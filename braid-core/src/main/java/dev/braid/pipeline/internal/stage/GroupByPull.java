@@ -1,10 +1,10 @@
 package dev.braid.pipeline.internal.stage;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.internal.graph.ArgumentChecks;
 import dev.braid.pipeline.internal.graph.BranchStage;
 import dev.braid.pipeline.internal.graph.BufferStage;
-import dev.braid.pipeline.internal.graph.BufferedStage;
 import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.Gate;
 import dev.braid.pipeline.internal.graph.Lane;
@@ -16,8 +16,9 @@ import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Segment;
 import dev.braid.pipeline.internal.graph.Signal;
-import dev.braid.pipeline.internal.graph.SourceStage;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.Stage.Trait;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import dev.braid.pipeline.internal.graph.StageFailures;
 import dev.braid.pipeline.internal.graph.UnreadBranches;
 import dev.braid.pipeline.internal.graph.UserFunctions;
@@ -37,14 +38,14 @@ import org.jspecify.annotations.Nullable;
  * Splits the elements into groups by key and returns the elements of the groups' pipelines as they arrive. Each open group runs its
  * pipeline in a task; one more task pulls the input and dispatches its elements to the groups.
  *
- * <p>When the maximum number of groups is open, that task ends the least recently used group, and the next one takes its place: its elements
- * are dispatched at once, but its pipeline begins when that of the group before it has ended. So the dispatching task need not wait for the
- * end of each group. It waits only if the group to end has not begun itself, so each open group has at most one behind it, and if the key's
- * last group has not ended: two groups of one key may use the same file.
+ * <p>When the maximum number of groups is open, that task ends the least recently used group, and the next one takes its place: its
+ * elements are dispatched at once, but its pipeline begins when that of the group before it has ended. So the dispatching task need not
+ * wait for the end of each group. It waits only if the group to end has not begun itself, so each open group has at most one behind it, and
+ * if the key's last group has not ended: two groups of one key may use the same file.
  */
 public final class GroupByPull extends Pull {
 
-    private final Description stage;
+    private final Grouping grouping;
     private final int capacity;
     private final OpeningContext opening;
     private final Pull input;
@@ -67,12 +68,12 @@ public final class GroupByPull extends Pull {
     /** The failure of the input; written by the dispatching task, read after that task has ended. */
     private @Nullable Throwable pending;
 
-    private GroupByPull(OpeningContext opening, Description stage, int capacity) {
-        this.stage = stage;
+    private GroupByPull(OpeningContext opening, Stage upstream, Grouping grouping, int capacity) {
+        this.grouping = grouping;
         this.capacity = capacity;
         this.opening = opening;
         this.inputSegment = opening.newSegment();
-        this.input = opening.withSegment(inputSegment).open(stage.input);
+        this.input = opening.withSegment(inputSegment).open(upstream);
         this.failures = new ElementFailures("groupBy", input, opening.areFailuresHandled());
         this.merger = new LaneMerger(opening, "groupBy", capacity);
         this.perGroup = opening.withSegment(inputSegment).newLateReader();
@@ -84,39 +85,24 @@ public final class GroupByPull extends Pull {
     public interface GroupPipelineFactory {
 
         /** Returns the last stage of a pipeline that reads {@code group}. */
-        Stage create(Object key, SourceStage group) throws Exception;
+        Stage create(Object key, Stage group) throws Exception;
     }
 
-    public record Description(Stage input, TaskFunction<Object, Object, Exception> key, int maxOpen, GroupPipelineFactory pipelineFactory)
-            implements BufferedStage {
-
-        public Description {
-            ArgumentChecks.atLeastOne(maxOpen, "groupBy", "a number of open groups");
-        }
-
-        @Override
-        public Pull open(OpeningContext opening, int capacity) {
-            return new GroupByPull(opening, this, capacity);
-        }
-
-        @Override
-        public boolean readsLater() {
-            return true;
-        }
-
-        @Override
-        public String label() {
-            return "groupBy";
-        }
-
-        @Override
-        public List<Stage> inputs() {
-            return List.of(input);
-        }
+    public static Stage of(Stage input, TaskFunction<Object, Object, Exception> key, int maxOpen, GroupPipelineFactory pipelineFactory) {
+        ArgumentChecks.atLeastOne(maxOpen, "groupBy", "a number of open groups");
+        var grouping = new Grouping(key, maxOpen, pipelineFactory);
+        return StageDescription.of(
+                "groupBy",
+                input,
+                (opening, capacity) -> new GroupByPull(opening, input, grouping, capacity),
+                Trait.READS_LATER,
+                Trait.FILLED_BY_TASK);
     }
+
+    private record Grouping(TaskFunction<Object, Object, Exception> key, int maxOpen, GroupPipelineFactory pipelineFactory) {}
 
     /** An open group, which is the source of its pipeline. */
-    private final class Group implements SourceStage, BufferedStage, UnreadBranches.Closer {
+    private final class Group implements Stage, UnreadBranches.Closer {
 
         /** The segment of the group's pipeline. */
         private final Segment segment;
@@ -130,8 +116,9 @@ public final class GroupByPull extends Pull {
         /** Written under the lock of this, by the group's task. */
         private volatile boolean ended;
 
-        /** Guarded by this. */
-        private @Nullable Callable<?> successor; // starts the next group in this place
+        /** Starts the next group in this place. */
+        @GuardedBy("this")
+        private @Nullable Callable<?> successor;
 
         /**
          * Creates a group.
@@ -143,14 +130,24 @@ public final class GroupByPull extends Pull {
         }
 
         @Override
+        public Pull open(OpeningContext opening) {
+            return open(opening, Lane.CAPACITY);
+        }
+
+        @Override
         public Pull open(OpeningContext opening, int capacity) {
             return new LanePull(lane, gate, opening.segment(), capacity);
         }
 
         /** The sources upstream answer for themselves. */
         @Override
-        public boolean isRepeatable() {
-            return true;
+        public boolean has(Trait trait) {
+            return trait == Trait.FILLED_BY_TASK;
+        }
+
+        @Override
+        public List<Stage> inputs() {
+            return List.of();
         }
 
         @Override
@@ -241,7 +238,7 @@ public final class GroupByPull extends Pull {
         }
         Group group;
         try {
-            Object key = UserFunctions.requireKey(stage.key.apply(element));
+            Object key = UserFunctions.requireKey(grouping.key.apply(element));
             group = openGroups.get(key);
             if (group == null) {
                 Group last = endingGroups.remove(key);
@@ -259,10 +256,10 @@ public final class GroupByPull extends Pull {
 
     /** Ends the least recently used group if no more may be open, and returns it; otherwise returns null. */
     private @Nullable Group endEldest(SequencedMap<Object, Group> openGroups) throws InterruptedException {
-        if (openGroups.size() < stage.maxOpen) {
+        if (openGroups.size() < grouping.maxOpen) {
             return null;
         }
-        if (endingGroups.size() / 2 >= stage.maxOpen) {
+        if (endingGroups.size() / 2 >= grouping.maxOpen) {
             endingGroups.values().removeIf(group -> group.ended);
         }
         Map.Entry<Object, Group> first = Objects.requireNonNull(openGroups.firstEntry());
@@ -279,7 +276,7 @@ public final class GroupByPull extends Pull {
      */
     private Group openGroup(Object key, SequencedMap<Object, Group> openGroups, @Nullable Group before) throws Exception {
         Group group = new Group(before);
-        Stage last = stage.pipelineFactory.create(key, group);
+        Stage last = grouping.pipelineFactory.create(key, group);
         Segment segment = group.segment;
         OpeningContext inner = opening.withSegment(segment);
         if (!BranchStage.requireUsed(last, List.of(group), "groupBy")) {

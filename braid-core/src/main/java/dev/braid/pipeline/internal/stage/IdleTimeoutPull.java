@@ -3,53 +3,47 @@ package dev.braid.pipeline.internal.stage;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.pipeline.internal.graph.ArgumentChecks;
+import dev.braid.pipeline.internal.graph.Backpressure;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PrefetchingPull;
-import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import java.time.Duration;
-import java.util.List;
 
-/** Fails if its reader waits too long for an element. The task that reads the input may be blocked then; the end of the run cancels it. */
+/**
+ * Fails if its reader waits too long for an element. The task that reads the input may be blocked then; the end of the run cancels it.
+ *
+ * <p>In a branch or a group, elements also stop coming while the splitter waits for room in a slow sibling. That is backpressure and says
+ * nothing about the source, so the silence is measured from the end of such a wait.
+ */
 public final class IdleTimeoutPull extends PrefetchingPull {
 
-    private final Description stage;
+    private final Duration silence;
+    private final long silenceNanos;
 
-    private IdleTimeoutPull(OpeningContext opening, Description stage) {
-        super(opening, "idleTimeout", stage.input);
-        this.stage = stage;
+    private IdleTimeoutPull(OpeningContext opening, Stage input, Duration silence, long silenceNanos) {
+        super(opening, "idleTimeout", input);
+        this.silence = silence;
+        this.silenceNanos = silenceNanos;
     }
 
-    public record Description(Stage input, Duration silence, long nanos) implements Stage {
-
-        public static Description of(Stage input, Duration silence) {
-            return new Description(input, silence, ArgumentChecks.nanos(silence, "idleTimeout", "silence"));
-        }
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new IdleTimeoutPull(opening, this);
-        }
-
-        @Override
-        public String label() {
-            return "idleTimeout " + silence;
-        }
-
-        @Override
-        public List<Stage> inputs() {
-            return List.of(input);
-        }
+    public static Stage of(Stage input, Duration silence) {
+        long nanos = ArgumentChecks.nanos(silence, "idleTimeout", "silence");
+        return StageDescription.of("idleTimeout " + silence, input, (opening, _) -> new IdleTimeoutPull(opening, input, silence, nanos));
     }
 
     @Override
     public Object next() throws Exception {
-        Object next = take(stage.nanos);
-        if (next == null) {
-            throw Exceptions.taskTimeout(
-                    "Pipeline.idleTimeout: no element came for " + Durations.text(stage.nanos) + " after " + emitted()
-                            + (emitted() == 1 ? " element" : " elements") + "; see what the source waits for, or allow a longer silence",
-                    stage.silence);
+        Object next = take(silenceNanos);
+        while (next == null) {
+            long silentNanos = Backpressure.nanosSince(writers(), silenceNanos);
+            if (silentNanos >= silenceNanos) {
+                throw Exceptions.taskTimeout(
+                        "Pipeline.idleTimeout: no element came for " + Durations.text(silenceNanos) + " after " + emitted()
+                                + (emitted() == 1 ? " element" : " elements") + "; see what the source waits for, or allow a longer silence",
+                        silence);
+            }
+            next = takeWhileHeldBack(silenceNanos - silentNanos);
         }
         return forward(next);
     }

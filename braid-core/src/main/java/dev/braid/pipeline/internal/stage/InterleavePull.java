@@ -1,10 +1,10 @@
 package dev.braid.pipeline.internal.stage;
 
-import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,17 +20,8 @@ public final class InterleavePull extends Pull {
         this.open = new ArrayList<>(inputs);
     }
 
-    public record Description(List<Stage> inputs) implements Stage {
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new InterleavePull(opening.openAll(inputs));
-        }
-
-        @Override
-        public String label() {
-            return "interleave";
-        }
+    public static Stage of(List<Stage> inputs) {
+        return StageDescription.of("interleave", inputs, (opening, _) -> new InterleavePull(opening.openAll(inputs)));
     }
 
     @Override
@@ -42,7 +33,7 @@ public final class InterleavePull extends Pull {
                 turn++;
                 return forward(next);
             }
-            PipelineCloser.close(open.remove(turn)).throwFailure(); // otherwise a task that feeds it might wait for room for ever
+            PipelineCloser.close(open.remove(turn)).throwFailure(); // otherwise a task that feeds it might wait for room forever
         }
         return Signal.END;
     }

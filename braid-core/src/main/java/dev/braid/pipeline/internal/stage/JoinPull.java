@@ -1,13 +1,14 @@
 package dev.braid.pipeline.internal.stage;
 
 import dev.braid.pipeline.internal.graph.Branches;
-import dev.braid.pipeline.internal.graph.BufferedStage;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.SplitterStage;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.Stage.Trait;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.List;
 
 /**
@@ -25,21 +26,17 @@ final class JoinPull extends Pull {
     }
 
     /**
-     * A pipeline that joins branches.
+     * Describes a pipeline that joins branches.
      *
      * @param splitter the splitter to which the branches belong
      * @param edges a description of each branch for messages: from which stage it leads to which
-     * @param branchesFactory opens the branches
+     * @param factory opens the branches
      * @param joined the last stage of the pipeline that joins them
      * @param areAllRead whether that pipeline reads all branches; otherwise functions read some during the run
      */
-    record Description(
-            SplitterStage splitter, List<String> edges, BranchesFactory branchesFactory, Stage joined, boolean areAllRead)
-            implements BufferedStage {
-
-        @Override
-        public Pull open(OpeningContext opening, int capacity) {
-            Branches branches = opening.register(splitter, branchesFactory.open(opening, edges));
+    static Stage of(SplitterStage splitter, List<String> edges, BranchesFactory factory, Stage joined, boolean areAllRead) {
+        StageDescription.Opener opener = (opening, capacity) -> {
+            Branches branches = opening.register(splitter, factory.open(opening, edges));
             OpeningContext inner = opening.withBranches(splitter, branches);
             if (!areAllRead) {
                 inner = inner.withUnreadBranches(branches);
@@ -48,27 +45,9 @@ final class JoinPull extends Pull {
             Pull pull = inner.open(joined, capacity);
             branches.openInput(opening, splitter.input());
             return new JoinPull(branches, pull);
-        }
-
-        @Override
-        public boolean isFilledByTask() {
-            return joined.unnamed() instanceof BufferedStage buffered && buffered.isFilledByTask();
-        }
-
-        @Override
-        public String label() {
-            return "";
-        }
-
-        @Override
-        public List<Stage> inputs() {
-            return List.of(joined);
-        }
-
-        @Override
-        public List<Stage> openedStages() {
-            return List.of(joined, splitter);
-        }
+        };
+        Trait[] traits = joined.unnamed().has(Trait.FILLED_BY_TASK) ? new Trait[] {Trait.FILLED_BY_TASK} : new Trait[0];
+        return StageDescription.of("", joined, opener, traits).withOpened(splitter);
     }
 
     /** Opens the branches of one input. */

@@ -1,11 +1,12 @@
 package dev.braid.pipeline.internal.stage;
 
-import dev.braid.pipeline.internal.graph.BufferedStage;
 import dev.braid.pipeline.internal.graph.LaneMerger;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.Stage.Trait;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,23 +23,14 @@ public final class MergePull extends Pull {
         }
     }
 
-    /** A merge. Nested ones are flattened, so that a merge that a program builds in a loop costs no more than one built at once. */
-    public record Description(List<Stage> parts) implements BufferedStage {
-
-        @Override
-        public List<Stage> inputs() {
-            return StageFlattener.flatten(this, stage -> stage instanceof Description inner ? inner.parts : List.of());
-        }
-
-        @Override
-        public Pull open(OpeningContext opening, int capacity) {
-            return new MergePull(opening, capacity, inputs());
-        }
-
-        @Override
-        public String label() {
-            return "merge";
-        }
+    /** Describes a merge. Nested ones are flattened, so that a merge that a program builds in a loop costs no more than a single one. */
+    public static Stage of(List<Stage> parts) {
+        return StageDescription.of(
+                "merge",
+                parts,
+                (opening, capacity) -> new MergePull(opening, capacity, StageDescription.flatten("merge", parts)),
+                Trait.ASSOCIATIVE,
+                Trait.FILLED_BY_TASK);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,11 +18,11 @@ import java.util.List;
 /** Returns the least of the next elements of several inputs. Holds the next element of each, and reads one only when that is missing. */
 public final class MergeSortedPull extends Pull {
 
-    private final List<Input> inputs = new ArrayList<>();
+    private final List<SortedInput> inputs = new ArrayList<>();
     private final UndeliveredResults results;
 
     /** The inputs whose next element is not known. */
-    private final Deque<Input> unread;
+    private final Deque<SortedInput> unread;
 
     /** The next elements of the other inputs, in the reverse of their order: the last one is returned first. */
     private final List<Head> heads = new ArrayList<>();
@@ -29,46 +30,33 @@ public final class MergeSortedPull extends Pull {
     private final Comparator<Head> lastFirst;
 
     /** The next element of an input. */
-    private record Head(Object element, Input input) {}
+    private record Head(Object element, SortedInput input) {}
 
     /** An input, and its place among the others. */
-    private record Input(int number, Pull pull, ElementFailures failures) {}
+    private record SortedInput(int number, Pull pull, ElementFailures failures) {}
 
-    private MergeSortedPull(OpeningContext opening, Description stage) {
-        for (Pull pull : opening.openAll(stage.inputs)) {
-            inputs.add(new Input(inputs.size(), pull, new ElementFailures("mergeSorted", pull, opening.areFailuresHandled())));
+    private MergeSortedPull(OpeningContext opening, List<Stage> stages, Comparator<Object> order) {
+        for (Pull pull : opening.openAll(stages)) {
+            inputs.add(new SortedInput(inputs.size(), pull, new ElementFailures("mergeSorted", pull, opening.areFailuresHandled())));
         }
         this.unread = new ArrayDeque<>(inputs);
         this.results = opening.run().results();
-        this.lastFirst = Comparator.comparing(Head::element, stage.order).thenComparingInt(head -> head.input.number).reversed();
+        this.lastFirst = Comparator.comparing(Head::element, order).thenComparingInt(head -> head.input.number).reversed();
     }
 
-    public record Description(List<Stage> inputs, Comparator<Object> order) implements Stage {
-
-        @SuppressWarnings("unchecked") // the compiler has checked the types where the comparator was passed to the public API
-        public static Description of(List<Stage> inputs, Comparator<?> order) {
-            return new Description(inputs, (Comparator<Object>) order);
-        }
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new MergeSortedPull(opening, this);
-        }
-
-        @Override
-        public String label() {
-            return "mergeSorted";
-        }
+    @SuppressWarnings("unchecked") // the compiler has checked the types where the comparator was passed to the public API
+    public static Stage of(List<Stage> inputs, Comparator<?> order) {
+        return StageDescription.of("mergeSorted", inputs, (opening, _) -> new MergeSortedPull(opening, inputs, (Comparator<Object>) order));
     }
 
     @Override
     public Object next() throws Exception {
         while (!unread.isEmpty()) {
-            Input input = unread.element();
+            SortedInput input = unread.element();
             Object next = input.pull.next();
             if (next == Signal.END) {
                 unread.remove();
-                PipelineCloser.close(input.pull).throwFailure(); // otherwise a task that feeds it might wait for room for ever
+                PipelineCloser.close(input.pull).throwFailure(); // otherwise a task that feeds it might wait for room forever
             } else if (next instanceof Signal) {
                 return next;
             } else {

@@ -1,10 +1,9 @@
 package dev.braid.pipeline.internal.stage;
 
-import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.Exceptions;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.plan.Policy;
 import dev.braid.internal.run.UndeliveredResults;
 import dev.braid.internal.stream.ParallelRun;
 import dev.braid.internal.stream.ParallelStageSpec;
@@ -16,6 +15,7 @@ import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Segment;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import dev.braid.pipeline.internal.graph.UpstreamSource;
 import dev.braid.pipeline.internal.graph.UserFunctions;
 import dev.braid.pipeline.internal.graph.Wait;
@@ -39,7 +39,7 @@ public final class ParallelPull extends Pull {
     private final Runnable afterWaiting;
     private boolean started;
 
-    private ParallelPull(OpeningContext opening, Description stage, ParallelStageSpec.@Nullable Arrival arrival) {
+    private ParallelPull(OpeningContext opening, Parallelism stage, ParallelStageSpec.@Nullable Arrival arrival) {
         inputSegment = opening.newSegment();
         upstream = opening.withSegment(inputSegment).open(stage.input);
         tasks = new UpstreamSource(opening.run(), upstream);
@@ -65,7 +65,7 @@ public final class ParallelPull extends Pull {
                 inputSegment::end,
                 element -> !(element instanceof Signal));
         try {
-            run = PipelineRuns.parallel(prepared.policy(), spec, results);
+            run = PipelineRuns.parallel(prepared.plan(), spec, results);
         } catch (Throwable thrown) {
             afterTasks.run();
             throw thrown;
@@ -105,42 +105,19 @@ public final class ParallelPull extends Pull {
     public record EndedTask(Object task, Outcome<Object> outcome) {}
 
     /**
-     * A parallel stage.
+     * Describes a parallel stage.
      *
      * @param key computes the elements' keys for {@link Order#KEY}; null for any other order
      */
-    public record Description(
-            Stage input,
-            Order order,
-            @Nullable TaskFunction<Object, Object, Exception> key,
-            StageFunction function)
-            implements Stage {
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new ParallelPull(opening, this, opening.areFailuresHandled() ? ArrivalMapping.SIGNALS : null);
-        }
-
-        @Override
-        public FanOut policy() {
-            return function.policy();
-        }
-
-        /** Opens the stage such that it returns outcomes instead of results. */
-        Pull openOutcomes(OpeningContext opening) {
-            return new ParallelPull(opening, this, ArrivalMapping.OUTCOMES);
-        }
-
-        @Override
-        public String label() {
-            return order.label + " " + Policy.of(policy()).describe();
-        }
-
-        @Override
-        public List<Stage> inputs() {
-            return List.of(input);
-        }
+    public static Stage of(Stage input, Order order, @Nullable TaskFunction<Object, Object, Exception> key, StageFunction function) {
+        var stage = new Parallelism(input, order, key, function);
+        StageDescription.Opener results =
+                (opening, _) -> new ParallelPull(opening, stage, opening.areFailuresHandled() ? ArrivalMapping.SIGNALS : null);
+        return StageDescription.of(order.label + " " + Policy.planOf(function.policy()).describe(), input, results)
+                .withTasks(function.policy(), (opening, _) -> new ParallelPull(opening, stage, ArrivalMapping.OUTCOMES));
     }
+
+    private record Parallelism(Stage input, Order order, @Nullable TaskFunction<Object, Object, Exception> key, StageFunction function) {}
 
     private static Object key(TaskFunction<Object, Object, Exception> key, Object element) {
         try {

@@ -13,6 +13,7 @@ import dev.braid.pipeline.internal.graph.SheddingQueue;
 import dev.braid.pipeline.internal.graph.SheddingQueue.Shed;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import dev.braid.pipeline.internal.graph.StageTask;
 import dev.braid.pipeline.internal.graph.Wait;
 import java.time.Duration;
@@ -35,35 +36,18 @@ public final class SamplePull extends Pull {
     /** When the current interval ends, in the nanoseconds of the host. */
     private long intervalEnd;
 
-    private SamplePull(OpeningContext opening, Description stage) {
+    private SamplePull(OpeningContext opening, Stage upstream, long periodNanos) {
         this.inputSegment = opening.newSegment();
-        this.input = opening.withSegment(inputSegment).open(stage.input);
+        this.input = opening.withSegment(inputSegment).open(upstream);
         this.segment = opening.segment();
-        this.period = stage.nanos;
+        this.period = periodNanos;
         this.results = opening.run().results();
         this.task = new StageTask(opening, inputSegment, "sample", this::feed, gate::wake);
     }
 
-    public record Description(Stage input, Duration period, long nanos) implements Stage {
-
-        public static Description of(Stage input, Duration period) {
-            return new Description(input, period, ArgumentChecks.nanos(period, "sample", "period"));
-        }
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new SamplePull(opening, this);
-        }
-
-        @Override
-        public String label() {
-            return "sample " + period;
-        }
-
-        @Override
-        public List<Stage> inputs() {
-            return List.of(input);
-        }
+    public static Stage of(Stage input, Duration period) {
+        long nanos = ArgumentChecks.nanos(period, "sample", "period");
+        return StageDescription.of("sample " + period, input, (opening, _) -> new SamplePull(opening, input, nanos));
     }
 
     private boolean feed() throws Exception {

@@ -12,6 +12,7 @@ import dev.braid.pipeline.internal.graph.SheddingQueue;
 import dev.braid.pipeline.internal.graph.SheddingQueue.Shed;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import dev.braid.pipeline.internal.graph.StageTask;
 import dev.braid.pipeline.internal.graph.Wait;
 import java.util.List;
@@ -32,36 +33,20 @@ public final class SheddingBufferPull extends Pull {
     private final UndeliveredResults results;
     private final StageTask task;
 
-    private SheddingBufferPull(OpeningContext opening, Description stage) {
+    private SheddingBufferPull(OpeningContext opening, Stage upstream, int capacity, Shed shed, TaskConsumer<Object, Exception> onDropped) {
         this.inputSegment = opening.newSegment();
-        this.input = opening.withSegment(inputSegment).open(stage.input);
+        this.input = opening.withSegment(inputSegment).open(upstream);
         this.segment = opening.segment();
-        this.queue = new SheddingQueue(stage.capacity, stage.shed, gate);
-        this.onDropped = stage.onDropped;
+        this.queue = new SheddingQueue(capacity, shed, gate);
+        this.onDropped = onDropped;
         this.results = opening.run().results();
         this.task = new StageTask(opening, inputSegment, "buffer", this::feed, gate::wake);
     }
 
-    public record Description(Stage input, int capacity, Shed shed, TaskConsumer<Object, Exception> onDropped) implements Stage {
-
-        public Description {
-            ArgumentChecks.atLeastOne(capacity, "buffer", "a capacity");
-        }
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new SheddingBufferPull(opening, this);
-        }
-
-        @Override
-        public String label() {
-            return "buffer " + capacity + (shed == Shed.OLDEST ? " drop oldest" : " drop newest");
-        }
-
-        @Override
-        public List<Stage> inputs() {
-            return List.of(input);
-        }
+    public static Stage of(Stage input, int capacity, Shed shed, TaskConsumer<Object, Exception> onDropped) {
+        ArgumentChecks.atLeastOne(capacity, "buffer", "a capacity");
+        String label = "buffer " + capacity + (shed == Shed.OLDEST ? " drop oldest" : " drop newest");
+        return StageDescription.of(label, input, (opening, _) -> new SheddingBufferPull(opening, input, capacity, shed, onDropped));
     }
 
     private boolean feed() throws Exception {

@@ -4,6 +4,8 @@ import dev.braid.FanOut;
 import dev.braid.TaskFunction;
 import dev.braid.engine.RemoteFanOut;
 import dev.braid.engine.RemoteFunction;
+import dev.braid.internal.plan.Policy;
+import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.remote.RemoteAccess;
 import dev.braid.internal.remote.RemoteForms;
 import dev.braid.internal.remote.RemoteRun;
@@ -25,15 +27,24 @@ public record StageFunction(FanOut policy, Preparation preparation) {
     /**
      * The function in one run of the pipeline.
      *
-     * @param policy the policy under which this machine runs it
+     * @param plan the options under which this machine runs it
      * @param limit limits how many elements are taken from upstream
      * @param closing called when the stage is closed
      */
-    record Prepared(
-            FanOut policy, TaskFunction<Object, Object, Exception> function, SourceLimit limit, Runnable closing) {}
+    record Prepared(RunPlan plan, TaskFunction<Object, Object, Exception> function, SourceLimit limit, Runnable closing) {}
 
     public static StageFunction local(FanOut policy, TaskFunction<Object, Object, Exception> function) {
-        Prepared prepared = new Prepared(policy, function, SourceLimit.NONE, () -> {});
+        return local(policy, Policy.planOf(policy), function);
+    }
+
+    /** Returns a function whose tasks are not the user's elements, but each combine several of them. */
+    public static StageFunction combining(FanOut policy, TaskFunction<Object, Object, Exception> function) {
+        RunPlan all = Policy.planOf(policy);
+        return local(policy, RunPlan.basedOn(all).with(all.run()).with(all.limits()).with(all.failures()).with(all.attempts()), function);
+    }
+
+    private static StageFunction local(FanOut policy, RunPlan plan, TaskFunction<Object, Object, Exception> function) {
+        Prepared prepared = new Prepared(plan, function, SourceLimit.NONE, () -> {});
         return new StageFunction(policy, () -> prepared);
     }
 
@@ -41,7 +52,7 @@ public record StageFunction(FanOut policy, Preparation preparation) {
         RemoteForms forms = RemoteAccess.FORMS.get().apply(policy);
         return new StageFunction(forms.policy(), () -> {
             RemoteRun run = forms.open(function);
-            return new Prepared(forms.policy().forRemoteRun(), run.<Object>call()::apply, run, run::close);
+            return new Prepared(forms.callerPlan(), run.<Object>call()::apply, run, run::close);
         });
     }
 }

@@ -6,13 +6,12 @@ import dev.braid.internal.host.Host;
 import dev.braid.pipeline.internal.graph.ArgumentChecks;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.OpeningContext;
-import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Segment;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Queue;
 
 /** Passes at most a given number of elements in any period of a given length; the others wait. */
@@ -26,34 +25,18 @@ public final class ThrottlePull extends FusedPull {
     /** The times at which the last {@code maxElements} elements passed, the oldest first; in the host's nanoseconds. */
     private final Queue<Long> passTimes = new ArrayDeque<>();
 
-    private ThrottlePull(OpeningContext opening, Description stage) {
-        super(opening.open(stage.input));
-        this.periodNanos = stage.nanos;
+    private ThrottlePull(OpeningContext opening, Stage input, int maxElements, long periodNanos) {
+        super(opening.open(input));
+        this.periodNanos = periodNanos;
         this.segment = opening.segment();
-        this.maxElements = stage.maxElements;
+        this.maxElements = maxElements;
     }
 
-    public record Description(Stage input, int maxElements, Duration per, long nanos) implements Stage {
-
-        public static Description of(Stage input, int maxElements, Duration per) {
-            ArgumentChecks.atLeastOne(maxElements, "throttle", "a number of elements");
-            return new Description(input, maxElements, per, ArgumentChecks.nanos(per, "throttle", "per"));
-        }
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new ThrottlePull(opening, this);
-        }
-
-        @Override
-        public String label() {
-            return "throttle " + maxElements + " per " + per;
-        }
-
-        @Override
-        public List<Stage> inputs() {
-            return List.of(input);
-        }
+    public static Stage of(Stage input, int maxElements, Duration per) {
+        ArgumentChecks.atLeastOne(maxElements, "throttle", "a number of elements");
+        long nanos = ArgumentChecks.nanos(per, "throttle", "per");
+        String label = "throttle " + maxElements + " per " + per;
+        return StageDescription.of(label, input, (opening, _) -> new ThrottlePull(opening, input, maxElements, nanos));
     }
 
     @Override

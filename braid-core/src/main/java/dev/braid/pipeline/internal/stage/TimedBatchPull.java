@@ -8,8 +8,8 @@ import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.PrefetchingPull;
-import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import java.time.Duration;
 import java.util.List;
 
@@ -20,34 +20,17 @@ public final class TimedBatchPull extends PrefetchingPull {
     private final BatchBuffer batch;
     private final UndeliveredResults results;
 
-    private TimedBatchPull(OpeningContext opening, Description stage) {
-        super(opening, "batch", stage.input);
+    private TimedBatchPull(OpeningContext opening, Stage input, BatchSize size, long maxNanos) {
+        super(opening, "batch", input);
         this.batch = new BatchBuffer(
-                stage.size, new ElementFailures(stage.size.method(), ElementFailures.UNCOUNTED, opening.areFailuresHandled()));
+                size, new ElementFailures(size.method(), ElementFailures.UNCOUNTED, opening.areFailuresHandled()));
         this.results = opening.run().results();
-        this.maxNanos = stage.nanos;
+        this.maxNanos = maxNanos;
     }
 
-    public record Description(Stage input, BatchSize size, Duration time, long nanos) implements Stage {
-
-        public static Description of(Stage input, BatchSize size, Duration time) {
-            return new Description(input, size, time, ArgumentChecks.nanos(time, size.method(), "time"));
-        }
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new TimedBatchPull(opening, this);
-        }
-
-        @Override
-        public String label() {
-            return size.label() + " or " + time;
-        }
-
-        @Override
-        public List<Stage> inputs() {
-            return List.of(input);
-        }
+    public static Stage of(Stage input, BatchSize size, Duration time) {
+        long nanos = ArgumentChecks.nanos(time, size.method(), "time");
+        return StageDescription.of(size.label() + " or " + time, input, (opening, _) -> new TimedBatchPull(opening, input, size, nanos));
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import dev.braid.pipeline.internal.graph.UserFunctions;
 import java.util.List;
 
@@ -24,30 +25,18 @@ public final class ZipPull extends Pull {
     private boolean rightEnded;
     private final Of2<Object, Object, Object, Exception> function;
 
-    private ZipPull(OpeningContext opening, Description stage) {
-        this.left = opening.open(stage.inputs.get(0));
-        this.right = opening.open(stage.inputs.get(1));
+    private ZipPull(OpeningContext opening, Stage first, Stage second, Of2<Object, Object, Object, Exception> function) {
+        this.left = opening.open(first);
+        this.right = opening.open(second);
         this.failures = new ElementFailures("zip", left, opening.areFailuresHandled());
         this.results = opening.run().results();
-        this.function = stage.function;
+        this.function = function;
     }
 
-    public record Description(List<Stage> inputs, Of2<Object, Object, Object, Exception> function) implements Stage {
-
-        @SuppressWarnings("unchecked")
-        public static Description of(Stage left, Stage right, Of2<?, ?, ?, ?> function) {
-            return new Description(List.of(left, right), (Of2<Object, Object, Object, Exception>) function);
-        }
-
-        @Override
-        public Pull open(OpeningContext opening) {
-            return new ZipPull(opening, this);
-        }
-
-        @Override
-        public String label() {
-            return "zip";
-        }
+    @SuppressWarnings("unchecked")
+    public static Stage of(Stage left, Stage right, Of2<?, ?, ?, ?> function) {
+        var untyped = (Of2<Object, Object, Object, Exception>) function;
+        return StageDescription.of("zip", List.of(left, right), (opening, _) -> new ZipPull(opening, left, right, untyped));
     }
 
     @Override

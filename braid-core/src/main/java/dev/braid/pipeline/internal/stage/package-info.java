@@ -1,6 +1,6 @@
 /**
- * The stages between a pipeline's sources and its sink: one {@link dev.braid.pipeline.internal.graph.Pull} each, which also creates its
- * description, a nested record or a {@link dev.braid.pipeline.internal.graph.FusedStage}.
+ * The stages between a pipeline's sources and its sink: one {@link dev.braid.pipeline.internal.graph.Pull} each, whose method {@code of}
+ * describes the stage. The simple ones share a class, and are described by {@link dev.braid.pipeline.internal.stage.Steps}.
  */
 @NullMarked
 package dev.braid.pipeline.internal.stage;

@@ -10,8 +10,9 @@ import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.fanin.ListFanIn;
-import dev.braid.internal.run.Execution;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.plan.Policy;
+import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.LocalRun;
 import dev.braid.verification.support.ManualClockHost;
 import dev.braid.verification.support.Rendezvous;
 import dev.braid.verification.support.StacklessException;
@@ -98,7 +99,7 @@ public final class AttemptStress {
         private final ManualClockHost host = new ManualClockHost();
 
         TimeoutState(FanOut policy, int tasks) {
-            start(host, policy, tasks, this::attempt, new ListFanIn<>(OptionalLong.empty()));
+            start(host, policy, tasks, this::attempt, ListFanIn.of(OptionalLong.empty()));
         }
 
         /** Ends the first attempt: returns or throws. */
@@ -147,12 +148,12 @@ public final class AttemptStress {
         private boolean secondRan;
         private boolean secondWasStopped;
         private final ManualClockHost host = new ManualClockHost();
-        private final Execution<Integer, Integer, List<Integer>> run = start(
+        private final LocalRun<List<Integer>> run = start(
                 host,
                 FanOut.limit(1).withRetry(Retry.times(1)).withTaskTimeout(TIMEOUT),
                 1,
                 this::attempt,
-                new ListFanIn<>(OptionalLong.empty()));
+                ListFanIn.of(OptionalLong.empty()));
 
         private Integer attempt(Integer task) throws StacklessException {
             if (!begun) {
@@ -212,7 +213,7 @@ public final class AttemptStress {
         @Actor
         public void thread() {
             runThread();
-            run.joinUninterruptibly();
+            run.join();
             runningAtTheEnd = running.get();
         }
 
@@ -280,8 +281,8 @@ public final class AttemptStress {
         private final HedgeSource source = new HedgeSource(0, 0);
         private final HedgeFanIn fanIn = new HedgeFanIn(source, true);
         final ManualClockHost host = new ManualClockHost();
-        final Execution<Integer, @Nullable Object, @Nullable Object> run = new Execution<>(
-                Policy.of(FanOut.unlimited()),
+        final LocalRun<@Nullable Object> run = LocalRun.<Integer, @Nullable Object, @Nullable Object>of(
+                Policy.planOf(FanOut.unlimited()),
                 "hedge",
                 new ContextNode(host),
                 source,
@@ -289,7 +290,7 @@ public final class AttemptStress {
                 fanIn);
 
         HedgeState() {
-            run.start();
+            run.whenTasksEnd(() -> {}).start(); // nothing concludes the run
         }
 
         abstract Integer attempt(int number) throws StacklessException;
@@ -298,7 +299,7 @@ public final class AttemptStress {
         final boolean releaseSecond() {
             boolean released = source.releaseSecond();
             if (released) {
-                run.crew().ensureWorkers();
+                run.ensureWorkers();
             }
             return released;
         }
@@ -321,18 +322,18 @@ public final class AttemptStress {
         /** Whether the first attempt has started; written by that attempt. */
         volatile boolean begun;
 
-        static <A extends @Nullable Object> Execution<Integer, Integer, A> start(
+        static <A extends @Nullable Object> LocalRun<A> start(
                 ManualClockHost host, FanOut policy, int tasks, TaskFunction<Integer, Integer, ?> function, FanIn<Integer, A> fanIn) {
-            Policy settings = Policy.of(policy);
+            RunPlan settings = Policy.planOf(policy);
             var parent = new ContextNode(host);
-            var run = new Execution<Integer, Integer, A>(
+            var run = LocalRun.<Integer, Integer, A>of(
                     settings,
                     "map",
                     parent,
                     ThreadlessRun.list(tasks),
                     AttemptLayers.<Integer, Integer>wrap(function, settings.attempts(), parent),
                     fanIn);
-            run.start();
+            run.whenTasksEnd(() -> {}).start(); // nothing concludes the run
             return run;
         }
 

@@ -51,7 +51,7 @@ public final class CancelStress {
                     }
                     return task;
                 },
-                new ListFanIn<>(OptionalLong.empty()));
+                ListFanIn.of(OptionalLong.empty()));
 
         @Actor
         public void thread() {
@@ -63,7 +63,7 @@ public final class CancelStress {
             for (int i = turn++ & 127; i > 0; i--) {
                 Thread.onSpinWait();
             }
-            run.execution.context().cancel(new CancellationException());
+            run.actual.context().cancel(new CancellationException());
             cancelled = true;
         }
 

@@ -3,7 +3,6 @@ package dev.braid.internal.crew;
 import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
 import static org.openjdk.jcstress.annotations.Expect.FORBIDDEN;
 
-import java.util.Objects;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Arbiter;
 import org.openjdk.jcstress.annotations.JCStressTest;
@@ -211,16 +210,16 @@ public final class BatchStress {
         }
 
         void reserve(int count) {
-            crew().reserve(count - 1);
+            crew().claimer().reserve(count - 1);
         }
 
         /** Returns how many tasks are reserved though all have begun. The crew would start threads for them for ever. */
         int stillReserved() {
-            return crew().reserved();
+            return crew().claimer().reserved();
         }
 
         private Crew crew() {
-            return Objects.requireNonNull(worker.crew);
+            return worker.claimer().crew;
         }
 
         void stealAndRun() {

@@ -222,7 +222,7 @@ public final class ClaimStress {
                 worker.begin();
                 claim = CrewFixture.claim(source, worker, 1);
                 if (claim == Claim.TASK) {
-                    if (source.task(worker).equals((int) worker.index())) {
+                    if (worker.task().equals((int) worker.index())) {
                         r.r1++;
                     } else {
                         r.r2++;

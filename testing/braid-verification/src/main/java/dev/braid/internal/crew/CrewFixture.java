@@ -19,24 +19,24 @@ final class CrewFixture {
 
     /** Returns an idle worker of the crew of {@code colleague}. */
     static Worker colleagueOf(Worker colleague) {
-        Crew crew = colleague.crew;
-        return workerOf(crew == null ? crew() : crew);
+        Crew crew = colleague.claimer == null ? crew() : colleague.claimer.crew;
+        return workerOf(crew);
     }
 
     private static Worker workerOf(Crew crew) {
         Worker worker = new Worker() {};
-        worker.crew = crew;
+        worker.claimer = crew.claimer();
         return worker;
     }
 
     private static Crew crew() {
         var work = new NoWork();
-        return new Crew(work, work, SETTINGS);
+        return new Crew(work, work, SETTINGS, new Roster());
     }
 
     /** Makes {@code thread} the worker's thread. */
     static void attach(Worker worker, Thread thread) {
-        worker.attach(thread, thread.getContextClassLoader());
+        worker.attach(thread);
     }
 
     /** Claims up to {@code most} tasks from a source that does not throw. */

@@ -201,7 +201,7 @@ public final class ForkStress {
             Claim claim = CrewFixture.claim(source, worker, 1);
             if (claim == Claim.TASK) {
                 indices.incrementAndGet((int) worker.index());
-                Integer fork = (Integer) source.task(worker);
+                Integer fork = (Integer) worker.task();
                 ends.incrementAndGet(fork);
                 worker.end();
                 source.onEnded(fork);

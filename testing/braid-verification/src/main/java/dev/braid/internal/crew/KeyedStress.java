@@ -77,7 +77,7 @@ public final class KeyedStress {
             }
             worker.begin();
             CrewFixture.claim(source, worker, 1);
-            first = source.task(worker);
+            first = worker.task();
             worker.end();
         }
 
@@ -115,7 +115,7 @@ public final class KeyedStress {
             super(new ListSource(List.of(0, 2)), 2);
             worker.begin();
             CrewFixture.claim(source, worker, 1);
-            source.task(worker); // runs until the end
+            worker.task(); // runs until the end
             worker.end();
         }
 
@@ -173,7 +173,7 @@ public final class KeyedStress {
                 worker.end();
                 return claim;
             }
-            Object held = source.task(worker);
+            Object held = worker.task();
             int key = number(held) % 2;
             if (running.incrementAndGet(key) > 1) {
                 keyCollisions.incrementAndGet();

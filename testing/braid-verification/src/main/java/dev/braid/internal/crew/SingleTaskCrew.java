@@ -22,7 +22,8 @@ final class SingleTaskCrew extends NoWork {
                     false,
                     true,
                     1_000_000_000,
-                    Long.MAX_VALUE));
+                    Long.MAX_VALUE),
+            new Roster());
 
     private final AtomicInteger collisions = new AtomicInteger();
 
@@ -48,7 +49,7 @@ final class SingleTaskCrew extends NoWork {
 
     int workers() {
         int workers = 0;
-        for (Worker worker = crew.newestWorker(); worker != null; worker = Crew.next(worker)) {
+        for (Worker worker = crew.roster().newest(); worker != null; worker = worker.next()) {
             workers++;
         }
         return workers;
@@ -71,13 +72,13 @@ final class SingleTaskCrew extends NoWork {
     }
 
     @Override
-    public void bind(Worker worker) {
-        ExclusiveWorker exclusive = (ExclusiveWorker) worker;
+    public void bind(WorkerLoop loop) {
+        ExclusiveWorker exclusive = (ExclusiveWorker) loop.worker();
         if (exclusive.inUse.getAndSet(true)) {
             collisions.incrementAndGet();
             return; // two threads in one worker might never end
         }
-        worker.run();
+        loop.run();
         exclusive.inUse.set(false);
     }
 

@@ -7,7 +7,7 @@ import dev.braid.FanOut;
 import dev.braid.internal.crew.Claim;
 import dev.braid.internal.crew.ListSource;
 import dev.braid.internal.crew.Worker;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.plan.Policy;
 import dev.braid.verification.support.RecordingControl;
 import dev.braid.verification.support.StacklessException;
 import java.util.ArrayList;
@@ -123,13 +123,14 @@ public final class FanInStress {
         static final List<Integer> ORDERED = IntStream.range(0, 18).boxed().toList();
 
         final Window window;
-        final CollectorFanIn<Integer, ?, List<Integer>> results;
+        final CollectorFanIn<Integer, Integer, ?, List<Integer>> results;
 
         CollectorState(FanOut policy) {
-            window = Policy.of(policy.withWindow(ORDERED.size())).newWindow();
-            results = new CollectorFanIn<>(window, Collectors.toCollection(ArrayList::new));
+            window = Policy.planOf(policy.withWindow(ORDERED.size())).newWindow();
+            results = new CollectorFanIn<>(window, ResultMapper.values(), Collectors.toCollection(ArrayList::new));
             var run = new RecordingControl();
-            results.begin(run, run, OptionalLong.empty());
+            results.attach(run);
+            results.attachCrew(run);
         }
 
         void deliverEverySecond(int first) {
@@ -150,10 +151,11 @@ public final class FanInStress {
     @State
     public static class QuorumIsReachedOnce {
         private final RecordingControl control = new RecordingControl();
-        private final QuorumFanIn<Integer> quorum = new QuorumFanIn<>("quorum", 1);
+        private final QuorumFanIn<Integer, Integer> quorum = new QuorumFanIn<>("quorum", 1, ResultMapper.values());
 
         public QuorumIsReachedOnce() {
-            quorum.begin(control, control, OptionalLong.of(2));
+            quorum.attach(control);
+            quorum.onTaskCountKnown(2);
         }
 
         @Actor
@@ -181,10 +183,10 @@ public final class FanInStress {
     @State
     public static class QuorumFailsOnce {
         private final RecordingControl control = new RecordingControl();
-        private final QuorumFanIn<Integer> quorum = new QuorumFanIn<>("quorum", 2);
+        private final QuorumFanIn<Integer, Integer> quorum = new QuorumFanIn<>("quorum", 2, ResultMapper.values());
 
         public QuorumFailsOnce() {
-            quorum.begin(control, control, OptionalLong.empty());
+            quorum.attach(control);
             quorum.onFailed("", 0, new StacklessException("0"));
             quorum.onFailed("", 1, new StacklessException("1"));
         }
@@ -258,7 +260,7 @@ public final class FanInStress {
         private final ListSource tasks = new ListSource(List.of(0, 1, 2));
 
         WindowState(int size) {
-            window = Policy.of(FanOut.limit(2).withWindow(size)).newWindow();
+            window = Policy.planOf(FanOut.limit(2).withWindow(size)).newWindow();
             tasks.boundBy(window);
         }
 

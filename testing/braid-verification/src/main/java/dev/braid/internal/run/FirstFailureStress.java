@@ -43,7 +43,7 @@ public final class FirstFailureStress {
                     meeting.meet();
                     throw failures.get(task);
                 },
-                new ListFanIn<>(OptionalLong.empty()));
+                ListFanIn.of(OptionalLong.empty()));
 
         @Actor
         public void thread() {
@@ -62,7 +62,7 @@ public final class FirstFailureStress {
             List<Throwable> suppressed = thrown == null ? List.of() : Arrays.asList(thrown.getSuppressed());
             r.r1 = failures.contains(thrown) ? 1 : 0;
             r.r2 = r.r1 + (int) failures.stream().filter(suppressed::contains).count();
-            r.r3 = (int) run.execution.counts().failed();
+            r.r3 = (int) run.actual.progress().counts().failed();
         }
     }
 
@@ -90,7 +90,7 @@ public final class FirstFailureStress {
                     awaitInterrupt();
                     return task;
                 },
-                new ListFanIn<>(OptionalLong.empty()));
+                ListFanIn.of(OptionalLong.empty()));
 
         private void awaitInterrupt() throws InterruptedException {
             for (int spins = 0; spins < SPINS; spins++) {
@@ -104,7 +104,7 @@ public final class FirstFailureStress {
         }
 
         private @Nullable Throwable cause() {
-            return run.execution.context().ownCause();
+            return run.actual.context().ownCause();
         }
 
         @Actor
@@ -137,17 +137,17 @@ public final class FirstFailureStress {
         private final Throwable failure = new StacklessException("failure");
         private final Throwable reason = new StacklessException("reason");
         private final ThreadlessRun<List<Integer>> run =
-                new ThreadlessRun<>(FanOut.limit(2), ThreadlessRun.list(2), task -> task, new ListFanIn<>(OptionalLong.empty()));
+                new ThreadlessRun<>(FanOut.limit(2), ThreadlessRun.list(2), task -> task, ListFanIn.of(OptionalLong.empty()));
         private boolean cancelled;
 
         @Actor
         public void failing() {
-            run.execution.termination().fail(failure);
+            run.actual.termination().fail(failure);
         }
 
         @Actor
         public void canceller() {
-            cancelled = run.execution.context().cancel(reason);
+            cancelled = run.actual.context().cancel(reason);
         }
 
         @Arbiter

@@ -4,14 +4,13 @@ import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
 import static org.openjdk.jcstress.annotations.Expect.FORBIDDEN;
 
 import dev.braid.FanOut;
+import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.fanin.ListFanIn;
-import dev.braid.verification.support.CloseCounter;
 import dev.braid.verification.support.Rendezvous;
 import dev.braid.verification.support.ThreadlessRun;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Arbiter;
 import org.openjdk.jcstress.annotations.JCStressTest;
@@ -44,7 +43,7 @@ public final class JoinStress {
                     written[task] = 1;
                     return task;
                 },
-                new ListFanIn<>(OptionalLong.empty()));
+                ListFanIn.of(OptionalLong.empty()));
 
         @Actor
         public void caller(III_Result r) {
@@ -93,7 +92,7 @@ public final class JoinStress {
                     states[task] = ENDED;
                     return task;
                 },
-                new ListFanIn<>(OptionalLong.empty()));
+                ListFanIn.of(OptionalLong.empty()));
         private int[] atJoin = {};
 
         @Actor
@@ -105,8 +104,8 @@ public final class JoinStress {
         @Actor
         public void caller(II_Result r) {
             meeting.meet();
-            run.execution.context().cancel(new CancellationException());
-            run.execution.joinUninterruptibly();
+            run.actual.context().cancel(new CancellationException());
+            run.actual.join();
             atJoin = states.clone();
             for (int state : atJoin) {
                 r.r1 += state == RUNNING ? 1 : 0;
@@ -129,8 +128,8 @@ public final class JoinStress {
     @State
     public static class OneLeavesLast {
         private final Rendezvous meeting = new Rendezvous();
-        private final CloseCounter fanIn = new CloseCounter();
-        private final ThreadlessRun<@Nullable Object> run = new ThreadlessRun<>(
+        private final FanIn<Integer, List<Integer>> fanIn = ListFanIn.of(OptionalLong.empty());
+        private final ThreadlessRun<List<Integer>> run = new ThreadlessRun<>(
                 FanOut.limit(2),
                 ThreadlessRun.list(2),
                 task -> {
@@ -152,7 +151,7 @@ public final class JoinStress {
         @Arbiter
         public void arbiter(I_Result r) {
             run.host.runAllThreads();
-            r.r1 = fanIn.closed.get();
+            r.r1 = run.closes.get();
         }
     }
 
@@ -163,8 +162,8 @@ public final class JoinStress {
     @State
     public static class NoTaskIsLeftWithoutThread {
         private final int[] times = new int[TASKS];
-        private final CloseCounter fanIn = new CloseCounter();
-        private final ThreadlessRun<@Nullable Object> run = new ThreadlessRun<>(
+        private final FanIn<Integer, List<Integer>> fanIn = ListFanIn.of(OptionalLong.empty());
+        private final ThreadlessRun<List<Integer>> run = new ThreadlessRun<>(
                 FanOut.limit(2).threadPerTask(),
                 ThreadlessRun.slowIterator(TASKS),
                 task -> {
@@ -190,7 +189,7 @@ public final class JoinStress {
                 r.r1 += each == 0 ? 0 : 1;
                 r.r2 += Math.max(0, each - 1);
             }
-            r.r3 = fanIn.closed.get();
+            r.r3 = run.closes.get();
         }
     }
 }

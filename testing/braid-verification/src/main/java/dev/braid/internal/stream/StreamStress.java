@@ -4,9 +4,9 @@ import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
 import static org.openjdk.jcstress.annotations.Expect.FORBIDDEN;
 
 import dev.braid.FanOut;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.fanin.ResultMapper;
+import dev.braid.internal.plan.Policy;
 import dev.braid.verification.support.RecordingControl;
-import java.util.OptionalLong;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.JCStressTest;
 import org.openjdk.jcstress.annotations.Outcome;
@@ -25,11 +25,12 @@ public final class StreamStress {
     @State
     public static class StreamEndsLast {
         private final StreamFanIn<Integer> results =
-                new StreamFanIn<>(Policy.of(FanOut.unlimited()).newWindow());
+                new StreamFanIn<>(Policy.planOf(FanOut.unlimited()).newWindow(), ResultMapper.values());
 
         public StreamEndsLast() {
             var run = new RecordingControl();
-            results.begin(run, run, OptionalLong.empty());
+            results.attach(run);
+            results.attachCrew(run);
         }
 
         @Actor

@@ -7,10 +7,11 @@ import dev.braid.internal.crew.IteratorSource;
 import dev.braid.internal.crew.ListSource;
 import dev.braid.internal.crew.Source;
 import dev.braid.internal.fanin.FanIn;
-import dev.braid.internal.run.Execution;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.plan.Policy;
+import dev.braid.internal.run.LocalRun;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +21,14 @@ public final class ThreadlessRun<A extends @Nullable Object> {
     private static final Object[] TASKS = IntStream.range(0, 64).boxed().toArray();
 
     public final ThreadlessHost host = new ThreadlessHost();
-    public final Execution<Integer, Integer, A> execution;
+    public final LocalRun<A> actual;
+
+    /** How often the run has reported that its tasks have ended. */
+    public final AtomicInteger closes = new AtomicInteger();
 
     public ThreadlessRun(FanOut policy, Source source, TaskFunction<Integer, Integer, ?> function, FanIn<Integer, A> fanIn) {
-        this.execution = new Execution<>(
-                Policy.of(policy), "map", new ContextNode(host), source, function, fanIn);
-        execution.start();
+        this.actual = LocalRun.<Integer, Integer, A>of(Policy.planOf(policy), "map", new ContextNode(host), source, function, fanIn);
+        actual.whenTasksEnd(closes::incrementAndGet).start();
     }
 
     public static Source list(int tasks) {
@@ -54,12 +57,12 @@ public final class ThreadlessRun<A extends @Nullable Object> {
     /** Runs one thread of the run, if one is started soon, then waits for the end of all. */
     public void runThreadAndJoin() {
         host.runThread();
-        execution.joinUninterruptibly();
+        actual.join();
     }
 
     public A answer() {
         try {
-            return execution.answer(null);
+            return actual.answer();
         } catch (InterruptedException e) {
             throw new AssertionError("nobody interrupts the caller", e);
         }
@@ -68,7 +71,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
     /** Returns the exception that the run throws in the end; null if it has an answer. */
     public @Nullable Throwable thrown() {
         try {
-            execution.answer(null);
+            actual.answer();
             return null;
         } catch (Throwable thrown) {
             return thrown;

@@ -112,7 +112,7 @@ class SourceLincheckTest {
                 worker.begin();
                 switch (CrewFixture.claim(source, worker, 1)) {
                     case TASK -> {
-                        return worker.index() + ": " + source.task(worker);
+                        return worker.index() + ": " + worker.task();
                     }
                     case NONE -> {
                         return "none";
@@ -163,7 +163,7 @@ class SourceLincheckTest {
             Worker worker = CrewFixture.worker();
             worker.begin();
             Claim claim = CrewFixture.claim(source, worker, 1);
-            return claim == Claim.TASK ? source.task(worker).toString() : claim.toString();
+            return claim == Claim.TASK ? worker.task().toString() : claim.toString();
         }
 
         @Operation
@@ -280,7 +280,7 @@ class SourceLincheckTest {
                 worker.begin();
                 switch (CrewFixture.claim(source, worker, 1)) {
                     case TASK -> {
-                        return run((KeyedSource.KeyedTask) source.task(worker));
+                        return run((KeyedSource.KeyedTask) worker.task());
                     }
                     case NONE -> {
                         return "none";
@@ -294,7 +294,7 @@ class SourceLincheckTest {
             boolean once = runs.incrementAndGet((Integer) held.task()) == 1;
             boolean alone = running.incrementAndGet(keyOf(held.task())) == 1;
             running.decrementAndGet(keyOf(held.task()));
-            source.onEnded(held);
+            TaskEndListener.of(source).onEnded(held);
             return once && alone ? "ran" : "ran twice, or at the same time as another task with its key";
         }
 

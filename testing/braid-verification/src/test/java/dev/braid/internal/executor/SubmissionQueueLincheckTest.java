@@ -21,7 +21,7 @@ class SubmissionQueueLincheckTest {
         Linearizability.check(Concurrent.class, Sequential.class);
     }
 
-    private static final class NumberedTask extends SubmissionQueue.Node {
+    private static final class NumberedTask extends SubmissionQueue.Submission {
         final int number;
 
         NumberedTask(int number) {

@@ -5,7 +5,7 @@ import dev.braid.internal.context.Failures;
 import dev.braid.internal.crew.Claim;
 import dev.braid.internal.crew.ListSource;
 import dev.braid.internal.crew.Worker;
-import dev.braid.internal.run.Policy;
+import dev.braid.internal.plan.Policy;
 import dev.braid.verification.Linearizability;
 import dev.braid.verification.support.StacklessException;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ class FanInLincheckTest {
     }
 
     public static class WindowClaims {
-        private final Window window = Policy.of(FanOut.limit(2).withWindow(WINDOW)).newWindow();
+        private final Window window = Policy.planOf(FanOut.limit(2).withWindow(WINDOW)).newWindow();
         private final ListSource tasks = new ListSource(Arrays.asList(new Object[1_000]));
 
         public WindowClaims() {

@@ -1,0 +1,100 @@
+package dev.braid.internal.context;
+
+import dev.braid.DeadlineExceededException;
+import java.io.InterruptedIOException;
+import java.net.SocketTimeoutException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.FileLockInterruptionException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells exceptions that only report a cancellation from real failures. A cancelled task nearly always throws the former, and P2 keeps them
+ * out of the caller's exception.
+ */
+public final class CancellationReports {
+
+    /** The whole messages with which libraries report an interrupt or a cancelled request in an exception of a general type. */
+    private static final Pattern KNOWN_MESSAGE = Pattern.compile(
+            String.join(
+                    "|",
+                    "Closed by interrupt", // the JDK's sockets
+                    "(?:sleep |operation |request |thread )?(?:interrupted|cancell?ed)\\.?", // HTTP clients, among others
+                    "(?:ERROR: )?canceling statement due to user request(?:\\n  \\w.*)*", // PostgreSQL; the driver adds lines of details
+                    "Statement cancelled due to client request", // MySQL's driver
+                    "(?:\\(conn=\\d+\\) )?Query execution was interrupted", // MySQL and MariaDB
+                    "(?s:Statement was canceled or the session timed out.* \\[57014-\\d+])", // H2, which adds the statement
+                    "ORA-01013: user requested cancel of current operation\\s*",
+                    "The query was canceled\\."), // SQL Server
+            Pattern.CASE_INSENSITIVE);
+
+    /** A chain of causes may be circular. */
+    private static final int MAX_CAUSES = 100;
+
+    private CancellationReports() {}
+
+    /** Returns whether {@code thrown} is an interrupt and nothing else: what nearly every cancelled task throws. */
+    public static boolean isPlainInterrupt(Throwable thrown) {
+        return thrown.getClass() == InterruptedException.class && thrown.getCause() == null && thrown.getSuppressed().length == 0;
+    }
+
+    /**
+     * Returns the real failures in what a cancelled task has thrown. That is the exception itself, unless it only reports the cancellation.
+     * In that case each exception that is suppressed in it, or in one of its causes, is judged in the same way.
+     *
+     * @param reason why the task was cancelled. It is reported anyway, so the search does not enter it
+     */
+    public static List<Throwable> failuresIn(Throwable thrown, @Nullable Throwable reason) {
+        if (Failures.holdsError(thrown, reason)) {
+            return List.of(thrown);
+        }
+        List<Throwable> failures = new ArrayList<>();
+        Set<Throwable> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+        Deque<Throwable> pending = new ArrayDeque<>(List.of(thrown));
+        while (!pending.isEmpty() && visited.size() <= Failures.MAX_VISITED) {
+            Throwable next = pending.remove();
+            if (next == reason || !visited.add(next)) {
+                continue;
+            }
+            List<Throwable> chain = withCauses(next, reason);
+            boolean causedByReason = reason != null && SafeText.cause(chain.getLast()) == reason;
+            if (!causedByReason && chain.stream().noneMatch(CancellationReports::isReport)) {
+                failures.add(next);
+            } else {
+                chain.stream()
+                        .flatMap(link -> Arrays.stream(link.getSuppressed()))
+                        .filter(Exception.class::isInstance) // Braid's own notes are plain Throwables
+                        .forEach(pending::add);
+            }
+        }
+        return failures;
+    }
+
+    /** Returns {@code thrown} and its causes, up to but excluding {@code reason}. */
+    private static List<Throwable> withCauses(Throwable thrown, @Nullable Throwable reason) {
+        List<Throwable> chain = new ArrayList<>();
+        for (Throwable link = thrown; link != null && link != reason && chain.size() < MAX_CAUSES; link = SafeText.cause(link)) {
+            chain.add(link);
+        }
+        return chain;
+    }
+
+    private static boolean isReport(Throwable thrown) {
+        return switch (thrown) {
+            case SocketTimeoutException _ -> false; // an InterruptedIOException only by heritage
+            case InterruptedException _, InterruptedIOException _, ClosedByInterruptException _, FileLockInterruptionException _ -> true;
+            case CancellationException _, DeadlineExceededException _ -> true;
+            default -> KNOWN_MESSAGE.matcher(Objects.requireNonNullElse(SafeText.message(thrown), "")).matches();
+        };
+    }
+}

@@ -1,0 +1,82 @@
+package dev.braid.internal.crew;
+
+import dev.braid.internal.host.Host;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+
+/**
+ * Decides how many tasks a thread of a crew claims at once, and lets threads steal from each other's batches.
+ *
+ * <p>Tasks that are claimed in a batch and have not started are <em>reserved</em>. Other threads may steal them, so that no task waits
+ * behind one that blocks. The two subclasses differ in whether reserved tasks count toward the concurrency limit.
+ */
+abstract sealed class Claimer permits StrictClaimer, OptimisticClaimer {
+
+    private static final VarHandle RESERVED;
+
+    static {
+        try {
+            RESERVED = MethodHandles.lookup().findVarHandle(Claimer.class, "reserved", int.class);
+        } catch (ReflectiveOperationException e) {
+            throw new ExceptionInInitializerError(e);
+        }
+    }
+
+    final Crew crew;
+
+    /** A lower bound for the number of reserved tasks, 0 if there are none. Changed atomically by threads that claim or steal. */
+    private volatile int reserved;
+
+    Claimer(Crew crew) {
+        this.crew = crew;
+    }
+
+    /**
+     * Assigns tasks to a worker that has {@linkplain Worker#begin() begun}.
+     *
+     * @param wanted how many tasks the thread expects to complete soon
+     */
+    abstract Claim claim(Worker worker, int wanted);
+
+    /** The calling thread has pulled a task from an iterator and does not start it at once. */
+    void onTasksHeld() {}
+
+    /** The crew has closed. */
+    void stop() {}
+
+    final Host host() {
+        return crew.host();
+    }
+
+    final int reserved() {
+        return reserved;
+    }
+
+    final void reserve(int tasks) {
+        if (tasks > 0) {
+            RESERVED.getAndAdd(this, tasks);
+        }
+    }
+
+    final void release(int tasks) {
+        if (tasks > 0) {
+            RESERVED.getAndAdd(this, -tasks);
+        }
+    }
+
+    /**
+     * Steals reserved tasks from another worker, if there are any. A worker that has reserved tasks and published none yet is about to
+     * claim them. This method waits for it, because a task claimed in the meantime could exceed the limit.
+     */
+    final boolean steal(Worker thief) {
+        for (int spins = 0; reserved > 0; spins++) {
+            for (Worker victim = crew.roster().newest(); victim != null; victim = victim.next()) {
+                if (thief.stealFrom(victim)) {
+                    return true;
+                }
+            }
+            Spin.once(spins);
+        }
+        return false;
+    }
+}

@@ -1,0 +1,13 @@
+package dev.braid.internal.crew;
+
+import org.jspecify.annotations.Nullable;
+
+/** Tasks that a worker looks up by index, so that a claim or a steal can hand over many at once. */
+interface IndexedTasks {
+
+    /** Returns the task with this index; null if it is not here or was forgotten. */
+    @Nullable Object get(long index);
+
+    /** Drops the reference to a task that has ended, because the task may be large. */
+    void forget(long index);
+}

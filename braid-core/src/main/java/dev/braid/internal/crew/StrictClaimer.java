@@ -1,0 +1,42 @@
+package dev.braid.internal.crew;
+
+/**
+ * Claims tasks that may block. Reserved tasks count toward the concurrency limit, so there could be a thread for each of them. If the
+ * limit leaves no room for a claim, the thread steals reserved tasks first. Tasks that wait for one another therefore finish whenever they
+ * would if each had been claimed by itself, in order.
+ */
+final class StrictClaimer extends Claimer {
+
+    StrictClaimer(Crew crew) {
+        super(crew);
+    }
+
+    @Override
+    Claim claim(Worker worker, int wanted) {
+        int granted = reserveBatch(wanted);
+        Claim claim = granted == 0 ? Claim.NOT_NOW : crew.work().claim(worker, granted);
+        if (claim != Claim.TASK) {
+            release(granted - 1);
+            if (steal(worker)) {
+                return Claim.TASK;
+            }
+            claim = granted == 0 ? crew.work().claim(worker, 1) : claim; // other threads have taken all the reserved tasks
+        }
+        if (claim == Claim.TASK) {
+            release(granted - worker.claimed());
+        }
+        return claim;
+    }
+
+    /** Returns how many tasks the thread may claim, and reserves all but one of them. Returns 0 if reserved tasks must come first. */
+    private int reserveBatch(int wanted) {
+        int room = crew.freeSlots() - reserved();
+        int granted = Math.clamp(room + 1, 1, wanted); // may take all the room: the next thread steals half of it
+        reserve(granted - 1);
+        if (crew.freeSlots() >= reserved()) {
+            return granted;
+        }
+        release(granted - 1);
+        return reserved() > 0 ? 0 : 1;
+    }
+}

@@ -1,0 +1,199 @@
+package dev.braid.internal.crew;
+
+import dev.braid.internal.host.ContextClassLoader;
+import dev.braid.internal.host.Host;
+import dev.braid.internal.host.TimeSlice;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one thread of a crew does: it claims tasks and performs them until none is left. Used by one thread at a time.
+ *
+ * <p><b>Pace.</b> The thread's {@link TimeSlice} decides how many tasks it claims at once, and when it yields its carrier.
+ *
+ * <p><b>Names.</b> The thread is named after its task as long as its tasks may be long. Renaming it for each short task would cost several
+ * times as much as the task, so during short tasks it has the name of the run, never that of another task.
+ *
+ * <p><b>Migration.</b> A long CPU-bound task keeps its carrier from other virtual threads. After such a task the loop continues on a
+ * platform thread, if one is available, while the virtual thread waits without a carrier.
+ */
+public final class WorkerLoop implements Runnable {
+
+    /** After this many claims, checking whether all tasks have started costs more in total than one failed claim. */
+    private static final int MAX_CLAIMS_TO_CHECK_END = 10;
+
+    /** A longer task delays other virtual threads more than a thread does that yields between its tasks. */
+    private static final long LONG_TASK_NANOS = 1_000_000;
+
+    private final Crew crew;
+    private final Work work;
+    private final Worker worker;
+    private final String runName;
+
+    /** Null until the second claim, because most threads that block do so in their first task. */
+    private @Nullable TimeSlice slice;
+
+    /** The last reading of the host's clock. It serves as the start time of each task until the next reading. */
+    private long now;
+
+    private int claims;
+    private boolean mayMigrate;
+    private boolean migrationDue;
+
+    WorkerLoop(Crew crew, Worker worker) {
+        this.crew = crew;
+        this.work = crew.work();
+        this.worker = worker;
+        this.runName = work.name();
+    }
+
+    public Worker worker() {
+        return worker;
+    }
+
+    /** Runs the loop, on a thread of the host's choice if tasks are CPU-bound, and returns when it has finished. */
+    void start() {
+        if (crew.settings().computing()) {
+            crew.host().compute(runName, this::runOnCurrentThread);
+        } else {
+            runOnCurrentThread();
+        }
+    }
+
+    private void runOnCurrentThread() {
+        Thread thread = Thread.currentThread();
+        worker.attach(thread);
+        ContextClassLoader.set(thread, crew.classLoader());
+        slice = null;
+        claims = 0;
+        mayMigrate = crew.settings().computing() && thread.isVirtual();
+        migrationDue = false;
+        work.bind(this);
+    }
+
+    /** The loop itself. Called by {@link Work#bind} only. */
+    @Override
+    public void run() {
+        while (claim()) {
+            crew.ensureWorkers();
+            if (!performBatch() || (mayMigrate && migrateIfDue())) {
+                return;
+            }
+        }
+    }
+
+    /** The current task has done nothing but wait, so there is no need to yield after it. */
+    public void onWaited() {
+        if (slice != null) {
+            slice.restart();
+        }
+    }
+
+    /** Starts the next task of an interrupted batch, or claims a new batch. Returns false if there is no task for this thread. */
+    private boolean claim() {
+        boolean isSliceNew = false;
+        if (!worker.beginNextOfBatch()) {
+            if (slice == null && claims > 0) {
+                slice = new TimeSlice(); // before the claim: if the heap is full, no task is lost
+                isSliceNew = true;
+            }
+            if (!crew.claim(worker, crew.settings().batches() ? batchSize() : 1)) {
+                return false;
+            }
+        }
+        if (claims++ == 0) {
+            crew.onFirstTaskClaimed();
+        } else {
+            crew.onNextTaskClaimed();
+        }
+        if (mayTasksBeLong()) {
+            long elapsed = readClock(); // the thread may have waited for its task
+            if (isSliceNew) {
+                Objects.requireNonNull(slice).recordFirstStep(elapsed);
+            }
+        }
+        return true;
+    }
+
+    /** Performs the current task and the rest of its batch. Returns false if the thread should leave without another claim. */
+    private boolean performBatch() {
+        Thread thread = Thread.currentThread();
+        boolean hasNext;
+        do {
+            worker.setStartClock(now);
+            if (mayTasksBeLong()) {
+                nameAfterTask(thread);
+            }
+            work.perform(worker);
+            if (thread.getName() != runName) { // the task may have renamed it too
+                thread.setName(runName);
+            }
+            hasNext = worker.isBusy();
+            if (!hasNext && isDone()) {
+                return false;
+            }
+            if (slice != null && slice.countStep()) {
+                keepPace(slice);
+            }
+        } while (hasNext);
+        worker.clearStartClock();
+        return true;
+    }
+
+    private void nameAfterTask(Thread thread) {
+        try {
+            thread.setName(work.taskName(worker.index()));
+        } catch (OutOfMemoryError full) {
+            // A claimed task must be performed, or other tasks could wait for it forever. The thread keeps its previous name.
+        }
+    }
+
+    private boolean isDone() {
+        return crew.settings().threadPerTask() || (claims <= MAX_CLAIMS_TO_CHECK_END && crew.isFinished());
+    }
+
+    /** Reads the clock, and lets other threads go first if the slice is used up or they are faster alone. */
+    private void keepPace(TimeSlice slice) {
+        Host host = crew.host();
+        long previous = now;
+        long workNanos = host.workNanos();
+        if (slice.recordReading(workNanos)) {
+            worker.clearStartClock();
+            crew.absentWorkers().yieldCarrier(slice);
+            now = host.nanoTime();
+        } else if (!worker.isBusy() && !migrationDue && crew.absentWorkers().backOff(workNanos)) {
+            now = host.nanoTime();
+        } else {
+            now = host.nanoTimeAt(workNanos);
+        }
+        migrationDue = mayMigrate && now - previous > LONG_TASK_NANOS;
+        if (migrationDue) {
+            worker.suspendBatch();
+        }
+    }
+
+    /** Runs the rest of the loop on a platform thread if the last task was long. Returns whether it did. */
+    private boolean migrateIfDue() {
+        boolean due = slice == null ? crew.host().nanoTime() - now > LONG_TASK_NANOS : migrationDue;
+        if (!due) {
+            return false;
+        }
+        mayMigrate = false; // if no platform thread is available now, this loop does not ask again
+        return crew.host().computeElsewhere(runName, this::runOnCurrentThread);
+    }
+
+    /** Returns the time since the last reading. */
+    private long readClock() {
+        long previous = now;
+        now = crew.host().nanoTime();
+        return now - previous;
+    }
+
+    private int batchSize() {
+        return slice == null ? 1 : slice.batchSize();
+    }
+
+    private boolean mayTasksBeLong() {
+        return batchSize() == 1;
+    }
+}

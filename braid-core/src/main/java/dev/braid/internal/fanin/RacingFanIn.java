@@ -1,0 +1,14 @@
+package dev.braid.internal.fanin;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A fan-in whose answer may be complete before all tasks have ended, so that a success can cancel the others. */
+public abstract class RacingFanIn<R extends @Nullable Object, A extends @Nullable Object> extends FanIn<R, A> {
+
+    /** Returns whether the answer is complete although the run was cancelled. */
+    public abstract boolean isSatisfied();
+
+    /** Returns the failures that did not end the run, to be reported if there is no answer. */
+    public abstract List<Throwable> failures();
+}

@@ -1,0 +1,69 @@
+package dev.braid.internal.form;
+
+import dev.braid.Outcome;
+import dev.braid.TaskConsumer;
+import dev.braid.TaskFunction;
+import dev.braid.internal.fanin.ResultMapper;
+import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.TaskInput;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collector;
+import org.jspecify.annotations.Nullable;
+
+/** The forms for tasks in a map. The map's entries are run as tasks, the function gets their values, and the results keep their keys. */
+public final class MapForms {
+
+    private MapForms() {}
+
+    public static <K, T, R extends @Nullable Object> List<Map.Entry<K, R>> map(
+            RunPlan plan, TaskInput<Map.Entry<K, T>> tasks, TaskFunction<? super T, ? extends R, ?> function) throws InterruptedException {
+        return Forms.list(forEntries(plan), "map", tasks, MapForms.<K, T, R>ofValue(function), ResultMapper.<K, R>entries());
+    }
+
+    public static <K, T> void forEach(RunPlan plan, TaskInput<Map.Entry<K, T>> tasks, TaskConsumer<? super T, ?> consumer)
+            throws InterruptedException {
+        Objects.requireNonNull(consumer, "consumer");
+        Forms.<Map.Entry<K, T>, Exception>forEach(forEntries(plan), tasks, task -> consumer.accept(task.getValue()));
+    }
+
+    /** Returns the outcomes in the order of the entries. */
+    public static <K, T, R extends @Nullable Object> List<Outcome<R>> outcomes(
+            RunPlan plan, TaskInput<Map.Entry<K, T>> tasks, TaskFunction<? super T, ? extends R, ?> function) throws InterruptedException {
+        return Forms.<Map.Entry<K, T>, R>outcomes(forEntries(plan), tasks, MapForms.<K, T, R>ofValue(function));
+    }
+
+    public static <K, T, R extends @Nullable Object> Map.Entry<K, R> firstSuccess(
+            RunPlan plan, TaskInput<Map.Entry<K, T>> tasks, TaskFunction<? super T, ? extends R, ?> function) throws InterruptedException {
+        return Forms.first(forEntries(plan), "firstSuccess", 1, tasks, MapForms.<K, T, R>ofValue(function), ResultMapper.<K, R>entries())
+                .getFirst();
+    }
+
+    public static <K, T, R extends @Nullable Object> List<Map.Entry<K, R>> quorum(
+            RunPlan plan, int k, TaskInput<Map.Entry<K, T>> tasks, TaskFunction<? super T, ? extends R, ?> function)
+            throws InterruptedException {
+        return Forms.first(forEntries(plan), "quorum", k, tasks, MapForms.<K, T, R>ofValue(function), ResultMapper.<K, R>entries());
+    }
+
+    public static <K, T, R extends @Nullable Object, C extends @Nullable Object> C collect(
+            RunPlan plan,
+            TaskInput<Map.Entry<K, T>> tasks,
+            TaskFunction<? super T, ? extends R, ?> function,
+            Collector<? super Map.Entry<K, R>, ?, ? extends C> collector)
+            throws InterruptedException {
+        return Forms.<Map.Entry<K, T>, R, Map.Entry<K, R>, C>collect(
+                forEntries(plan), tasks, MapForms.<K, T, R>ofValue(function), ResultMapper.<K, R>entries(), collector);
+    }
+
+    /** Returns the plan for a run of entries, whose values are the user's elements. */
+    public static RunPlan forEntries(RunPlan plan) {
+        return plan.with(plan.elements().foundBy(entry -> ((Map.Entry<?, ?>) entry).getValue())).with(plan.taskNames().forEntries());
+    }
+
+    public static <K, T, R extends @Nullable Object> TaskFunction<Map.Entry<K, T>, R, Exception> ofValue(
+            TaskFunction<? super T, ? extends R, ?> function) {
+        Objects.requireNonNull(function, "function");
+        return task -> function.apply(task.getValue());
+    }
+}

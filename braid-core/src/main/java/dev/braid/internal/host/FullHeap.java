@@ -1,0 +1,36 @@
+package dev.braid.internal.host;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How Braid copes with a full heap.
+ *
+ * <p>As a rule it does not: an {@link OutOfMemoryError} in Braid's own code fails the run like any other exception, and the run drops its
+ * results first, because they may be what fills the heap. The error is caught only at the boundaries that the failed run still has to get
+ * through, or P1 and P4 would not hold:
+ * <ul>
+ * <li><b>Cancel.</b> A context is cancelled even if there is no memory to describe why.
+ * <li><b>Join.</b> Nobody waits forever: a thread that cannot register to be woken, set a timer or start a thread does without.
+ * <li><b>Release.</b> What a task or a stage holds is given back.
+ * <li><b>Reports.</b> Thread names, notes and suppressed exceptions are left out.
+ * </ul>
+ *
+ * <p>Between these boundaries, steps that must not fail allocate nothing: see {@link IntrusiveList}. {@code ArchitectureTest} lists the
+ * methods that catch the error. They cannot share a helper that takes a lambda, because creating or linking the lambda needs memory too.
+ */
+public final class FullHeap {
+
+    private FullHeap() {}
+
+    /** Loads this class while there is still memory for that. */
+    static void load() {}
+
+    /** As {@link Host#schedule}, but returns null if there is no memory for the timer. {@code action} must exist already. */
+    public static @Nullable Timer trySchedule(Host host, long delayNanos, Runnable action) {
+        try {
+            return host.schedule(delayNanos, action);
+        } catch (OutOfMemoryError full) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package dev.braid.internal.host;
+
+/**
+ * The time slice of a thread that runs a loop: of tasks, of a pipeline's elements, or of cancellation checks. It tells the thread when to
+ * yield its carrier (ADR 010), and how many steps of the loop make a short batch. Used by one thread.
+ *
+ * <p>Reading the clock costs more than a trivial step, so the thread reads it only once per <em>stride</em> of steps. Strides grow while
+ * steps are short, but only up to {@link #MAX_STRIDE}, so that a few long steps are noticed soon.
+ */
+public final class TimeSlice {
+
+    /** How long a slice lasts: long compared with yielding, which costs about 50 µs, and short compared with the jitter of a timer. */
+    public static final long NANOS = 2_000_000;
+
+    /** How long a batch may take: long compared with claiming it, and short compared with a slice. */
+    private static final long BATCH_NANOS = 100_000;
+
+    private static final long SHORT_STRIDE_NANOS = 25_000;
+    private static final long LONG_STRIDE_NANOS = 50_000;
+    private static final int MAX_STRIDE = 64;
+    private static final int MAX_BATCH = 1024;
+
+    /** In {@link #start}: the slice starts with the next reading of the clock. */
+    private static final long NOT_STARTED = 0;
+
+    private int stride = 1;
+    private int stepsUntilReading = 1;
+    private int batchSize = 1;
+    private long start = NOT_STARTED;
+    private long lastReading;
+
+    /** Counts a step, and returns whether it is time to read the clock. It stays time until {@link #recordReading} is called. */
+    public boolean countStep() {
+        return --stepsUntilReading <= 0;
+    }
+
+    /** Records a reading of {@link Host#workNanos}, and returns whether the slice is used up. */
+    public boolean recordReading(long now) {
+        if (start == NOT_STARTED) {
+            start = now;
+        } else {
+            adapt(now - lastReading);
+        }
+        lastReading = now;
+        stepsUntilReading = stride;
+        return now - start >= NANOS;
+    }
+
+    /** Returns whether a whole slice has passed since the last reading. A thread whose steps are short must then have been waiting. */
+    public boolean hasGapUntil(long now) {
+        return now - lastReading > NANOS;
+    }
+
+    /** Records the duration of a step that ran before this object existed. Ignores 0, which means that the clock stands still. */
+    public void recordFirstStep(long nanos) {
+        if (nanos > 0) {
+            adapt(nanos);
+        }
+    }
+
+    /** Starts a new slice, because the thread has yielded and got its carrier back at {@code now}. */
+    public void restartAt(long now) {
+        start = now;
+        lastReading = now;
+    }
+
+    /** Starts a new slice with the next reading, because the thread has waited. */
+    public void restart() {
+        start = NOT_STARTED;
+    }
+
+    /** Returns how many steps fit into a small part of a slice, judging by the last ones. */
+    public int batchSize() {
+        return batchSize;
+    }
+
+    private void adapt(long strideNanos) {
+        long fitting = BATCH_NANOS * stride / Math.max(1, strideNanos);
+        batchSize = (int) Math.clamp(fitting, 1, Math.min(MAX_BATCH, 2L * batchSize));
+        if (strideNanos > LONG_STRIDE_NANOS) {
+            stride = Math.max(1, stride / 2);
+        } else if (strideNanos < SHORT_STRIDE_NANOS) {
+            stride = Math.min(MAX_STRIDE, stride * 2);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.braid.internal.plan;
+
+import dev.braid.Context;
+import dev.braid.TaskConsumer;
+import dev.braid.internal.host.BraidLog;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the actions of a policy for objects that would be lost: results that no caller gets ({@link dev.braid.FanOut#handlingDiscarded}),
+ * and tasks that never started ({@link dev.braid.FanOut#handlingUnstarted}). Runs them in a shield, like {@code onCancel} actions, because
+ * the calling task may have been cancelled. Their exceptions are logged.
+ */
+public final class DiscardHandler {
+
+    public static final DiscardHandler NONE = new DiscardHandler("discarded results", List.of());
+    static final DiscardHandler NONE_FOR_TASKS = new DiscardHandler("unstarted tasks", List.of());
+
+    /** What the actions are for, in messages. */
+    private final String objects;
+
+    private final List<Rule> rules;
+
+    private record Rule(Class<?> type, TaskConsumer<Object, ?> action) {}
+
+    private DiscardHandler(String objects, List<Rule> rules) {
+        this.objects = objects;
+        this.rules = rules;
+    }
+
+    @SuppressWarnings("unchecked") // called only with results of this type
+    <R> DiscardHandler with(Class<R> type, TaskConsumer<? super R, ?> action) {
+        Objects.requireNonNull(type, "type");
+        Objects.requireNonNull(action, "action");
+        List<Rule> all = new ArrayList<>(rules);
+        all.add(new Rule(type, (TaskConsumer<Object, ?>) action));
+        return new DiscardHandler(objects, List.copyOf(all));
+    }
+
+    /** Returns a handler with these actions, and for other results those of {@code other}. */
+    public DiscardHandler and(DiscardHandler other) {
+        if (other == this || other == NONE) {
+            return this;
+        }
+        List<Rule> all = new ArrayList<>(rules);
+        all.addAll(other.rules);
+        return new DiscardHandler(objects, List.copyOf(all));
+    }
+
+    /** Returns the action for a result; null if there is none. */
+    private @Nullable TaskConsumer<Object, ?> action(@Nullable Object value) {
+        for (Rule rule : rules) {
+            if (rule.type.isInstance(value)) {
+                return rule.action;
+            }
+        }
+        return null;
+    }
+
+    /** Returns whether there is an action for this object. */
+    public boolean handles(@Nullable Object value) {
+        return action(value) != null;
+    }
+
+    /** Passes an object to its action, if there is one. Does not throw. */
+    public void discard(@Nullable Object value) {
+        TaskConsumer<Object, ?> action = action(value);
+        if (value == null || action == null) {
+            return;
+        }
+        try {
+            Context.shielded().run(() -> action.accept(value));
+        } catch (Throwable thrown) {
+            BraidLog.log(Level.WARNING, "an action for " + objects + " failed", thrown);
+            if (thrown instanceof InterruptedException) {
+                Thread.currentThread().interrupt(); // not by Braid, which holds its own back
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "handling " + objects + " (" + rules.stream().map(rule -> rule.type.getSimpleName()).collect(Collectors.joining(", ")) + ")";
+    }
+}

@@ -1,0 +1,54 @@
+package dev.braid.internal.plan;
+
+import dev.braid.internal.crew.KeyedSource;
+import dev.braid.internal.crew.Source;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options whose functions receive the user's elements.
+ *
+ * @param unstartedHandler the actions for elements whose tasks never started
+ * @param elementOf finds the element in a task of the run, such as the value in a map's entry; returns null if the task has none
+ */
+public record ElementOptions(
+        @Nullable KeyLimit limitPerKey,
+        DiscardHandler unstartedHandler,
+        Function<Object, @Nullable Object> elementOf) {
+
+    public static final ElementOptions NONE = new ElementOptions(null, DiscardHandler.NONE_FOR_TASKS, task -> task);
+
+    /** Returns options with a limit per key, if {@code limit} is not null, and nothing else. */
+    public static ElementOptions limitedBy(@Nullable KeyLimit limit) {
+        return limit == null ? NONE : NONE.withLimitPerKey(limit);
+    }
+
+    /** Returns these options for a run whose tasks wrap the elements. */
+    public ElementOptions foundBy(Function<Object, @Nullable Object> elementOf) {
+        return this == NONE ? NONE : new ElementOptions(limitPerKey, unstartedHandler, elementOf);
+    }
+
+    public boolean handlesUnstarted() {
+        return unstartedHandler != DiscardHandler.NONE_FOR_TASKS;
+    }
+
+    /** Returns a source of the same tasks that observes the limit per key and defers at most {@code window} tasks. */
+    public Source limit(Source tasks, long window) {
+        if (limitPerKey == null) {
+            return tasks;
+        }
+        Function<Object, @Nullable Object> keyOfTask = task -> {
+            Object element = elementOf.apply(task);
+            return element == null ? null : limitPerKey.key().apply(element);
+        };
+        return new KeyedSource(tasks, keyOfTask, limitPerKey.limit(), window);
+    }
+
+    public ElementOptions withLimitPerKey(KeyLimit limitPerKey) {
+        return new ElementOptions(limitPerKey, unstartedHandler, elementOf);
+    }
+
+    ElementOptions withUnstartedHandler(DiscardHandler unstartedHandler) {
+        return new ElementOptions(limitPerKey, unstartedHandler, elementOf);
+    }
+}

@@ -1,0 +1,27 @@
+package dev.braid.internal.plan;
+
+import dev.braid.internal.fanin.Tolerance;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options that let a run answer without all of its results.
+ *
+ * @param tolerance how many tasks may fail; null if the first failure ends the run
+ * @param partialOnDeadline whether the results so far are an answer when the deadline passes
+ */
+public record FailureOptions(@Nullable Tolerance tolerance, boolean partialOnDeadline) {
+
+    static final FailureOptions NONE = new FailureOptions(null, false);
+
+    /** Tolerates no failure, and answers with what it has at the deadline. */
+    public static final FailureOptions PARTIAL_ON_DEADLINE = new FailureOptions(null, true);
+
+    /** Returns these options with another default for the tolerance. */
+    public FailureOptions orTolerance(Tolerance byDefault) {
+        return tolerance == null ? withTolerance(byDefault) : this;
+    }
+
+    FailureOptions withTolerance(Tolerance tolerance) {
+        return new FailureOptions(tolerance, partialOnDeadline);
+    }
+}

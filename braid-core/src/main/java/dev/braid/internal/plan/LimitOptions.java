@@ -1,0 +1,49 @@
+package dev.braid.internal.plan;
+
+import java.util.OptionalInt;
+
+/**
+ * The options that bound how many tasks a run has at once.
+ *
+ * @param limit the concurrency limit
+ * @param window the window that the user chose, or {@link #DEFAULT_WINDOW}
+ */
+public record LimitOptions(int limit, int window) {
+
+    /** Stands for a window that suits the limit. */
+    public static final int DEFAULT_WINDOW = 0;
+
+    private static final int UNLIMITED = Integer.MAX_VALUE;
+    private static final int UNLIMITED_WINDOW = 256;
+
+    static final LimitOptions NONE = new LimitOptions(UNLIMITED, DEFAULT_WINDOW);
+
+    public OptionalInt limitIfAny() {
+        return isLimited() ? OptionalInt.of(limit) : OptionalInt.empty();
+    }
+
+    public boolean isLimited() {
+        return limit != UNLIMITED;
+    }
+
+    /** Returns these options with another default for the window. */
+    public LimitOptions orWindow(int size) {
+        return window == DEFAULT_WINDOW ? withWindow(size) : this;
+    }
+
+    /** Returns the size of the window, chosen by the user or not. */
+    public long windowSize() {
+        if (window != DEFAULT_WINDOW) {
+            return window;
+        }
+        return isLimited() ? 2L * limit : UNLIMITED_WINDOW;
+    }
+
+    LimitOptions withLimit(int limit) {
+        return new LimitOptions(limit, window);
+    }
+
+    LimitOptions withWindow(int window) {
+        return new LimitOptions(limit, window);
+    }
+}

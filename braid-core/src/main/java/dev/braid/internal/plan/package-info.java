@@ -1,0 +1,13 @@
+/**
+ * Policies, and the plans that forms make from them.
+ *
+ * <p>A {@link dev.braid.internal.plan.Policy} keeps its options in groups. A form does not run the policy itself: it builds a {@link
+ * dev.braid.internal.plan.RunPlan} from the groups that it accepts, so an option reaches only the forms that were granted its group.
+ *
+ * <p>To add an option, put it into the group whose forms it suits, or into a new group. Then give it a row in the table of options and
+ * forms in {@code docs/reference.md}; {@code OptionsAndFormsTest} checks every cell of that table.
+ */
+@NullMarked
+package dev.braid.internal.plan;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,161 @@
+package dev.braid.internal.run;
+
+import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.ContextSupplier;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A task, or an attempt, that can be cancelled without its run: by its future, its timeout, a remote caller, or the block of {@code parts}.
+ * It has a context of its own, and cancelling that context interrupts the worker that runs it. The context is created only when someone
+ * needs it, because creating it can take longer than the task.
+ *
+ * <p>A canceller sets the cause and then reads {@link #worker}. The worker's thread writes that field and then checks for a cause, so at
+ * least one of them sees the other. The canceller reads the worker's epoch before it checks that the task is still there, so it can never
+ * hit the next task. If it misses the next attempt of this one, {@link TaskWorker#endAttempt} notices.
+ */
+public abstract class CancellableTask implements ContextSupplier {
+
+    /** Stands in for the context of a task that has ended without one. Nothing can cancel such a task anymore. */
+    private static final Object ENDED = new Object();
+
+    private static final VarHandle CONTEXT;
+    private static final VarHandle WORKER;
+
+    static {
+        try {
+            var lookup = MethodHandles.lookup();
+            CONTEXT = lookup.findVarHandle(CancellableTask.class, "context", Object.class);
+            WORKER = lookup.findVarHandle(CancellableTask.class, "worker", TaskWorker.class);
+        } catch (ReflectiveOperationException e) {
+            throw new ExceptionInInitializerError(e);
+        }
+    }
+
+    /** The context, {@link #ENDED} or null. Set once, by CAS: by code that needs the context, or when the task ends. */
+    private volatile @Nullable Object context;
+
+    /** The worker while it runs the task; written by that worker's thread. */
+    private volatile @Nullable TaskWorker worker;
+
+    /** Whether a worker has entered the task; written before {@link #worker}. */
+    private boolean started;
+
+    /** Returns the parent of the task's context. */
+    protected abstract ContextNode parent();
+
+    /** Returns the deadline of the task's context. */
+    protected long deadlineNanos() {
+        return parent().deadlineNanos();
+    }
+
+    /** Returns the cause of the cancellation when a deadline passes that is sooner than the parent's. */
+    protected Throwable deadlineCause() {
+        throw new UnsupportedOperationException("the task has no deadline of its own");
+    }
+
+    /** The task was cancelled before it started. Called by the cancelling thread. */
+    protected void onCancelledBeforeStart(Throwable cause) {}
+
+    /** Returns the task's run, if its context is not inside the context of that run. */
+    protected @Nullable LiveRun detachedRun() {
+        return null;
+    }
+
+    /** Makes this task the innermost context of the calling thread, which is {@code runner}'s. To be followed by {@link #leave}. */
+    public final void enter(TaskWorker runner) {
+        started = true;
+        runner.enter(this);
+        worker = runner;
+        if (context instanceof OwnContext own && own.isCancelled()) {
+            runner.cancelTask();
+        }
+    }
+
+    /** Makes {@code outer} the innermost context of {@code runner} again, and {@linkplain #end ends} the task. */
+    public final void leave(TaskWorker runner, @Nullable ContextSupplier outer) {
+        WORKER.setRelease(this, null);
+        runner.leave(outer);
+        end();
+    }
+
+    /** Ends the task's context. If that has not been cancelled by now, it never will be. */
+    public final void end() {
+        if (!CONTEXT.compareAndSet(this, null, ENDED) && context instanceof OwnContext own) {
+            own.complete();
+        }
+    }
+
+    /** Returns the task's own context, or the parent if the task has ended without one. */
+    @Override
+    public final ContextNode context() {
+        ContextNode own = ownContext();
+        return own == null ? parent() : own;
+    }
+
+    /** Returns the context whose cancellation cancels this task alone; null if the task has ended without one. */
+    public final @Nullable ContextNode ownContext() {
+        if (context == null) {
+            CONTEXT.compareAndSet(this, null, new OwnContext());
+        }
+        return contextIfCreated();
+    }
+
+    /** Returns the task's own context if anyone has needed it, and null otherwise. */
+    public final @Nullable ContextNode contextIfCreated() {
+        return context instanceof OwnContext own ? own : null;
+    }
+
+    /** Cancels this task, unless it has ended. */
+    public final void cancel(Throwable cause) {
+        ContextNode own = ownContext();
+        if (own != null) {
+            own.cancel(cause);
+        }
+    }
+
+    protected final boolean hasStarted() {
+        return started;
+    }
+
+    private void onCancelled(Throwable cause) {
+        TaskWorker runner = worker;
+        if (runner != null) {
+            long epoch = runner.epoch();
+            if (worker != null) {
+                runner.run().cancelTask(runner, epoch);
+            }
+        } else if (!started) {
+            onCancelledBeforeStart(cause);
+        }
+    }
+
+    private final class OwnContext extends ContextNode implements LiveRun.Member {
+
+        OwnContext() {
+            super(CancellableTask.this.parent(), CancellableTask.this.deadlineNanos(), false);
+        }
+
+        @Override
+        protected boolean belongsToTasks() {
+            return true;
+        }
+
+        @Override
+        protected void cancelled() {
+            CancellableTask.this.onCancelled(Objects.requireNonNull(ownCause()));
+        }
+
+        @Override
+        protected Throwable deadlineCause() {
+            return CancellableTask.this.deadlineCause();
+        }
+
+        @Override
+        public @Nullable LiveRun liveRun() {
+            return detachedRun();
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package dev.braid.internal.run;
+
+import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.crew.Source;
+import dev.braid.internal.crew.Worker;
+import dev.braid.internal.plan.RunPlan;
+
+/** A run as its own tasks see it. */
+public interface EnclosingRun {
+
+    RunPlan plan();
+
+    ContextNode context();
+
+    Source source();
+
+    /** Returns whether no more tasks may start, because the run or a context around it was cancelled. */
+    boolean isOver();
+
+    /** Returns whether a success of one task may cancel the others. */
+    boolean isRace();
+
+    /** Returns whether this claimed task has to start even if the run is over, because its element would be lost otherwise. */
+    boolean mustStart(Object task);
+
+    /** Cancels the task of one worker, if it still has the given epoch. */
+    void cancelTask(Worker worker, long epoch);
+
+    /** Starts threads for the tasks that can be claimed. Does not block. */
+    void ensureWorkers();
+
+    /** Returns the name and the text of the task that {@code worker} runs in an epoch. */
+    String describeTask(Worker worker, long epoch, long index);
+
+    /** Enforces the timeout of an attempt, which the calling task has made its innermost context. */
+    void watch(Expiring attempt, long timeoutNanos);
+
+    /** The calling task waits between two attempts. */
+    void onBackoff();
+}

@@ -1,0 +1,11 @@
+package dev.braid.internal.run;
+
+/** An attempt with a timeout, as the {@link TimeoutWatchdog} sees it. */
+public interface Expiring {
+
+    /** Returns how long the attempt may still take at {@code now}; not positive once the timeout has passed. */
+    long nanosLeft(long now);
+
+    /** Cancels the attempt, unless it has ended. Does not block. */
+    void expire();
+}

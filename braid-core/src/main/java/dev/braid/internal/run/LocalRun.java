@@ -1,0 +1,474 @@
+package dev.braid.internal.run;
+
+import dev.braid.TaskFunction;
+import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.Durations;
+import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.crew.Crew;
+import dev.braid.internal.crew.CrewListener;
+import dev.braid.internal.crew.CrewSettings;
+import dev.braid.internal.crew.ElementSource;
+import dev.braid.internal.crew.Roster;
+import dev.braid.internal.crew.Source;
+import dev.braid.internal.crew.UninterruptibleWait;
+import dev.braid.internal.crew.Worker;
+import dev.braid.internal.fanin.FanIn;
+import dev.braid.internal.fanin.RacingFanIn;
+import dev.braid.internal.fanin.StreamingFanIn;
+import dev.braid.internal.host.Host;
+import dev.braid.internal.host.Interrupts;
+import dev.braid.internal.observe.ObserverSnapshot;
+import dev.braid.internal.observe.RunObservation;
+import dev.braid.internal.plan.Interruption;
+import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.plan.ThreadOptions;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run in this JVM: a plan applied to the tasks of a source. It connects the crew, which brings threads, with the fan-in, which makes
+ * the answer. Its parts do not know this class; each gets only what it needs.
+ *
+ * <p>Every run is {@linkplain #start() started}, joined and concluded once. Its owner chooses who does the last two steps:
+ * <ul>
+ * <li>{@link #finish()} waits for the tasks, and is followed by {@link #answer()}. {@link #call()} does all of this at once.
+ * <li>{@link #abort} cancels the tasks first, because nobody needs the answer. It may race with {@code finish}.
+ * <li>With {@link #finishWhenTasksEnd}, nobody waits: the last thread concludes the run.
+ * </ul>
+ *
+ * @param <A> the type of the answer
+ */
+public final class LocalRun<A extends @Nullable Object> {
+
+    private static final VarHandle CONCLUDED;
+
+    static {
+        try {
+            CONCLUDED = MethodHandles.lookup().findVarHandle(LocalRun.class, "concluded", boolean.class);
+        } catch (ReflectiveOperationException e) {
+            throw new ExceptionInInitializerError(e);
+        }
+    }
+
+    private final RunPlan plan;
+    private final String form;
+    private final Source source;
+    private final FanIn<?, A> fanIn;
+    private final @Nullable RunObservation observation;
+    private final Roster roster = new Roster();
+    private final RunProgress progress;
+    private final RunContext context;
+    private final RunTermination termination;
+    private final UnstartedTasks unstarted;
+    private final Crew crew;
+
+    /** Ends attempts that take too long; null until the first attempt with a timeout. Written under the lock of this run. */
+    private volatile @Nullable TimeoutWatchdog timeouts;
+
+    /** Runs when no task runs and none will; null if the owner is waiting for that anyway. Written before the run is shared. */
+    private @Nullable Runnable afterTasks;
+
+    /** The caller's interrupt, if there was one while it waited; used by the caller only. */
+    private @Nullable InterruptedException interrupt;
+
+    /** Whether a thread has begun to conclude the run; set by CAS. */
+    private volatile boolean concluded;
+
+    /**
+     * Creates a run that has not started.
+     *
+     * @param form the public method that was called; empty if the run is part of another
+     */
+    public static <T, R extends @Nullable Object, A extends @Nullable Object> LocalRun<A> of(
+            RunPlan plan,
+            String form,
+            ContextNode parent,
+            Source tasks,
+            TaskFunction<? super T, ? extends R, ?> function,
+            FanIn<R, A> fanIn) {
+        return new LocalRun<>(plan, form, parent, tasks, function, fanIn, plan.observation(tasks.size(), ObserverSnapshot.NONE));
+    }
+
+    /** As {@link #of}, for a run that observers see in another way than its plan says; not at all if {@code observation} is null. */
+    public static <T, R extends @Nullable Object, A extends @Nullable Object> LocalRun<A> observedAs(
+            RunPlan plan,
+            String form,
+            ContextNode parent,
+            Source tasks,
+            TaskFunction<? super T, ? extends R, ?> function,
+            FanIn<R, A> fanIn,
+            @Nullable RunObservation observation) {
+        return new LocalRun<>(plan, form, parent, tasks, function, fanIn, observation);
+    }
+
+    private <T, R extends @Nullable Object> LocalRun(
+            RunPlan plan,
+            String form,
+            ContextNode parent,
+            Source tasks,
+            TaskFunction<? super T, ? extends R, ?> function,
+            FanIn<R, A> fanIn,
+            @Nullable RunObservation observation) {
+        this.plan = plan;
+        this.form = form;
+        this.fanIn = fanIn;
+        this.observation = observation;
+        // The limit per key goes around the window: a deferred task keeps its place there, so the first missing result always has one.
+        this.source = plan.elements().limit(tasks, plan.limits().windowSize());
+        this.unstarted = UnstartedTasks.of(plan.elements());
+        this.progress = new RunProgress(plan, source, roster);
+        this.context = new RunContext(parent, plan.run().enclosingDeadline(parent), progress, form, observation, this::cancelTasks);
+        this.termination = new RunTermination(context, progress, fanIn);
+        var runner = new TaskRunner<T, R>(
+                new Inside(),
+                termination,
+                source == tasks ? function : KeyedTaskFunction.<T, R>of(plan, function),
+                fanIn,
+                TaskListeners.of(observation, progress, parent.host()),
+                unstarted);
+        this.crew = new Crew(source, runner, crewSettings(parent.host()), roster);
+        fanIn.attach(termination);
+        if (fanIn instanceof StreamingFanIn<?, ?> streaming) {
+            ((ElementSource) tasks).boundBy(streaming.window());
+            streaming.attachCrew(crew);
+        }
+    }
+
+    private CrewSettings crewSettings(Host host) {
+        ThreadOptions threads = plan.threads();
+        Interruption interruption = threads.interruption();
+        // Observers and a thread per task need a step before each task, which a batch would skip.
+        boolean batches =
+                source instanceof ElementSource elements && elements.claimsBatches() && !observesTasks() && !threads.threadPerTask();
+        return new CrewSettings(
+                host,
+                host.threads(plan.name()),
+                plan.limits().limit(),
+                threads.threadPerTask(),
+                threads.computing(),
+                batches,
+                interruption.interruptsTasks(),
+                Durations.nanos(interruption.cleanupTime()),
+                Durations.nanos(interruption.grace()));
+    }
+
+    // Starting
+
+    /**
+     * Prepares a run that its owner finishes only some time after the tasks have ended. The run leaves the list of live runs as soon as
+     * they have.
+     *
+     * @param action then called by the last thread; must not block
+     */
+    public LocalRun<A> whenTasksEnd(Runnable action) {
+        afterTasks = action;
+        return this;
+    }
+
+    /**
+     * Prepares a run that nobody waits for. The thread that finds its tasks ended concludes it, and logs their errors.
+     *
+     * @param action called by that thread afterward; must not block
+     */
+    public LocalRun<A> finishWhenTasksEnd(Runnable action) {
+        return whenTasksEnd(() -> {
+            try {
+                conclude();
+                termination.logErrors();
+            } finally {
+                action.run();
+            }
+        });
+    }
+
+    /** Starts the run. Does not throw: a run that cannot start has failed, and is joined like any other; returns false then. */
+    public boolean start() {
+        try {
+            progress.setStartedAt(context.host().nanoTime());
+            LiveRuns.add(context.live()); // before it can end
+            if (observation != null) {
+                observation.begin(progress::observedTasks);
+            }
+            OptionalLong size = source.size();
+            if (size.isPresent()) {
+                fanIn.onTaskCountKnown(size.getAsLong());
+            }
+            context.link();
+            crew.start();
+            return true;
+        } catch (Throwable thrown) {
+            termination.fail(thrown);
+            return false;
+        }
+    }
+
+    /** Runs all tasks and returns the {@link #answer()}. */
+    public A call() throws InterruptedException {
+        startAndFinish();
+        return answer();
+    }
+
+    /**
+     * Runs all tasks, and returns when none is running.
+     *
+     * @throws InterruptedException if the caller was interrupted before; nothing has started then
+     */
+    public void startAndFinish() throws InterruptedException {
+        if (Interrupts.interrupted()) {
+            source.close();
+            unstarted.handOver(source);
+            throw new InterruptedException();
+        }
+        start();
+        finish();
+    }
+
+    // While it lasts
+
+    /** Returns the context of the run's tasks. Cancelling it cancels the run. */
+    public ContextNode context() {
+        return context;
+    }
+
+    public RunTermination termination() {
+        return termination;
+    }
+
+    public RunProgress progress() {
+        return progress;
+    }
+
+    public LiveRun live() {
+        return context.live();
+    }
+
+    /** Starts threads for tasks that were added to the source. Does not block. */
+    public void ensureWorkers() {
+        crew.ensureWorkers();
+    }
+
+    /** Lets the run end if its source has just become exhausted and no thread is left to notice. Does not block. */
+    public void closeIfDone() {
+        crew.closeIfDone();
+    }
+
+    /** Announces a fork to observers; returns the time if anything records how long tasks wait. */
+    public long announceFork() {
+        if (observation == null) {
+            return 0;
+        }
+        if (observesTasks()) {
+            observation.taskForked();
+        }
+        return context.host().nanoTime();
+    }
+
+    /** A fork was dropped before it was claimed. */
+    public void onForkDropped(ForkedTask fork) {
+        unstarted.add(fork, Long.MAX_VALUE); // after those that were claimed
+    }
+
+    // Ending
+
+    /** Cancels the run because the caller was interrupted while it waited for results. {@link #answer()} will throw the interrupt. */
+    public void onCallerInterrupted(InterruptedException e) {
+        interrupt = e;
+        termination.cancelForInterrupt(e);
+    }
+
+    /** Waits until no task runs and none will. An interrupt of the caller cancels the tasks. */
+    public void join() {
+        while (true) {
+            try {
+                crew.join();
+                TaskWorker.restartCleanupTimeOfCaller();
+                return;
+            } catch (InterruptedException e) {
+                onCallerInterrupted(e);
+            } catch (Throwable thrown) {
+                termination.fail(thrown); // no task may outlast the call
+            }
+        }
+    }
+
+    /** Joins and concludes the run. Returns false if another call has concluded it. */
+    public boolean finish() {
+        join();
+        return conclude();
+    }
+
+    /**
+     * Cancels, joins and concludes the run. An interrupt of the caller is restored afterward. The caller then reports the {@linkplain
+     * RunTermination#failures() failures}, or has the errors {@linkplain RunTermination#logErrors() logged}.
+     *
+     * @param cause why the run is cancelled
+     * @return false if another call has concluded the run
+     */
+    public boolean abort(Throwable cause) {
+        context.cancel(cause);
+        UninterruptibleWait.await(crew);
+        TaskWorker.restartCleanupTimeOfCaller();
+        return conclude();
+    }
+
+    public boolean isConcluded() {
+        return concluded;
+    }
+
+    /** Passes on the tasks that never started, unlinks the context, and tells observers. */
+    private boolean conclude() {
+        if (!CONCLUDED.compareAndSet(this, false, true)) {
+            return false;
+        }
+        TimeoutWatchdog watchdog = timeouts;
+        if (watchdog != null) {
+            watchdog.stop();
+        }
+        try {
+            unstarted.handOver(source);
+        } finally {
+            context.complete();
+            LiveRuns.remove(context.live());
+        }
+        if (observation != null) {
+            observation.end(termination.summary());
+        }
+        return true;
+    }
+
+    /** Returns the caller's interrupt, if there was one while it waited. */
+    public @Nullable InterruptedException interrupt() {
+        return interrupt;
+    }
+
+    /** Returns the answer, or throws what ended the run. Called after {@link #finish()}. */
+    public A answer() throws InterruptedException {
+        return answer(form);
+    }
+
+    /** As {@link #answer()}, for a run that the user has not called: a failure does not show where it was called. */
+    public A answerWithoutCallSite() throws InterruptedException {
+        return answer("");
+    }
+
+    private A answer(String method) {
+        if (interrupt != null || !termination.hasAnswer()) {
+            throw Exceptions.<RuntimeException>sneakyThrow(termination.exception(method, interrupt));
+        }
+        termination.logErrors();
+        return fanIn.result();
+    }
+
+    private void cancelTasks() {
+        crew.cancel();
+        // If this thread's own task caused the cancellation, it still holds its permits. The onCancel actions run next on this thread and
+        // may need the same permits, so release them first.
+        TaskWorker.releaseHeldByCaller();
+    }
+
+    private boolean observesTasks() {
+        return observation != null && observation.observesTasks();
+    }
+
+    private synchronized TimeoutWatchdog createTimeouts() {
+        TimeoutWatchdog known = timeouts;
+        if (known == null) {
+            timeouts = known = new TimeoutWatchdog(context.host(), roster, termination);
+        }
+        return known;
+    }
+
+    /** The run as its runner and its tasks see it. */
+    private final class Inside implements TaskRunner.Owner {
+
+        private final CrewListener results = fanIn instanceof StreamingFanIn<?, ?> streaming ? streaming : CrewListener.NONE;
+
+        @Override
+        public RunPlan plan() {
+            return plan;
+        }
+
+        @Override
+        public RunContext context() {
+            return context;
+        }
+
+        @Override
+        public Source source() {
+            return source;
+        }
+
+        @Override
+        public boolean isOver() {
+            return context.isOver();
+        }
+
+        @Override
+        public boolean isRace() {
+            return fanIn instanceof RacingFanIn;
+        }
+
+        @Override
+        public boolean mustStart(Object task) {
+            return source.consumes() && !unstarted.handles(task);
+        }
+
+        @Override
+        public void cancelTask(Worker worker, long epoch) {
+            crew.cancel(worker, epoch);
+        }
+
+        @Override
+        public void ensureWorkers() {
+            crew.ensureWorkers();
+        }
+
+        @Override
+        public String describeTask(Worker worker, long epoch, long index) {
+            return progress.describeTask(worker, epoch, index);
+        }
+
+        @Override
+        public void watch(Expiring attempt, long timeoutNanos) {
+            TimeoutWatchdog watchdog = timeouts;
+            (watchdog == null ? createTimeouts() : watchdog).begin(attempt, timeoutNanos);
+        }
+
+        @Override
+        public void onBackoff() {
+            TimeoutWatchdog watchdog = timeouts;
+            if (watchdog != null) {
+                watchdog.onBackoff();
+            }
+        }
+
+        @Override
+        public void onStuck(TaskWorker worker, long epoch, Thread thread, long lateNanos) {
+            StuckTaskReport.report(progress, observation, worker, epoch, thread, lateNanos);
+        }
+
+        @Override
+        public void onLimitReached() {
+            results.onLimitReached();
+        }
+
+        @Override
+        public void onIdle() {
+            results.onIdle();
+        }
+
+        @Override
+        public void onClosed() {
+            Runnable action = afterTasks;
+            if (action != null) {
+                LiveRuns.remove(context.live());
+            }
+            results.onClosed();
+            if (action != null) {
+                action.run();
+            }
+        }
+    }
+}

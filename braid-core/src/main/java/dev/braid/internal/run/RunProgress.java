@@ -1,0 +1,116 @@
+package dev.braid.internal.run;
+
+import dev.braid.internal.context.ElementText;
+import dev.braid.internal.crew.KeyedSource;
+import dev.braid.internal.crew.KeyedSource.KeyedTask;
+import dev.braid.internal.crew.Roster;
+import dev.braid.internal.crew.Source;
+import dev.braid.internal.crew.Worker;
+import dev.braid.internal.observe.TaskObservation;
+import dev.braid.internal.plan.RunPlan;
+import java.lang.invoke.VarHandle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+
+/** A view of how far a run has come, for reports. Any thread may ask at any time; the answers are exact once the run has been joined. */
+public final class RunProgress {
+
+    private final RunPlan plan;
+    private final Source source;
+    private final Roster roster;
+
+    /** When the run started, by the host's clock; written before that. */
+    private long startedAt;
+
+    RunProgress(RunPlan plan, Source source, Roster roster) {
+        this.plan = plan;
+        this.source = source;
+        this.roster = roster;
+    }
+
+    RunPlan plan() {
+        return plan;
+    }
+
+    void setStartedAt(long nanos) {
+        startedAt = nanos;
+    }
+
+    long startedAt() {
+        return startedAt;
+    }
+
+    /** Returns how many tasks there are in all, if that is known. */
+    OptionalLong size() {
+        return source.size();
+    }
+
+    /** Returns how many tasks there are, or how many were claimed if the source has not ended. */
+    public long knownTasks() {
+        return source.size().orElse(source.claimed());
+    }
+
+    /** Returns how many tasks have not started if {@code started} have, as far as that is known. */
+    OptionalLong waiting(long started) {
+        OptionalLong known = source.sizeSoFar();
+        return known.isPresent() ? OptionalLong.of(Math.max(0, known.getAsLong() - started)) : known;
+    }
+
+    public TaskCounts counts() {
+        TaskCounts sum = new TaskCounts();
+        workers().forEach(worker -> worker.addTo(sum));
+        return sum;
+    }
+
+    /** Returns how many tasks are running. */
+    public int runningTasks() {
+        return (int) workers().stream().map(Worker::snapshot).filter(task -> task != null && !task.claims()).count();
+    }
+
+    /** Returns how many threads run a task, use the source, or have yet to record a failure. */
+    public int threadsAtWork() {
+        return (int) workers().stream().filter(TaskWorker::isAtWork).count();
+    }
+
+    /** Returns whether tasks wait for a slot of their key. */
+    public boolean hasDeferredTasks() {
+        return source instanceof KeyedSource keyed && keyed.hasDeferredTasks();
+    }
+
+    /** Returns whether no task will ever be claimed again. */
+    public boolean isExhausted() {
+        return source.exhausted();
+    }
+
+    List<TaskWorker> workers() {
+        List<TaskWorker> workers = new ArrayList<>();
+        for (Worker worker = roster.newest(); worker != null; worker = worker.next()) {
+            workers.add((TaskWorker) worker);
+        }
+        return workers;
+    }
+
+    List<TaskObservation> observedTasks() {
+        return workers().stream().map(TaskWorker::observation).filter(Objects::nonNull).toList();
+    }
+
+    /** Returns the name and the text of the task that {@code worker} runs in an epoch. */
+    String describeTask(Worker worker, long epoch, long index) {
+        return plan.taskName(index) + ElementText.inParentheses(taskText(worker, epoch, index));
+    }
+
+    /** Returns the text of the task that {@code worker} runs in an epoch; empty if it has none or has ended. */
+    String taskText(Worker worker, long epoch, long index) {
+        Object task = worker.task(index);
+        Object element = task == null ? null : Wrapper.unwrap(KeyedTask.unwrap(task));
+        VarHandle.acquireFence(); // the epoch is read after the element, so that this is no later one
+        return element != null && worker.epoch() == epoch ? plan.taskNames().brief(element) : "";
+    }
+
+    /** Returns where a task of this run is, given its thread and the stack of that thread: see {@link StackFrames#place}. */
+    String placeOf(Thread thread, StackTraceElement[] stack) {
+        return StackFrames.place(thread, stack, roster.threads());
+    }
+}

@@ -1,0 +1,138 @@
+package dev.braid.pipeline.internal.graph;
+
+import dev.braid.FanOut;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Describes a stage by its label, its inputs, and a function that opens it. Compared by identity. */
+public final class StageDescription implements Stage {
+
+    /** Opens a stage for one run. */
+    @FunctionalInterface
+    public interface Opener {
+
+        /** Opens the stage. If it has buffers of its own, each holds {@code capacity} elements. */
+        Pull open(OpeningContext opening, int capacity);
+    }
+
+    private final String label;
+    private final List<Stage> inputs;
+    private final Set<Trait> traits;
+    private final Opener opener;
+
+    // What only a few stages have. Each is set by a with… method, before the description is shared.
+    private FanOut policy = FanOut.unlimited();
+    private @Nullable Opener outcomesOpener;
+    private @Nullable Consumer<PipelineCloser> discardAction;
+    private @Nullable Stage alsoOpened;
+
+    private StageDescription(String label, List<Stage> inputs, Opener opener, Trait... traits) {
+        this.label = label;
+        this.inputs = inputs;
+        this.traits = Set.of(traits);
+        this.opener = opener;
+    }
+
+    /** Describes a stage without inputs. */
+    public static StageDescription source(String label, Opener opener, Trait... traits) {
+        return new StageDescription(label, List.of(), opener, traits);
+    }
+
+    public static StageDescription of(String label, Stage input, Opener opener, Trait... traits) {
+        return new StageDescription(label, List.of(input), opener, traits);
+    }
+
+    public static StageDescription of(String label, List<Stage> inputs, Opener opener, Trait... traits) {
+        return new StageDescription(label, inputs, opener, traits);
+    }
+
+    /** Makes this a parallel stage, which runs tasks under {@code policy} and can return their outcomes. */
+    public StageDescription withTasks(FanOut policy, Opener outcomesOpener) {
+        this.policy = policy;
+        this.outcomesOpener = outcomesOpener;
+        return this;
+    }
+
+    /** Sets what {@link #discard} does. */
+    public StageDescription withDiscard(Consumer<PipelineCloser> action) {
+        this.discardAction = action;
+        return this;
+    }
+
+    /** Declares a stage that this one opens besides its inputs. */
+    public StageDescription withOpened(Stage stage) {
+        this.alsoOpened = stage;
+        return this;
+    }
+
+    /**
+     * Returns {@code parts} in order, with each {@linkplain Trait#ASSOCIATIVE associative} stage of this label replaced by its own parts.
+     * Not recursive, because a program may nest stages in a loop, thousands deep.
+     */
+    public static List<Stage> flatten(String label, List<Stage> parts) {
+        List<Stage> flat = new ArrayList<>();
+        Deque<Stage> remaining = new ArrayDeque<>(parts);
+        while (!remaining.isEmpty()) {
+            Stage next = remaining.pop();
+            if (next instanceof StageDescription nested && nested.has(Trait.ASSOCIATIVE) && nested.label.equals(label)) {
+                nested.inputs.reversed().forEach(remaining::push);
+            } else {
+                flat.add(next);
+            }
+        }
+        return flat;
+    }
+
+    @Override
+    public Pull open(OpeningContext opening) {
+        return opener.open(opening, Lane.CAPACITY);
+    }
+
+    @Override
+    public Pull open(OpeningContext opening, int capacity) {
+        return opener.open(opening, capacity);
+    }
+
+    @Override
+    public @Nullable Pull openOutcomes(OpeningContext opening) {
+        return outcomesOpener == null ? null : outcomesOpener.open(opening, Lane.CAPACITY);
+    }
+
+    @Override
+    public void discard(PipelineCloser closing) {
+        if (discardAction != null) {
+            discardAction.accept(closing);
+        }
+    }
+
+    @Override
+    public String label() {
+        return label;
+    }
+
+    @Override
+    public FanOut policy() {
+        return policy;
+    }
+
+    @Override
+    public boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    @Override
+    public List<Stage> inputs() {
+        return has(Trait.ASSOCIATIVE) ? flatten(label, inputs) : inputs;
+    }
+
+    @Override
+    public List<Stage> openedStages() {
+        return alsoOpened == null ? inputs() : Stream.concat(inputs().stream(), Stream.of(alsoOpened)).toList();
+    }
+}

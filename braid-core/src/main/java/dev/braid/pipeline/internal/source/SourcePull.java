@@ -1,0 +1,42 @@
+package dev.braid.pipeline.internal.source;
+
+import dev.braid.Context;
+import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.host.Host;
+import dev.braid.internal.host.TimeSlice;
+import dev.braid.pipeline.internal.graph.Pull;
+
+/** An opened source that produces elements in the pulling thread. Every long loop of a pipeline's thread pulls from one. */
+public abstract class SourcePull extends Pull {
+
+    private final TimeSlice slice = new TimeSlice();
+
+    /**
+     * Keeps the loop responsive; called before each element. An interrupt is noticed at once. A cancellation without an interrupt and the
+     * end of the time slice are noticed within a few elements.
+     */
+    final void tick() throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        if (slice.countStep()) {
+            checkContextAndSlice();
+        }
+    }
+
+    private void checkContextAndSlice() {
+        Context context = Context.current();
+        if (context.isCancelled()) {
+            context.throwIfCancelled(); // not without the check before it, because this would yield too
+        }
+        Host host = CurrentContext.host();
+        long now = host.workNanos();
+        boolean hasWaited = slice.hasGapUntil(now);
+        if (slice.recordReading(now)) {
+            if (!hasWaited) {
+                host.yieldCarrier();
+            }
+            slice.restartAt(host.workNanos());
+        }
+    }
+}

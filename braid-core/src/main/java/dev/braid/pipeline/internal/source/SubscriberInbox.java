@@ -1,0 +1,168 @@
+package dev.braid.pipeline.internal.source;
+
+import dev.braid.internal.context.Exceptions;
+import dev.braid.pipeline.internal.graph.Gate;
+import dev.braid.pipeline.internal.graph.Lane;
+import dev.braid.pipeline.internal.graph.Segment;
+import dev.braid.pipeline.internal.graph.Signal;
+import dev.braid.pipeline.internal.graph.StageFailures;
+import java.util.Objects;
+import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives elements from a publisher and holds them for a pipeline.
+ *
+ * <p>Only the reading thread calls the subscription (Reactive Streams 2.7): it requests as many elements as the lane holds, fills up the
+ * request when half of them have been taken, and cancels when it closes. The one exception is a subscription that arrives after the close:
+ * the publisher's thread, which brings it, cancels it.
+ */
+public final class SubscriberInbox implements Flow.Subscriber<Object> {
+
+    /** Stands in for the subscription after the close. */
+    private static final Flow.Subscription CLOSED = new Flow.Subscription() {
+
+        @Override
+        public void request(long n) {}
+
+        @Override
+        public void cancel() {}
+    };
+
+    private final Gate gate = new Gate();
+    private final Lane lane = new Lane(gate, new Gate());
+
+    /** Set once by the publisher, and once by the thread that closes. */
+    private final AtomicReference<Flow.@Nullable Subscription> subscription = new AtomicReference<>();
+
+    /** The failure after the last element; written by the publisher's thread before it ends the lane. */
+    private volatile @Nullable Throwable failure;
+
+    /** Whether the inbox itself has ended the lane, so that the subscription is still to be cancelled; written like the failure. */
+    private volatile boolean endedByInbox;
+
+    /** How many elements are requested and not taken; used by the reading thread only. */
+    private int requested;
+
+    /** How many elements may be requested and not taken. Written before the first request. */
+    private int capacity;
+
+    SubscriberInbox(int capacity) {
+        setCapacity(capacity);
+    }
+
+    /** Creates an inbox of the usual capacity. */
+    public SubscriberInbox() {
+        this(Lane.CAPACITY);
+    }
+
+    /** Sets how many elements may wait here. Called before the first request. */
+    void setCapacity(int elements) {
+        capacity = elements;
+        lane.setCapacity(elements);
+    }
+
+    // The publisher's side
+
+    @Override
+    public void onSubscribe(Flow.Subscription received) {
+        Objects.requireNonNull(received, "subscription");
+        if (subscription.compareAndSet(null, received)) {
+            gate.wake();
+        } else {
+            received.cancel();
+        }
+    }
+
+    @Override
+    public void onNext(Object element) {
+        Objects.requireNonNull(element, "element");
+        if (lane.hasEnded() || lane.isClosed()) {
+            return;
+        }
+        try {
+            if (!lane.offer(element)) {
+                endByInbox(new IllegalStateException("Flow.Publisher: it emitted an element that was not requested (Reactive Streams 1.1); "
+                        + capacity + " are waiting; the publisher must emit no more than is requested"));
+            }
+        } catch (OutOfMemoryError full) {
+            endByInbox(full); // if onNext threw it, the publisher would send no more, and the reader would wait forever
+        }
+    }
+
+    private void endByInbox(Throwable thrown) {
+        endedByInbox = true;
+        onError(thrown);
+    }
+
+    @Override
+    public void onError(Throwable thrown) {
+        Objects.requireNonNull(thrown, "failure");
+        if (!lane.hasEnded()) {
+            failure = thrown;
+            lane.end();
+        }
+    }
+
+    @Override
+    public void onComplete() {
+        lane.end();
+    }
+
+    // The pipeline's side
+
+    /** Returns the next element or {@link Signal#END}; waits for one of them. Throws the publisher's failure after the last element. */
+    Object take(Segment segment) throws Exception {
+        while (true) {
+            boolean ended = lane.hasEnded(); // read before poll(): if that then finds nothing, nothing will come
+            Object element = lane.poll();
+            if (element != null) {
+                if (--requested <= capacity / 2 && !ended) {
+                    request();
+                }
+                return element;
+            }
+            if (ended) {
+                return end();
+            }
+            if (requested == 0 && subscription.get() != null) {
+                request();
+            } else {
+                segment.beforeWaiting();
+                gate.awaitOrCancel(this::isReady);
+            }
+        }
+    }
+
+    private void request() {
+        int more = capacity - requested;
+        requested += more;
+        Objects.requireNonNull(subscription.get()).request(more);
+    }
+
+    private boolean isReady() {
+        return lane.isReady() || lane.hasEnded() || (requested == 0 && subscription.get() != null);
+    }
+
+    private Object end() throws Exception {
+        Throwable thrown = failure;
+        if (thrown == null) {
+            return Signal.END;
+        }
+        throw StageFailures.sneakyThrow(thrown instanceof InterruptedException ? Exceptions.foreignInterrupt("the publisher", thrown) : thrown);
+    }
+
+    /** Cancels the subscription unless the publisher has ended it. */
+    void close() {
+        lane.close();
+        Flow.Subscription current = subscription.getAndSet(CLOSED);
+        if (current != null && (!lane.hasEnded() || endedByInbox)) {
+            current.cancel();
+        }
+    }
+
+    int waiting() {
+        return lane.size();
+    }
+}

@@ -1,0 +1,102 @@
+package dev.braid.pipeline.internal.stage;
+
+import dev.braid.Combiner.Of2;
+import dev.braid.Outcome;
+import dev.braid.TaskConsumer;
+import dev.braid.TaskFunction;
+import dev.braid.pipeline.internal.graph.ElementFailures;
+import dev.braid.pipeline.internal.graph.FusedStage;
+import dev.braid.pipeline.internal.graph.OpeningContext;
+import dev.braid.pipeline.internal.graph.Pull;
+import dev.braid.pipeline.internal.graph.Signal;
+import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
+import dev.braid.pipeline.internal.graph.UserFunctions;
+import dev.braid.pipeline.internal.stage.StepPull.ElementStep;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/** The stages that are a single {@linkplain StepPull step}. */
+public final class Steps {
+
+    /** Receives what a failed stage had received, and its failure. */
+    @FunctionalInterface
+    public interface DropListener {
+        void accept(Object element, Throwable failure) throws Exception;
+    }
+
+    private Steps() {}
+
+    /** Calls a consumer with each element before it passes. */
+    public static Stage peek(Stage input, TaskConsumer<?, ?> consumer) {
+        var untyped = UserFunctions.untypedConsumer(consumer);
+        return forElements("peek", input, () -> element -> {
+            untyped.accept(element);
+            return element;
+        });
+    }
+
+    /** Returns a new state for each element. If the function throws, the state stays as it was. */
+    public static Stage scan(Stage input, Object first, Of2<?, ?, ?, ?> function) {
+        @SuppressWarnings("unchecked")
+        var untyped = (Of2<Object, Object, Object, Exception>) function;
+        return forElements("scan", input, () -> new ElementStep<>() {
+
+            private Object state = first;
+
+            @Override
+            public Object apply(Object element) throws Exception {
+                state = UserFunctions.requireElement(untyped.apply(state, element), "scan");
+                return state;
+            }
+        });
+    }
+
+    /** Ends at the first element that a predicate rejects, and drops that element. */
+    public static Stage takeWhile(Stage input, TaskFunction<?, Boolean, ?> predicate) {
+        var untyped = UserFunctions.untyped(predicate);
+        return forElements("takeWhile", input, () -> element -> UserFunctions.test(untyped, element, "takeWhile") ? element : Signal.END);
+    }
+
+    /** Replaces each failed element by one that a function makes of its failure. */
+    public static Stage recover(Stage input, TaskFunction<Object, Object, Exception> function) {
+        return forFailures("recover", input, failed -> UserFunctions.requireElement(function.apply(failed.failure()), "recover"));
+    }
+
+    /** Drops failed elements and reports them. */
+    public static Stage dropFailed(Stage input, DropListener onDropped) {
+        return forFailures("dropFailed", input, failed -> {
+            onDropped.accept(Objects.requireNonNullElse(failed.element(), failed.failure()), failed.failure());
+            return null;
+        });
+    }
+
+    /** Replaces each element, failed or not, by its {@link Outcome}. */
+    public static Stage outcomes(Stage input) {
+        return StageDescription.of("outcomes", input, (opening, _) -> {
+            OpeningContext handling = opening.handlingFailures();
+            Pull parallel = input.unnamed().openOutcomes(handling); // a parallel stage knows the number of attempts
+            if (parallel != null) {
+                return handling.register(input, parallel);
+            }
+            Pull upstream = handling.open(input);
+            return new StepPull(
+                    upstream,
+                    new ElementFailures("outcomes", upstream, false),
+                    element -> new Outcome.Success<>(element, 1),
+                    failed -> new Outcome.Failure<>(failed.failure(), 1));
+        });
+    }
+
+    /** Describes a stage that lets failed elements pass. */
+    private static Stage forElements(String name, Stage input, Supplier<ElementStep<Object>> stepOfRun) {
+        return new FusedStage(name, input, (upstream, handled) ->
+                new StepPull(upstream, new ElementFailures(name, upstream, handled), stepOfRun.get(), failed -> failed));
+    }
+
+    /** Describes a stage that lets all other elements pass. */
+    private static Stage forFailures(String name, Stage input, ElementStep<Signal> step) {
+        return FusedStage.handlingFailures(name, input, (upstream, handled) ->
+                new StepPull(upstream, new ElementFailures(name, upstream, handled), element -> element, step));
+    }
+}
