@@ -6,6 +6,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 
 /** Makes beans of the policies and permits that have properties. */
 @AutoConfiguration
@@ -23,5 +24,10 @@ class BraidAutoConfiguration {
     @Bean
     static FanOutInjectionConfigurer braidFanOutInjectionConfigurer() {
         return new FanOutInjectionConfigurer();
+    }
+
+    @Bean
+    static ElementTextSwitch braidElementTextSwitch(Environment environment) {
+        return new ElementTextSwitch(environment);
     }
 }
