@@ -1,0 +1,152 @@
+package dev.braid.test.options;
+
+import static java.time.Duration.ofSeconds;
+
+import dev.braid.Context;
+import dev.braid.FanOut;
+import dev.braid.Observer;
+import dev.braid.Outcome;
+import dev.braid.Permits;
+import dev.braid.Propagator;
+import dev.braid.Rate;
+import dev.braid.Retry;
+import dev.braid.TaskConsumer;
+import dev.braid.TaskFunction;
+import dev.braid.TaskRunnable;
+import dev.braid.test.VirtualTime;
+import dev.braid.test.options.Trial.Item;
+import dev.braid.test.options.Trial.Result;
+import dev.braid.test.options.Trial.Workload;
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+
+/**
+ * A situation in which an option makes a difference. An option may need several to show its effect in every form.
+ *
+ * @param option the method of {@link FanOut} that sets it
+ * @param base the policy without the option
+ * @param setOption adds the option to that policy
+ * @param caller runs the form, in a context if the option needs one
+ */
+record Probe(
+        String option,
+        Workload workload,
+        FanOut base,
+        TaskFunction<FanOut, FanOut, Exception> setOption,
+        TaskConsumer<TaskRunnable<Exception>, Exception> caller) {
+
+    private static final FanOut ANY = FanOut.unlimited();
+    private static final FanOut ONE = FanOut.limit(1);
+    private static final FanOut STRICT = ANY.tolerating(0);
+    private static final FanOut TIMED = ANY.withTimeout(ofSeconds(2));
+    private static final FanOut RETRYING = ANY.withRetry(Retry.times(1).onResult(_ -> true));
+    private static final FanOut OBSERVED = ANY.withObserver(new NotingObserver());
+
+    static final List<Probe> ALL = List.of(
+            new Probe("limit", Workload.SUCCEED, ANY, _ -> FanOut.limit(1)),
+            new Probe("unlimited", Workload.SUCCEED, ONE, _ -> FanOut.unlimited()),
+            new Probe("withLimit", Workload.SUCCEED, ANY, policy -> policy.withLimit(1)),
+            new Probe("withName", Workload.SUCCEED, ANY, policy -> policy.withName("named")),
+            new Probe("withTaskNames", Workload.FIRST_FAILS, OBSERVED, policy -> policy.withTaskNames((Item _) -> "named")),
+            new Probe("withTimeout", Workload.SUCCEED, ANY, policy -> policy.withTimeout(ofSeconds(60))),
+            new Probe("withDeadline", Workload.SUCCEED, ANY, policy -> policy.withDeadline(VirtualTime.now().plusSeconds(60))),
+            new Probe(
+                    "withMargin",
+                    Workload.SUCCEED,
+                    ANY.withBaseContext(Probe::minute),
+                    policy -> policy.withMargin(ofSeconds(10)),
+                    form -> minute().run(form)),
+            new Probe("withBaseContext", Workload.SUCCEED, ANY, policy -> policy.withBaseContext(Probe::minute)),
+            new Probe("withTaskTimeout", Workload.SUCCEED, ANY, policy -> policy.withTaskTimeout(ofSeconds(60))),
+            new Probe("withRetry", Workload.FIRST_FAILS, ANY, policy -> policy.withRetry(Retry.times(1))),
+            new Probe("withHedge", Workload.SUCCEED, ANY, policy -> policy.withHedge(ofSeconds(1))),
+            new Probe("withPermits", Workload.SUCCEED, TIMED, policy -> policy.withPermits(takenPermits())),
+            new Probe("withRate", Workload.SUCCEED, ANY, policy -> policy.withRate(usedRate())),
+            new Probe("withLimitPer", Workload.SUCCEED, ANY, policy -> policy.withLimitPer((Item _) -> "key", 1)),
+            new Probe("withWindow", Workload.SUCCEED, ANY.withLimit(2), policy -> policy.withWindow(1)),
+            new Probe("tolerating", Workload.FIRST_FAILS, STRICT, policy -> policy.tolerating(1)),
+            new Probe("toleratingFraction", Workload.FIRST_FAILS, STRICT, policy -> policy.toleratingFraction(1)),
+            new Probe("toleratingAll", Workload.ALL_FAIL, STRICT, FanOut::toleratingAll),
+            new Probe("withPartialOnDeadline", Workload.SUCCEED, TIMED, FanOut::withPartialOnDeadline),
+            new Probe("withScopedValues", Workload.SUCCEED, ANY, policy -> policy.withScopedValues(Trial.USER)),
+            new Probe("withPropagator", Workload.SUCCEED, ANY, policy -> policy.withPropagator(NotingSnapshot::new)),
+            new Probe("withObserver", Workload.SUCCEED, ANY, policy -> policy.withObserver(new NotingObserver())),
+            new Probe("closingDiscarded", Workload.SUCCEED, RETRYING, FanOut::closingDiscarded),
+            new Probe("handlingDiscarded", Workload.SUCCEED, RETRYING, policy -> policy.handlingDiscarded(Result.class, Result::close)),
+            new Probe(
+                    "handlingUnstarted",
+                    Workload.SUCCEED,
+                    TIMED.withPermits(Permits.of(1)),
+                    policy -> policy.handlingUnstarted(Item.class, item -> Trial.note("unstarted " + item.number()))),
+            new Probe("forComputing", Workload.SUCCEED, ANY, FanOut::forComputing),
+            new Probe("threadPerTask", Workload.SUCCEED, ONE, FanOut::threadPerTask),
+            new Probe("threadPerTask", Workload.ALL_FAIL, ONE, FanOut::threadPerTask),
+            new Probe("threadPerTask", Workload.SHORT, ANY, FanOut::threadPerTask),
+            new Probe("withoutInterrupts", Workload.STUBBORN, TIMED, FanOut::withoutInterrupts),
+            new Probe("withCleanUpTime", Workload.STUBBORN, TIMED, policy -> policy.withCleanUpTime(ofSeconds(3))),
+            new Probe(
+                    "withGrace",
+                    Workload.STUBBORN,
+                    OBSERVED.withTimeout(ofSeconds(2)).withCleanUpTime(ofSeconds(3)),
+                    policy -> policy.withGrace(ofSeconds(1))),
+            new Probe("interruptingBlock", Workload.STUBBORN, TIMED, FanOut::interruptingBlock));
+
+    private Probe(String option, Workload workload, FanOut base, TaskFunction<FanOut, FanOut, Exception> setOption) {
+        this(option, workload, base, setOption, TaskRunnable::run);
+    }
+
+    @Override
+    public String toString() {
+        return option;
+    }
+
+    private static Context minute() {
+        return Context.current().withTimeout(ofSeconds(60));
+    }
+
+    /** Returns permits that another thread holds for a second. */
+    private static Permits takenPermits() throws InterruptedException {
+        Permits permits = Permits.of(1);
+        var taken = new CountDownLatch(1);
+        var _ = FanOut.unlimited().withPermits(permits).executor().submit(() -> {
+            taken.countDown();
+            Context.sleep(ofSeconds(1));
+            return true;
+        });
+        taken.await();
+        return permits;
+    }
+
+    private static Rate usedRate() throws InterruptedException {
+        Rate rate = Rate.of(1, ofSeconds(10));
+        rate.run(() -> {});
+        return rate;
+    }
+
+    private record NotingSnapshot() implements Propagator.Snapshot, Serializable {
+
+        @Override
+        public Propagator.Restore set() {
+            Trial.note("propagated");
+            return () -> {};
+        }
+    }
+
+    private static final class NotingObserver implements Observer {
+
+        @Override
+        public void taskEnded(Task task, Outcome<?> outcome, Duration elapsed) {
+            Trial.note("observed a task");
+            if (outcome instanceof Outcome.Failure<?>(var failure, _)) {
+                Trial.noteFailure("observed", failure);
+            }
+        }
+
+        @Override
+        public void taskStuck(Task task, Duration late, List<StackTraceElement> stack) {
+            Trial.note("stuck");
+        }
+    }
+}

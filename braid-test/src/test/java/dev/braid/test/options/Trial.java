@@ -1,0 +1,162 @@
+package dev.braid.test.options;
+
+import static java.time.Duration.ofSeconds;
+
+import dev.braid.Context;
+import dev.braid.FanOut;
+import dev.braid.TaskCallable;
+import dev.braid.test.VirtualTime;
+import java.io.IOException;
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** One call of a form in virtual time. It records everything by which an option could show its effect. */
+final class Trial {
+
+    /** What the tasks of a trial do. */
+    enum Workload {
+        /** Each task takes a millisecond, so that a cluster sends several at once. */
+        SHORT,
+        /** Each task takes a few seconds. */
+        SUCCEED,
+        /** The first task fails after a second; the others take longer. */
+        FIRST_FAILS,
+        /** Each task takes a few seconds and fails. */
+        ALL_FAIL,
+        /** Each task survives two interrupts before it returns a result. */
+        STUBBORN
+    }
+
+    /** The user's type of element. It is a {@link Callable}, so that it can be submitted to an executor. */
+    record Item(int number) implements Callable<Result>, Serializable {
+
+        @Override
+        public Result call() throws Exception {
+            return current().perform(this);
+        }
+    }
+
+    record Result(int number) implements AutoCloseable, Serializable {
+
+        @Override
+        public void close() {
+            note("closed " + number);
+        }
+    }
+
+    static final ScopedValue<String> USER = ScopedValue.newInstance();
+    static final List<Item> ITEMS = List.of(new Item(0), new Item(1), new Item(2), new Item(3));
+
+    /** Static, because the members of a cluster get copies of everything else. Trials run one after the other. */
+    private static final AtomicReference<@Nullable Trial> CURRENT = new AtomicReference<>();
+
+    private final Workload workload;
+    private final Set<String> notes = new ConcurrentSkipListSet<>();
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+
+    private Trial(Workload workload) {
+        this.workload = workload;
+    }
+
+    /** Runs a form under the policy that {@code policy} creates, and returns what happened. */
+    static Set<String> run(Form form, Probe probe, TaskCallable<FanOut, ?> policy) throws Exception {
+        var trial = new Trial(probe.workload());
+        CURRENT.set(trial);
+        VirtualTime.withSeed(1).run(() -> {
+            FanOut created = policy.call();
+            try {
+                ScopedValue.where(USER, "ada").call(() -> {
+                    probe.caller().accept(() -> form.run(created));
+                    return true;
+                });
+                note("returned");
+            } catch (Exception e) {
+                noteFailure("threw", e instanceof ExecutionException ? Objects.requireNonNull(e.getCause()) : e);
+            }
+        });
+        return trial.notes;
+    }
+
+    static Trial current() {
+        return Objects.requireNonNull(CURRENT.get());
+    }
+
+    /** A member queues tasks only once it has seen how short they are, which takes more than a few. */
+    static List<Item> itemsForCluster() {
+        return current().workload == Workload.SHORT ? IntStream.range(0, 100).mapToObj(Item::new).toList() : ITEMS;
+    }
+
+    static void note(String event) {
+        current().notes.add(event + " at " + VirtualTime.elapsed().toSeconds());
+    }
+
+    static void noteFailure(String event, Throwable failure) {
+        boolean isNamed = Arrays.toString(failure.getSuppressed()).contains("(named)");
+        note(event + " " + failure.getClass().getSimpleName() + (isNamed ? " with a name" : ""));
+    }
+
+    /** What the block of a scope does after forking: a wait that only an interrupt, or the time, ends. */
+    static void waitInBlock(Duration time) {
+        if (current().workload == Workload.STUBBORN) {
+            waitForInterrupt(time);
+        }
+    }
+
+    private Result perform(Item item) throws Exception {
+        Thread thread = Thread.currentThread();
+        if (!threads.add(thread)) {
+            notes.add("reused a thread");
+        }
+        boolean isComputing = StackWalker.getInstance().walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("compute")));
+        note("task " + item.number + " in " + thread.getName().replaceAll("/.*", "")
+                + ", user " + USER.orElse("none")
+                + ", deadline in " + Context.current().remaining().map(Duration::toSeconds).orElse(-1L)
+                + ", computing " + isComputing);
+        switch (workload) {
+            case SHORT -> Context.sleep(Duration.ofMillis(1));
+            case SUCCEED -> Context.sleep(ofSeconds(3 + item.number));
+            case FIRST_FAILS, ALL_FAIL -> {
+                Context.sleep(ofSeconds(1 + 3L * item.number));
+                if (item.number == 0 || workload == Workload.ALL_FAIL) {
+                    throw new IOException("task " + item.number);
+                }
+            }
+            case STUBBORN -> {
+                waitForInterrupt(ofSeconds(20));
+                waitForInterrupt(ofSeconds(20));
+            }
+        }
+        return new Result(item.number);
+    }
+
+    private static void waitForInterrupt(Duration time) {
+        var over = new CountDownLatch(1);
+        Thread timer = VirtualTime.threads().newThread(() -> {
+            try {
+                Context.sleep(time);
+                over.countDown();
+            } catch (InterruptedException _) {
+                // the wait has ended earlier
+            }
+        });
+        timer.start();
+        try {
+            over.await();
+        } catch (InterruptedException _) {
+            note("interrupted");
+            timer.interrupt();
+        }
+    }
+}
