@@ -52,7 +52,8 @@ public sealed interface TaskForms permits CallForms {
      * by that map's rule: by identity, with a comparator, or ignoring case. A key that the map gains after the call is never found.
      *
      * <p>A wrapper such as {@code unmodifiableMap} hides its rule, and so may a third-party map. The results then keep a reference to the
-     * map, and search it for a key that is in the map but equals none of their own keys. That search takes linear time.
+     * map, and search it for a key that is in the map but equals none of their own keys. That search takes linear time. A wrapped
+     * {@code TreeMap} in natural or {@linkplain String#CASE_INSENSITIVE_ORDER case-insensitive} order needs no search.
      */
     default <K, T, R extends @Nullable Object, X extends Exception> Map<K, R> map(
             Map<? extends K, ? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)

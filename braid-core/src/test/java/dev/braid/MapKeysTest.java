@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -235,6 +236,28 @@ class MapKeysTest {
                 assertThat(Stream.of("plum", "APPLE", "fig")).noneMatch(key -> results.containsKey(key) || results.get(key) != null);
             }
         }
+    }
+
+    @Test
+    void a_wrapped_sorted_map_keeps_its_lookup_after_it_has_changed() throws InterruptedException {
+        Map<BigDecimal, Integer> prices = new TreeMap<>(Map.of(new BigDecimal("1.0"), 1));
+        Map<BigDecimal, ?> results = run(Collections.synchronizedMap(prices));
+
+        prices.put(new BigDecimal("2.0"), 1);
+
+        assertThat(results.get(new BigDecimal("1.00"))).isEqualTo(resultOf(1));
+        assertThat(results.get(new BigDecimal("2.00"))).isNull();
+    }
+
+    @Test
+    void a_wrapped_case_insensitive_map_keeps_its_lookup_after_it_was_cleared() throws InterruptedException {
+        Map<String, Integer> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        headers.put("Accept", 1);
+        Map<String, ?> results = run(Collections.unmodifiableMap(headers));
+
+        headers.clear();
+
+        assertThat(results.get("ACCEPT")).isEqualTo(resultOf(1));
     }
 
     @Test

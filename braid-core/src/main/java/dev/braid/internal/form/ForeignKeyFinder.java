@@ -5,13 +5,16 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds results by the keys of a map whose comparison of keys is unknown, such as a wrapper around a case-insensitive map.
  *
- * <p>A key that equals a key of the results is found without that map. For any other key, only the map knows which of its own keys is
+ * <p>A key that the index of the results knows is found without that map. For any other key, only the map knows which of its own keys is
  * meant, and it has no method that tells. So this class gets the value from the map, and searches the map's entries for the key of that
  * value. It searches the current entries and not a copy, because the map may have changed. A key that it gained after the call is then
  * identified as itself, and has no result.
@@ -50,7 +53,7 @@ final class ForeignKeyFinder<K, V> implements ResultMap.Finder<K, V> {
             return found;
         }
         List<@Nullable Object> candidates = keysOf(tasks.get(key));
-        if (candidates.contains(key) || candidates.stream().noneMatch(index::containsKey)) {
+        if (candidates.stream().anyMatch(own -> isSameKey(own, key)) || candidates.stream().noneMatch(index::containsKey)) {
             return null; // the map's own key has no result
         }
         if (candidates.size() > 1) {
@@ -71,6 +74,17 @@ final class ForeignKeyFinder<K, V> implements ResultMap.Finder<K, V> {
             }
         });
         return keys;
+    }
+
+    /** Compares two keys the way the index does. */
+    @SuppressWarnings("unchecked") // the map of tasks has accepted both
+    private boolean isSameKey(@Nullable Object one, @Nullable Object other) {
+        if (!(index instanceof SortedMap<K, V> sorted)) {
+            return Objects.equals(one, other);
+        }
+        Set<K> single = new TreeSet<>(sorted.comparator());
+        single.add((K) one);
+        return single.contains(other);
     }
 
     private static boolean isSameText(@Nullable Object one, @Nullable Object other) {

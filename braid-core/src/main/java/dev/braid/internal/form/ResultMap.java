@@ -5,6 +5,7 @@ import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Hashtable;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -88,11 +90,22 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
             case SortedMap<? extends K, ?> sorted -> index(emptyMapWithOrderOf(sorted), results)::get;
             case IdentityHashMap<? extends K, ?> _ -> index(new IdentityHashMap<>(), results)::get;
             default -> {
-                Map<K, Map.Entry<K, R>> equal = index(new HashMap<>(), results);
+                Map<K, Map.Entry<K, R>> likely = index(emptyMapLike(tasks), results);
                 // if the map tells equal keys apart, each key is found by identity
-                yield new ForeignKeyFinder<>(tasks, equal.size() == results.size() ? equal : index(new IdentityHashMap<>(), results));
+                yield new ForeignKeyFinder<>(tasks, likely.size() == results.size() ? likely : index(new IdentityHashMap<>(), results));
             }
         };
+    }
+
+    /** A wrapper hides that a map is sorted, but the spliterator of its keys reveals the JDK's natural and case-insensitive orders. */
+    @SuppressWarnings("unchecked") // it compares with the existing keys
+    private static <K, V> Map<K, V> emptyMapLike(Map<? extends K, ?> tasks) {
+        Spliterator<K> keys = (Spliterator<K>) tasks.keySet().spliterator();
+        if (!keys.hasCharacteristics(Spliterator.SORTED)) {
+            return new HashMap<>();
+        }
+        Comparator<? super K> order = keys.getComparator();
+        return order == null || String.CASE_INSENSITIVE_ORDER.equals(order) ? new TreeMap<>(order) : new HashMap<>();
     }
 
     @SuppressWarnings("unchecked") // it compares with the existing keys
