@@ -147,7 +147,7 @@ class CleanupFailureTest {
 
         Throwable thrown = failBeside(others + 1, i -> {
             try {
-                throwWhenInterrupted(new IOException(i == 0 ? "disk full" : "pool is closed"));
+                throwWhenInterrupted(new IOException(i == 0 ? "disk full" : "connection " + i + " is closed"));
             } finally {
                 if (i == 0) {
                     Context.shielded().run(othersEnded::await);
@@ -158,7 +158,7 @@ class CleanupFailureTest {
         });
 
         assertThat(thrown.getSuppressed()).hasSize(16);
-        assertThat(reported(thrown)).contains("disk full", "pool is closed");
+        assertThat(reported(thrown)).contains("disk full").anyMatch(message -> message.endsWith("is closed"));
     }
 
     static Stream<Throwable> failuresOfIterator() {

@@ -7,15 +7,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The real failures that the cancelled tasks of one run have thrown. A thousand tasks may throw the same thing when a shared resource
- * closes, so failures of a new kind come before repetitions and are never crowded out by them.
+ * closes, so failures of a new kind come before repetitions and are never crowded out by them. Messages that differ only in numbers,
+ * such as the ids of connections, count as repetitions.
  */
 final class CleanupFailures {
 
-    private record Kind(Class<?> type, @Nullable String message) {}
+    private record Kind(Class<?> type, String message) {}
 
     /** Null until the first failure, since most runs have none. */
     @GuardedBy("this")
@@ -24,7 +26,7 @@ final class CleanupFailures {
     private final Failures repetitions = new Failures();
 
     void add(Throwable failure) {
-        var kind = new Kind(failure.getClass(), SafeText.message(failure));
+        var kind = new Kind(failure.getClass(), withoutNumbers(SafeText.message(failure)));
         synchronized (this) {
             if (firstOfKind == null) {
                 firstOfKind = new LinkedHashMap<>();
@@ -35,6 +37,12 @@ final class CleanupFailures {
                 firstOfKind.put(kind, failure);
             }
         }
+    }
+
+    private static String withoutNumbers(@Nullable String message) {
+        var rest = new StringBuilder();
+        Objects.requireNonNullElse(message, "").chars().filter(c -> !Character.isDigit(c)).forEach(rest::appendCodePoint);
+        return rest.toString();
     }
 
     /** Returns the failures that were kept: first one of each kind, then the repetitions. */
