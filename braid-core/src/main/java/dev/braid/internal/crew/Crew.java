@@ -357,7 +357,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         LENT.getAndAdd(this, more);
     }
 
-    /** Returns how manymore threads the limit allows; negative if a lent slot was taken back. */
+    /** Returns how many more threads the limit allows; negative if a lent slot was taken back. */
     int freeSlots() {
         return limit() - active(state);
     }

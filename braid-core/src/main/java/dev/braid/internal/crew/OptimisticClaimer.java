@@ -18,12 +18,11 @@ final class OptimisticClaimer extends Claimer {
 
     @Override
     Claim claim(Worker worker, int wanted) {
-        if (watchdog.isLending() && takeOverFirst(worker)) {
-            return Claim.TASK;
-        }
         for (int pauses = 0; ; pauses++) {
-            // With a batch, a thread that runs beyond the limit would not leave after one task.
-            Claim claim = crew.work().claim(worker, watchdog.isLending() ? 1 : wanted);
+            if (watchdog.isLending() || crew.activeThreads() > crew.settings().limit()) {
+                return claimFirst(worker);
+            }
+            Claim claim = crew.work().claim(worker, wanted);
             if (claim == Claim.TASK) {
                 if (worker.claimed() > 1) {
                     reserve(worker.claimed() - 1);
@@ -41,13 +40,22 @@ final class OptimisticClaimer extends Claimer {
         }
     }
 
-    /** Takes over the reserved tasks that come first, because their thread is blocked. */
-    private boolean takeOverFirst(Worker worker) {
-        Worker first = worker;
-        for (Worker next = crew.roster().newest(); next != null; next = next.next()) {
-            first = next.firstRemaining() < first.firstRemaining() ? next : first;
+    /**
+     * Claims the first task that has not started, while more threads run than the limit allows. Any later task could block one more thread,
+     * and then more would run than the {@link StallWatchdog} guarantees. So if another thread was faster, this one looks again.
+     */
+    private Claim claimFirst(Worker worker) {
+        for (int spins = 0; reserved() > 0; spins++) {
+            Worker first = worker;
+            for (Worker next = crew.roster().newest(); next != null; next = next.next()) {
+                first = next.firstRemaining() < first.firstRemaining() ? next : first;
+            }
+            if (worker.takeOver(first)) {
+                return Claim.TASK;
+            }
+            Spin.once(spins);
         }
-        return worker.takeOver(first);
+        return crew.work().claim(worker, 1); // with a batch, the thread would not leave after one task
     }
 
     @Override

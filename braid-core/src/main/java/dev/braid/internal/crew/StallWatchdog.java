@@ -88,7 +88,7 @@ final class StallWatchdog extends Watchdog {
         return stalledPeriods > 0;
     }
 
-    /** Returns how manymore threads must run beyond the limit, so that the first task that has not begun does. */
+    /** Returns how many more threads must run beyond the limit, so that the first task that has not begun does. */
     private int slotsToLend() {
         long first = firstHeldTask();
         int threads = crew.activeThreads() + crew.absentWorkers().count(); // a pausing thread also counts as claiming below

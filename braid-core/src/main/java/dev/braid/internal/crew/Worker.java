@@ -377,11 +377,6 @@ public abstract class Worker {
         return (state & PHASE) != IDLE;
     }
 
-    /** Returns whether the thread is claiming: it runs no task. A snapshot. */
-    final boolean isClaiming() {
-        return (long) START_CLOCK.getAcquire(this) == NO_TASK;
-    }
-
     /** Returns whether the current task was cancelled. For the worker's own thread. */
     public final boolean isCancelled() {
         return isCancelled(state);
