@@ -1,5 +1,6 @@
 package dev.braid.pipeline;
 
+import static java.time.Duration.ofDays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The limits on size in docs/pipelines.md, in a JVM that has not compiled anything yet: its stack frames are the largest. */
+/** The limits on size in docs/pipelines.md, in a JVM that compiles nothing, because interpreted stack frames are the largest. */
 @Tag("slow")
 class LongChainsTest {
 
@@ -24,6 +25,8 @@ class LongChainsTest {
             "map", chain(in -> in.map(i -> i)),
             "buffer", chain(in -> in.buffer(1)),
             "parallel", chain(in -> in.parallel(FanOut.limit(1), i -> i)),
+            "idleTimeout", chain(in -> in.idleTimeout(ofDays(1))),
+            "debounce", chain(in -> in.debounce(ofDays(1))),
             "balance", nested(500, (in, branch) -> in.balance(1, branch)),
             "broadcast", nested(500, (in, branch) -> in.<Integer>broadcast(branch)),
             "groupBy", nested(500, (in, branch) -> in.groupBy(i -> i, 1, (_, group) -> branch.apply(group))));
@@ -44,7 +47,7 @@ class LongChainsTest {
     @ParameterizedTest
     @MethodSource("chains")
     void a_chain_as_long_as_documented_runs(String chain) throws Exception {
-        assertThat(SmallJvm.run(List.of(), LongChainsTest.class, chain)).isEqualTo("[1]\n");
+        assertThat(SmallJvm.run(List.of("-Xint"), LongChainsTest.class, chain)).isEqualTo("[1]\n");
     }
 
     /** Runs in the new JVM. */

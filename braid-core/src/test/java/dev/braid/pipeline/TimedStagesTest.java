@@ -16,9 +16,12 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Sources and stages that depend on time, in virtual time. */
 class TimedStagesTest {
@@ -261,6 +264,35 @@ class TimedStagesTest {
             Pipeline<Long> all = split.apply(Pipeline.range(0, 12), branch -> branch.idleTimeout(ofSeconds(5)), TimedStagesTest::slowly);
 
             assertThat(all.count()).isEqualTo(split == Split.BROADCAST ? 24 : 12);
+        });
+    }
+
+    static Stream<Named<UnaryOperator<Pipeline<Long>>>> stagesThatWaitInTheirOwnWay() {
+        return Stream.of(
+                Named.of("balance", branch -> branch.balance(2, shared -> shared)),
+                Named.of("idleTimeout", branch -> branch.idleTimeout(ofSeconds(500))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("stagesThatWaitInTheirOwnWay")
+    void idleTimeout_sees_a_slow_sibling_through_other_stages(UnaryOperator<Pipeline<Long>> between) {
+        Simulation.inFewSchedules(_ -> {
+            Pipeline<Long> all = Split.BROADCAST.apply(
+                    Pipeline.range(0, 12), branch -> between.apply(branch).idleTimeout(ofSeconds(5)), TimedStagesTest::slowly);
+
+            assertThat(all.count()).isEqualTo(24);
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("stagesThatWaitInTheirOwnWay")
+    void idleTimeout_sees_a_silent_source_through_other_stages(UnaryOperator<Pipeline<Long>> between) {
+        Simulation.inFewSchedules(simulation -> {
+            Pipeline<Long> source = Pipeline.range(0, 2).peek(n -> Simulation.sleep(n == 0 ? 0 : 1_000));
+            Pipeline<Long> all = Split.BROADCAST.apply(source, branch -> between.apply(branch).idleTimeout(ofSeconds(5)), same -> same);
+
+            assertThat(catchThrowable(all::count)).isInstanceOf(TaskTimeoutException.class);
+            assertThat(simulation.seconds()).isEqualTo(5);
         });
     }
 

@@ -24,8 +24,13 @@ public final class Backpressure {
         for (Segment segment = pending.poll(); segment != null; segment = pending.poll()) {
             long since = segment.nanosSinceWaitForRoom(now, visited); // a full lane on the way to the reader is no sibling's
             Wait wait = segment.recentWait(now, limit); // if it has just ended, an element may be on its way
+            Segment sharedInput = segment.sharedInput();
             if (since < limit) {
                 longest = Math.max(longest, since);
+            } else if (wait == null && sharedInput != null) { // its thread may be waiting in that segment
+                if (visited.add(sharedInput)) {
+                    pending.add(sharedInput);
+                }
             } else if (wait == null || wait.fullLane() != null) {
                 return limit; // the segment is busy with its source or a function
             } else {

@@ -26,7 +26,7 @@ public record BufferStage(Stage input, int capacity) implements Stage {
     static Pull openForLane(OpeningContext opening, Stage stage) {
         // Without further calls, because the stages of a long chain are opened one inside the other.
         if (!(stage.unnamed() instanceof BufferStage(Stage input, int capacity))) {
-            return opening.open(stage);
+            return opening.register(stage, stage.open(opening));
         }
         Pull pull = input.unnamed().open(opening, capacity);
         return opening.register(stage, opening.register(input, pull));

@@ -54,7 +54,7 @@ public final class LaneMerger {
     /** All tasks have ended; written by the last one's thread. */
     private volatile boolean closed;
 
-    // Only the reader uses these: the inputs whose turn comes next, the input of this turn, and how manymore elements it may deliver.
+    // Only the reader uses these: the inputs whose turn comes next, the input of this turn, and how many more elements it may deliver.
     private final Deque<Input> ready = new ArrayDeque<>();
     private @Nullable Input current;
     private int remainingTurn;
@@ -125,7 +125,11 @@ public final class LaneMerger {
     /** Opens a stage and adds a feeder that puts all its elements. Returns the opened stage. */
     public Pull add(Stage stage) {
         Segment segment = opening.newSegment();
-        Pull input = BufferStage.openForLane(opening.withSegment(segment), stage);
+        return addOpened(stage, BufferStage.openForLane(opening.withSegment(segment), stage), segment);
+    }
+
+    /** As {@link #add(Stage)}, for a stage that the caller has opened for a lane, in {@code segment}. */
+    Pull addOpened(Stage stage, Pull input, Segment segment) {
         add(output -> drain(input, output), segment, BufferStage.laneCapacity(stage, capacity));
         return input;
     }
@@ -195,9 +199,15 @@ public final class LaneMerger {
     public @Nullable Object next(long nanos) throws Exception {
         startOnce();
         if (!isReady()) {
-            opening.segment().beforeWaiting();
-            if (!gate.await(this::isReady, nanos)) {
-                return null;
+            Segment segment = opening.segment();
+            segment.beforeWaiting();
+            segment.recordWait(new Wait(this::isReady, this::writers, null)); // a wait with a timeout is never part of a deadlock
+            try {
+                if (!gate.await(this::isReady, nanos)) {
+                    return null;
+                }
+            } finally {
+                segment.recordEndOfWait();
             }
         }
         return next();

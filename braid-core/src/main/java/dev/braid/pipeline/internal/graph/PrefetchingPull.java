@@ -11,7 +11,9 @@ public class PrefetchingPull extends Pull {
 
     protected PrefetchingPull(OpeningContext opening, String name, Stage input) {
         this.merger = new LaneMerger(opening, name, Lane.CAPACITY);
-        this.input = merger.add(input);
+        Segment segment = opening.newSegment();
+        // Not merger.add(input): the stages of a chain are opened one inside the other, so each frame shortens the longest chain.
+        this.input = merger.addOpened(input, BufferStage.openForLane(opening.withSegment(segment), input), segment);
     }
 
     @Override

@@ -38,6 +38,9 @@ public final class Segment {
      */
     private volatile @Nullable Segment puller;
 
+    /** The shared input that this segment's thread has last become the puller of; written by that thread, read by Backpressure. */
+    private volatile @Nullable Segment sharedInput;
+
     /** The wait of an idle segment for the next thread; null if the segment is never idle. Written before any thread pulls here. */
     private volatile @Nullable Wait idleWait;
 
@@ -86,6 +89,13 @@ public final class Segment {
     public void setPuller(@Nullable Segment other) {
         started = true;
         puller = other;
+        if (other != null) {
+            other.sharedInput = this;
+        }
+    }
+
+    @Nullable Segment sharedInput() {
+        return sharedInput;
     }
 
     public @Nullable Segment puller() {
@@ -206,23 +216,32 @@ public final class Segment {
 
     /** Registers a wait that is not at a gate. The deadlock detector sees it but cannot end it. */
     public void enterWait(Wait wait) {
+        recordWait(wait);
+        deadlocks.enter(this, wait);
+    }
+
+    /** Ends a wait that {@link #enterWait} has registered. */
+    public void leaveWait() {
+        recordEndOfWait();
+        deadlocks.leave(this);
+    }
+
+    /** Records a wait for {@link Backpressure} only. */
+    void recordWait(Wait wait) {
         lastWait = wait;
         lastWaitEndedAt = NOT_YET;
         if (wait.fullLane() != null) {
             roomFoundAt = NOT_YET;
             lastWaitForRoom = wait;
         }
-        deadlocks.enter(this, wait);
     }
 
-    /** Ends a wait that {@link #enterWait} has registered. */
-    public void leaveWait() {
+    void recordEndOfWait() {
         long now = CurrentContext.host().nanoTime();
         if (lastWait == lastWaitForRoom) {
             roomFoundAt = now;
         }
         lastWaitEndedAt = now;
-        deadlocks.leave(this);
     }
 
     /** Returns the current wait, or one that ended less than {@code limit} before {@code now}; null if there is none. */

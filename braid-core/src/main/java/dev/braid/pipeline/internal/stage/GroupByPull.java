@@ -139,7 +139,7 @@ public final class GroupByPull extends Pull {
             return new LanePull(lane, gate, opening.segment(), capacity);
         }
 
-        /** The sources upstream answer for themselves. */
+        /** A group is not {@code UNREPEATABLE} by itself: the sources upstream decide that. */
         @Override
         public boolean has(Trait trait) {
             return trait == Trait.FILLED_BY_TASK;
