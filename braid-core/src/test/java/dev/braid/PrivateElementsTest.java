@@ -3,13 +3,21 @@ package dev.braid;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.braid.pipeline.Pipeline;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +61,8 @@ class PrivateElementsTest {
             user=ada;pwd=x;role=admin => user=ada;pwd=***;role=admin
             {"apiKey": "a \\" b", "id": 7} => {"apiKey": ***, "id": 7}
             Authorization: Bearer abc.def => Authorization: ***
+            Authorization: Token abc => Authorization: ***
+            dbPass=a password_confirmation=b secret_key_base=c => dbPass=*** password_confirmation=*** secret_key_base=***
             deploy --token abc --force => deploy --token *** --force
             ada,4111111111111111,12/29 => ada,***,12/29
             4111 1111 1111 1111 123 => *** 123
@@ -158,6 +168,77 @@ class PrivateElementsTest {
 
             assertThat(trace(() -> executor.submit(new Job("ben", shared)).get())).doesNotContain("(ada)");
         }
+    }
+
+    @Test
+    void P2_a_shared_cause_names_no_element_of_another_call() {
+        assertThat(trace(() -> failShared("ada"))).contains("(ada)");
+        Future<String> cached = CompletableFuture.failedFuture(shared);
+
+        assertThat(trace(() -> POLICY.forEach(List.of("ben"), _ -> cached.get()))).contains("(ben)").doesNotContain("(ada)");
+    }
+
+    @Test
+    void P2_the_shared_exception_of_an_earlier_attempt_names_no_element_of_another_call() {
+        assertThat(trace(() -> failShared("ada"))).contains("(ada)");
+        Iterator<IOException> attempts = List.of(shared, new IOException("503")).iterator();
+
+        String ofBen = trace(() -> POLICY.withRetry(Retry.times(1)).forEach(List.of("ben"), _ -> {
+            throw attempts.next();
+        }));
+
+        assertThat(ofBen).contains("token service down").doesNotContain("(ada)");
+    }
+
+    @Test
+    void P2_a_nested_call_that_is_cancelled_leaves_the_note_of_the_failure_alone() {
+        var nested = new CountDownLatch(1);
+
+        String trace = trace(() -> FanOut.limit(2).withoutInterrupts().forEach(List.of("waits", "fails"), task -> {
+            if (task.equals("fails")) {
+                nested.await();
+                throw new IOException("503");
+            }
+            POLICY.run(() -> {
+                nested.countDown();
+                new CountDownLatch(1).await();
+            });
+        }));
+
+        assertThat(trace).contains("(fails)");
+    }
+
+    @Test
+    void P2_a_call_in_a_task_of_an_executor_keeps_its_element_text() {
+        try (ExecutorService executor = POLICY.withTimeout(Duration.ofDays(1)).executor()) {
+            Future<?> future = executor.submit(() -> {
+                failShared("tea");
+                return null;
+            });
+
+            assertThat(trace(future::get)).contains("(tea)");
+        }
+    }
+
+    @Test
+    void P2_a_stream_that_another_call_reads_keeps_its_element_text() {
+        Supplier<Stream<Object>> failing = () -> POLICY.stream(List.of("tea"), _ -> {
+            throw new IllegalStateException("503");
+        });
+
+        assertThat(trace(() -> POLICY.forEach(failing.get(), _ -> {}))).contains("(tea)");
+        assertThat(trace(() -> Pipeline.from(failing.get()).toList())).contains("(tea)");
+    }
+
+    @Test
+    void the_names_of_a_pipeline_apply_to_the_stages_before_a_parallel_one() {
+        FanOut anonymous = POLICY.withTaskNames(_ -> null);
+        Pipeline<Object> failing = Pipeline.of("ada").map(_ -> {
+            throw new IllegalStateException("503");
+        });
+
+        assertThat(trace(failing.parallel(POLICY, same -> same).under(anonymous)::toList)).contains("map: element 0 failed");
+        assertThat(trace(failing.parallel(anonymous, same -> same)::toList)).contains("map: element 0 failed");
     }
 
     @Test

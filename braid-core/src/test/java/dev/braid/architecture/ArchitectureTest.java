@@ -126,8 +126,8 @@ class ArchitectureTest {
                 "KeyedSource.resolveKey", "PipelineCloser.closeWithRetry", "Segment.tryRunOnEnd", "ShieldedBlock.run",
                 "UndeliveredResults.add");
         List<String> reports = List.of(
-                "Failures.suppress", "PipelineSubscription.toSignalledFailure", "RunTermination.fail", "RunTermination.withFailures",
-                "WorkerLoop.nameAfterTask");
+                "Failures.suppress", "PipelineSubscription.toSignalledFailure", "RunTermination.addThrownByCancelled",
+                "RunTermination.fail", "RunTermination.withFailures", "WorkerLoop.nameAfterTask");
 
         assertThat(CORE.stream()
                         .filter(type -> !type.getPackageName().matches(".*\\.(wire|member|remote)"))

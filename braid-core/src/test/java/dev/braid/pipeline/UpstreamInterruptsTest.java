@@ -1,5 +1,6 @@
 package dev.braid.pipeline;
 
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -63,6 +64,28 @@ class UpstreamInterruptsTest {
             assertThatThrownBy(rows::toList).hasMessage("bad row");
 
             assertThat(simulation.seconds()).isEqualTo(1);
+        });
+    }
+
+    @Test
+    void P5_upstream_gets_the_cleanup_time_of_the_pipeline() {
+        Simulation.inManySchedules(simulation -> {
+            Pipeline<Long> rows = Pipeline.range(0, 100)
+                    .peek(row -> {
+                        try {
+                            new CountDownLatch(row == 1 ? 1 : 0).await();
+                        } catch (InterruptedException _) {
+                            new CountDownLatch(1).await(); // a cleanup that only the next interrupt ends
+                        }
+                    })
+                    .parallel(FanOut.limit(2), _ -> {
+                        Simulation.sleep(1);
+                        throw new IllegalStateException("bad row");
+                    });
+
+            assertThatThrownBy(rows.under(FanOut.unlimited().withCleanUpTime(ofSeconds(3)))::toList).hasMessage("bad row");
+
+            assertThat(simulation.seconds()).isEqualTo(1 + 3);
         });
     }
 

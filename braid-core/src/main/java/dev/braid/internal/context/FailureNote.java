@@ -13,13 +13,12 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Shared instances.</b> Several tasks and calls may throw the same exception, for example from a cached future. Notes are therefore
  * added and changed under its monitor, which {@link Failures} and {@link Throwable#addSuppressed} take too. Such calls may also serve
  * different users, so each note remembers its call. A call adopts the notes of the calls nested in it. If it finds a note of any other
- * call, all notes lose the text of their elements.
+ * call, all notes lose the text of their elements. The shared instance may also be a cause, as with {@code Future.get()}, or a suppressed
+ * exception.
  */
 public final class FailureNote extends Throwable {
 
     private static final long serialVersionUID = 1;
-
-    private static final Supplier<Text> NO_TEXT = () -> Text.NONE;
 
     private String text;
 
@@ -35,9 +34,6 @@ public final class FailureNote extends Throwable {
     /** The text of a note, with and without the text of its element. */
     public record Text(String full, String anonymous) {
 
-        /** Stands for no note. */
-        public static final Text NONE = new Text("", "");
-
         /** Returns {@code subject (element) failed}. */
         public static Text failed(String subject, String element) {
             return new Text(subject + ElementText.inParentheses(element) + " failed", subject + " failed");
@@ -52,35 +48,76 @@ public final class FailureNote extends Throwable {
 
     /** Adopts or anonymizes the notes in an exception that the call with this context is about to pass on. Never throws. */
     public static void adopt(Throwable thrown, @Nullable ContextNode call) {
-        addTo(thrown, call, NO_TEXT);
+        addTo(thrown, call, null);
     }
 
     /**
-     * Suppresses a note in {@code thrown}, unless that has the same one already or is full. Never throws: without memory for a note, there
-     * is none.
+     * As {@link #adopt}, and suppresses a note in {@code thrown}, unless that has the same one already or is full. Never throws: without
+     * memory for a note, there is none.
      *
      * @param call the context of the call that the failed task belongs to; null for a call that is unrelated to all others
+     * @param text returns null for no note
      */
-    public static void addTo(Throwable thrown, @Nullable ContextNode call, Supplier<Text> text) {
+    public static void addTo(Throwable thrown, @Nullable ContextNode call, @Nullable Supplier<@Nullable Text> text) {
         try {
-            Text wanted = hasRoom(thrown) ? text.get() : Text.NONE; // runs user code, so it must not hold the lock
-            if (wanted == Text.NONE && thrown.getSuppressed().length == 0) {
+            Text wanted = text != null && hasRoom(thrown) ? text.get() : null; // runs user code, so it must not hold the lock
+            boolean mayHaveNotes = thrown.getSuppressed().length > 0 || SafeText.cause(thrown) != null;
+            if (wanted == null && !mayHaveNotes) {
                 return;
             }
             ContextLineage lineage = call == null ? new ContextLineage(null) : call.lineage();
-            boolean isShared;
-            synchronized (thrown) {
-                isShared = !tryAdoptAll(thrown, lineage);
-                String note = isShared ? wanted.anonymous : wanted.full;
-                if (!note.isEmpty() && hasRoom(thrown) && notes(thrown).noneMatch(known -> known.hasText(note))) {
-                    thrown.addSuppressed(new FailureNote(note, wanted.anonymous, lineage));
-                }
-            }
-            if (isShared) {
+            if (!tryAdoptAndAdd(thrown, lineage, wanted)) {
                 Failures.reachable(thrown, null).forEach(FailureNote::anonymizeAll); // the later failures of other calls have notes too
+            } else if (mayHaveNotes) {
+                adoptInside(thrown, lineage, call == null ? null : call.ownCause());
             }
         } catch (Throwable _) {
             // the text of an element may throw, too
+        }
+    }
+
+    /** Adds the note, if any. Returns false if {@code thrown} has a note of an unrelated call. */
+    private static boolean tryAdoptAndAdd(Throwable thrown, ContextLineage call, @Nullable Text text) {
+        synchronized (thrown) {
+            boolean isOwn = tryAdoptAll(thrown, call);
+            if (text != null && hasRoom(thrown)) {
+                String note = isOwn ? text.full : text.anonymous;
+                if (notes(thrown).noneMatch(known -> known.hasText(note))) {
+                    thrown.addSuppressed(new FailureNote(note, text.anonymous, call));
+                }
+            }
+            return isOwn;
+        }
+    }
+
+    /**
+     * Adopts or anonymizes the notes in the causes and suppressed exceptions of {@code thrown}.
+     *
+     * @param reason why the call was cancelled. That may be the failure of an enclosing call, whose notes must stay as they are
+     */
+    private static void adoptInside(Throwable thrown, ContextLineage call, @Nullable Throwable reason) {
+        for (Throwable inner : Failures.reachable(thrown, reason == thrown ? null : reason)) {
+            if (!tryAdoptAll(inner, call)) {
+                anonymizeAll(inner);
+            }
+        }
+    }
+
+    /**
+     * Makes the notes of {@code call} those of a call that is nested in {@code reader}, because a stream throws its failure where it is
+     * read, not where it was created. Never throws.
+     */
+    public static void handOver(Throwable thrown, ContextNode call, ContextNode reader) {
+        try {
+            ContextLineage from = call.lineage();
+            var to = new ContextLineage(reader.lineage());
+            for (Throwable each : Failures.reachable(thrown, null)) {
+                synchronized (each) {
+                    notes(each).filter(note -> note.call == from).forEach(note -> note.call = to);
+                }
+            }
+        } catch (Throwable _) {
+            // the reader's call then takes the notes for those of an unrelated call
         }
     }
 
@@ -111,11 +148,13 @@ public final class FailureNote extends Throwable {
     /** Adopts the notes of {@code call} and of the calls nested in it; returns false if there are others. */
     private static boolean tryAdoptAll(Throwable thrown, ContextLineage call) {
         boolean all = true;
-        for (FailureNote note : notes(thrown).toList()) {
-            if (note.call == null || note.call.isWithin(call)) {
-                note.call = call; // keeps the next search short, however deeply calls are nested
-            } else {
-                all = false;
+        synchronized (thrown) {
+            for (FailureNote note : notes(thrown).toList()) {
+                if (note.call == null || note.call.isWithin(call)) {
+                    note.call = call; // keeps the next search short, however deeply calls are nested
+                } else {
+                    all = false;
+                }
             }
         }
         return all;

@@ -18,14 +18,18 @@ public final class Secrets {
     private static final Pattern DATABASE_USER = Pattern.compile("^(jdbc:\\w+:\\w+:)[^@]*@");
     private static final Pattern DATABASE_OPTIONS = Pattern.compile("[;?]");
 
-    /** How a name ends that suggests a secret. Short words count only by themselves, so that "bypass" and "spin" do not. */
-    private static final String SECRET_WORD = "(?:password|passwd|passphrase|pwd|secret|token|credentials?|authorization|cookie|signature"
+    /**
+     * How a name ends that suggests a secret. The strongest words may be followed by others, as in "password_confirmation". Short words
+     * count only by themselves or after a hump, so that "bypass" and "spin" do not.
+     */
+    private static final String SECRET_WORD = "(?:(?:password|passwd|passphrase|secret)(?:[-_.]\\p{Alpha}++){0,3}"
+            + "|pwd|token|credentials?|authorization|cookie|signature"
             + "|(?:api|access|private|secret|account|signing|encryption|license)[-_.]?key|session[-_.]?id"
-            + "|(?<![a-z])(?:pass|pin|auth|otp|cvv|cvc))[-_.]?\\d*";
+            + "|(?:(?<![a-z])|(?-i:(?<=[a-z])(?=[A-Z])))(?:pass|pin|auth|otp|cvv|cvc))[-_.]?\\d*";
 
     /** A quoted value, or one that extends to white space or to the next name in a list. */
     private static final String VALUE = "(?:\"(?:[^\"\\\\]|\\\\.)*+\"?|'[^']*+'?"
-            + "|(?:(?:Bearer|Basic)\\s++)?(?:[^\\s&;,]|[&;,](?![\\w.-]++=|[\\s\"']|$))++)";
+            + "|(?:(?:Bearer|Basic|Token|Digest|Negotiate|ApiKey)\\s++)?(?:[^\\s&;,]|[&;,](?![\\w.-]++=|[\\s\"']|$))++)";
 
     /** {@code password=x}, {@code "token": "x"} or {@code --secret x}, but not the host and port in {@code http://auth:8080}. */
     private static final Pattern NAMED_VALUE = Pattern.compile(

@@ -129,7 +129,7 @@ final class CancellationEnforcer implements Runnable {
         }
         if (!cancelledTask.cleaning) {
             cancelledTask.cleaning = true;
-            return settings.cleanUpNanos();
+            return crew.work().cleanupNanos(worker, settings);
         }
         worker.interruptAgain(cancelledTask.epoch);
         cancelledTask.cleaning = false;

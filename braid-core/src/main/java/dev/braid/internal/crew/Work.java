@@ -22,6 +22,11 @@ public interface Work extends CrewListener {
         return "";
     }
 
+    /** Returns how long the code that {@code worker} runs now is left alone after it has taken an interrupt; any thread may ask. */
+    default long cleanupNanos(Worker worker, CrewSettings settings) {
+        return settings.cleanUpNanos();
+    }
+
     /** Creates a worker for one more thread. */
     Worker newWorker();
 

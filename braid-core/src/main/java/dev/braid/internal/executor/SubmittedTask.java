@@ -65,7 +65,8 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
     /** Each task is a call by itself, possibly for another user than the next. */
     @Override
     public final @Nullable ContextNode callContext(ContextNode runContext) {
-        return cancellable.contextIfCreated();
+        ContextNode own = cancellable.contextIfCreated();
+        return own != null && runContext.isWithin(own) ? runContext : own; // the former is the nested run of this task alone
     }
 
     /** Runs the task in the calling thread, which is {@code runner}'s. {@link TaskFanIn} then records its result or exception. */

@@ -171,10 +171,14 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         run.join();
         try {
             termination.onTaskCountKnown(forks.claimed());
-        } finally {
+        } catch (Throwable thrown) {
+            termination.fail(thrown);
+        }
+        try {
             joins = ENDED;
             forks.close(); // for a thread of the user's that is forking now, in the scope's context
             forks.awaitDropped(); // by a thread that cancels from outside and runs no task of the scope
+        } finally {
             run.finish();
         }
         Throwable exception = exceptionAtEnd(run.interrupt(), escaped, interrupted);

@@ -3,7 +3,6 @@ package dev.braid.internal.host;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +19,13 @@ final class CarrierTurns {
 
     private static final long PATIENCE_NANOS = 20_000_000;
 
-    private static final CarrierTurns[] LINES = Stream.generate(() -> new CarrierTurns(PATIENCE_NANOS))
-            .limit(Math.ceilDiv(ComputingThreads.CARRIERS, CARRIERS_PER_LINE))
-            .toArray(CarrierTurns[]::new);
+    private static final CarrierTurns[] LINES = new CarrierTurns[Math.ceilDiv(ComputingThreads.CARRIERS, CARRIERS_PER_LINE)];
+
+    static {
+        for (int i = 0; i < LINES.length; i++) { // a stream would slow down the first call in a process
+            LINES[i] = new CarrierTurns(PATIENCE_NANOS);
+        }
+    }
 
     /** A thread's place in line. */
     static final class Turn extends IntrusiveList.Node<Turn> {

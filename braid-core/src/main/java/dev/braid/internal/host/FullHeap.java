@@ -1,5 +1,6 @@
 package dev.braid.internal.host;
 
+import java.lang.invoke.MethodHandles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +23,19 @@ public final class FullHeap {
 
     private FullHeap() {}
 
-    /** Loads this class while there is still memory for that. */
-    static void load() {}
+    /**
+     * Initializes classes that a failing run needs, while there is still memory. A class whose static initializer runs out of memory stays
+     * unusable, so one full heap would break all later failures.
+     */
+    public static void initialize(Class<?>... classes) {
+        try {
+            for (Class<?> type : classes) {
+                MethodHandles.lookup().ensureInitialized(type);
+            }
+        } catch (IllegalAccessException e) {
+            throw new AssertionError(e);
+        }
+    }
 
     /** As {@link Host#schedule}, but returns null if there is no memory for the timer. {@code action} must exist already. */
     public static @Nullable Timer trySchedule(Host host, long delayNanos, Runnable action) {

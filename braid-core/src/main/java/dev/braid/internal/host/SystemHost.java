@@ -18,8 +18,11 @@ public final class SystemHost implements Host {
 
     private static final ThreadFactory UNNAMED = named(DEFAULT_NAME);
 
+    /** Starts its thread with the first timer. A platform thread, because CPU-bound tasks may hold all carriers for seconds. */
+    private final ScheduledThreadPoolExecutor timers = timers(Duration.ofSeconds(10));
+
     private SystemHost() {
-        FullHeap.load();
+        FullHeap.initialize(CarrierTurns.class);
     }
 
     @Override
@@ -34,7 +37,7 @@ public final class SystemHost implements Host {
 
     @Override
     public Timer schedule(long delayNanos, Runnable action) {
-        Future<?> due = Timers.THREAD.schedule(() -> runGuarded(action), delayNanos, TimeUnit.NANOSECONDS);
+        Future<?> due = timers.schedule(() -> runGuarded(action), delayNanos, TimeUnit.NANOSECONDS);
         return () -> due.cancel(false);
     }
 
@@ -127,12 +130,5 @@ public final class SystemHost implements Host {
         } catch (Throwable t) {
             BraidLog.log(Level.ERROR, "a background action of Braid failed", t);
         }
-    }
-
-    /** Holds the timer thread; started by the first timer. */
-    private static final class Timers {
-
-        // A platform thread: a virtual one would wait for a carrier, which CPU-bound tasks may hold for seconds.
-        static final ScheduledThreadPoolExecutor THREAD = timers(Duration.ofSeconds(10));
     }
 }

@@ -13,6 +13,7 @@ import dev.braid.internal.context.SafeText;
 import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.fanin.RacingFanIn;
 import dev.braid.internal.fanin.Tolerance;
+import dev.braid.internal.host.FullHeap;
 import dev.braid.internal.host.Interrupts;
 import dev.braid.internal.plan.RunPlan;
 import java.time.Duration;
@@ -32,6 +33,10 @@ import org.jspecify.annotations.Nullable;
  * cancellation can be taken for its cause.
  */
 public final class RunTermination implements FanIn.Control {
+
+    static {
+        FullHeap.initialize(FailureNote.class, CancellationReports.class, StackFrames.class);
+    }
 
     private final RunPlan plan;
     private final RunContext context;
@@ -98,10 +103,14 @@ public final class RunTermination implements FanIn.Control {
         if (CancellationReports.isPlainInterrupt(thrown)) {
             return; // the full search would take as long as everything else that the end of a task needs
         }
-        for (Throwable real : CancellationReports.failuresIn(thrown, context.ownCause())) {
-            if (!keepIfError(real)) {
-                cleanupFailures.add(real);
+        try {
+            for (Throwable real : CancellationReports.failuresIn(thrown, context.ownCause())) {
+                if (!keepIfError(real)) {
+                    cleanupFailures.add(real);
+                }
             }
+        } catch (OutOfMemoryError full) {
+            // the caller still gets what cancelled the run
         }
     }
 
@@ -174,10 +183,10 @@ public final class RunTermination implements FanIn.Control {
     }
 
     /** Returns {@code fetch: task 129 (https://shop.example/129) failed}; no note for a call that is its run's only task. */
-    private FailureNote.Text describe(long index, @Nullable Object element) {
+    private FailureNote.@Nullable Text describe(long index, @Nullable Object element) {
         boolean isCall = element instanceof TaskCallable || element instanceof Callable; // the latter is a whole pipeline
         if (isCall && progress.size().equals(OptionalLong.of(1))) {
-            return FailureNote.Text.NONE;
+            return null;
         }
         return FailureNote.Text.failed(plan.label() + ": task " + index, element == null ? "" : plan.taskNames().brief(element));
     }

@@ -5,9 +5,11 @@ import dev.braid.TaskFunction;
 import dev.braid.TaskTimeoutException;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.crew.Claim;
 import dev.braid.internal.crew.CrewListener;
+import dev.braid.internal.crew.CrewSettings;
 import dev.braid.internal.crew.KeyedSource.KeyedTask;
 import dev.braid.internal.crew.Source;
 import dev.braid.internal.crew.TaskEndListener;
@@ -240,6 +242,11 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     @Override
     public String taskName(long index) {
         return run.plan().taskName(index);
+    }
+
+    @Override
+    public long cleanupNanos(Worker worker, CrewSettings settings) {
+        return Durations.nanos(((TaskWorker) worker).cleanupTime());
     }
 
     @Override

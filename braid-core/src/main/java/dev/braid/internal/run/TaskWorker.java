@@ -15,6 +15,7 @@ import dev.braid.internal.host.Host;
 import dev.braid.internal.host.TimeSlice;
 import dev.braid.internal.observe.TaskObservation;
 import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.plan.TaskNames;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -34,8 +35,11 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
     private @Nullable ClassLoader loader;
     private byte priority;
 
-    /** Whether the current code is in {@link #callWithoutInterrupts}; used by the worker's thread only. */
-    private boolean interruptsSuspended;
+    /**
+     * The plan of the pipeline while the thread is in {@link #callUpstream}. Written by that thread; the enforcer reads it long after, for a
+     * thread that is still cleaning up.
+     */
+    private @Nullable RunPlan upstreamPlan;
 
     /** Created by the worker's thread when its first task ends; other threads read it at any time. */
     private @Nullable TaskCounts counts;
@@ -178,20 +182,18 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
     }
 
     /**
-     * Calls {@code block} as if the calling task ran {@linkplain dev.braid.FanOut#withoutInterrupts() without interrupts}: a cancellation
-     * ends Braid's own waits in it, and the interrupt follows when the block has finished.
+     * Calls the stages upstream of a parallel one under the plan of their pipeline. If that {@linkplain dev.braid.FanOut#withoutInterrupts()
+     * forbids interrupts}, a cancellation ends Braid's own waits in them, and the interrupt follows when they have returned.
      */
-    public static <R extends @Nullable Object> R callWithoutInterrupts(Callable<R> block) throws Exception {
+    public static <R extends @Nullable Object> R callUpstream(RunPlan pipeline, Callable<R> upstream) throws Exception {
         TaskWorker worker = requireCurrent();
-        if (!worker.isInterruptible()) {
-            return block.call();
-        }
-        boolean shielded = worker.shield();
-        worker.interruptsSuspended = true;
+        RunPlan outer = worker.upstreamPlan;
+        boolean shielded = !pipeline.interruptsTasks() && worker.isInterruptible() && worker.shield();
+        worker.upstreamPlan = pipeline;
         try {
-            return block.call();
+            return upstream.call();
         } finally {
-            worker.interruptsSuspended = false;
+            worker.upstreamPlan = outer;
             if (shielded) {
                 worker.unshield();
             }
@@ -199,7 +201,17 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
     }
 
     private boolean isInterruptible() {
-        return !interruptsSuspended && plan().interruptsTasks();
+        return plan().interruptsTasks() && (upstreamPlan == null || upstreamPlan.interruptsTasks());
+    }
+
+    /** Returns how long the current code is left alone after it has taken an interrupt. For any thread. */
+    Duration cleanupTime() {
+        return Objects.requireNonNullElse(upstreamPlan, plan()).threads().interruption().cleanupTime();
+    }
+
+    /** Returns the names for the elements of a fused stage: the pipeline's if it has any, or else those of the run that lends its thread. */
+    public TaskNames elementNames() {
+        return upstreamPlan != null && upstreamPlan.taskNames().function() != null ? upstreamPlan.taskNames() : plan().taskNames();
     }
 
     /** Cancels the current task. Called by the worker's own thread. */

@@ -50,12 +50,12 @@ public final class PipelineRuns {
 
     /**
      * Wraps the stages upstream of a parallel one, which the threads of that stage run. They still belong to the pipeline: they find its
-     * propagated values, and are interrupted only if its plan allows that.
+     * propagated values, and are interrupted only if and when its plan allows that.
      */
     public static <R extends @Nullable Object> Callable<R> wrapUpstream(RunPlan pipeline, ContextSnapshot captured, Callable<R> upstream) {
         ContextSnapshot snapshot = captured.betweenTasks(pipeline);
         Callable<R> propagating = snapshot.isEmpty() ? upstream : () -> snapshot.<R, Exception>call(upstream::call);
-        return pipeline.interruptsTasks() ? propagating : () -> TaskWorker.<R>callWithoutInterrupts(propagating);
+        return () -> TaskWorker.<R>callUpstream(pipeline, propagating);
     }
 
     /**

@@ -42,7 +42,8 @@ public final class StreamForm {
         UndeliveredResults results = UndeliveredResults.of(plan.discardHandler());
         Supplier<LocalRun<?>> factory = () -> {
             var layered = Forms.<T, V>layered(function, plan, snapshot, parent, results);
-            return LocalRun.<T, V, @Nullable Object>of(plan, "stream", parent, tasks.source(), layered, fanIn).whenTasksEnd(() -> {});
+            var created = LocalRun.<T, V, @Nullable Object>of(plan, "stream", parent, tasks.source(), layered, fanIn);
+            return created.whenTasksEnd(() -> {}); // so that the run does not count as running while its results wait for the reader
         };
         ResultSource source = results == UndeliveredResults.NONE ? fanIn : () -> takeUndiscarded(fanIn, mapper, results);
         var run = new StreamRun(plan.label(), ReaderForm.STREAM, source, factory, tasks.closingFirst(results::discardRest));

@@ -1,7 +1,9 @@
 package dev.braid.internal.stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.context.FailureNote;
 import dev.braid.internal.host.ContextClassLoader;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.run.LocalRun;
@@ -109,6 +111,7 @@ public final class StreamRun {
             }
             throwFailure(started);
         } catch (Throwable thrown) {
+            FailureNote.handOver(thrown, started.context(), CurrentContext.node());
             tasks.closeAfter(thrown);
             throw thrown;
         }

@@ -80,8 +80,8 @@ public final class ElementFailures {
     }
 
     /** Returns {@code map: element 129 (https://shop.example/129) failed}; no note if nothing is known of the element. */
-    private FailureNote.Text describe(String index, @Nullable Object element) {
-        String text = element == null ? "" : TaskWorker.requireCurrent().plan().taskNames().brief(element);
-        return index.isEmpty() && text.isEmpty() ? FailureNote.Text.NONE : FailureNote.Text.failed(stage + ": element" + index, text);
+    private FailureNote.@Nullable Text describe(String index, @Nullable Object element) {
+        String text = element == null ? "" : TaskWorker.requireCurrent().elementNames().brief(element);
+        return index.isEmpty() && text.isEmpty() ? null : FailureNote.Text.failed(stage + ": element" + index, text);
     }
 }
