@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 
 /**
  * A stream of elements that flows from a source through stages to a sink. A pipeline is an immutable, thread-safe description. It is lazy:
- * each call of a sink runs it.
+ * each call to a sink runs it.
  *
  * <pre>{@code
  * Pipeline.from(paths)
@@ -49,26 +49,26 @@ import java.util.stream.Stream;
  *         .forEach(store::save);
  * }</pre>
  *
- * <p><b>Threads.</b> Stages that process one element after the other ({@code map}, {@code filter}, {@code batch(n)}, {@code zip}, …) are
- * fused: they run in the thread that asks for the next element. That is the sink's thread or, before a parallel stage, one of that stage's
- * threads at a time. {@code generate}, {@code merge}, {@code buffer}, branches, and the timed stages except {@code throttle} use tasks of
- * their own. All threads belong to the run, never to the caller; they are virtual, except where a stage's policy is
- * {@linkplain FanOut#forComputing() for computing}.
+ * <p><b>Threads.</b> Stages that process one element at a time ({@code map}, {@code filter}, {@code batch(n)}, {@code zip}, …) are fused:
+ * they run on the thread that requests the next element. That is the sink's thread or, before a parallel stage, one of that stage's threads
+ * at a time. {@code generate}, {@code merge}, {@code buffer}, branches, and the timed stages except {@code throttle} use their own tasks.
+ * All threads belong to the run, never to the caller; they are virtual, except where a stage's policy is {@linkplain FanOut#forComputing()
+ * for computing}.
  *
  * <p><b>Backpressure.</b> A stage runs when the next one asks it for an element. Stages that read ahead are bounded: a parallel stage by
- * its limit and window, the others by their buffer, which holds 256 elements if no {@link #buffer(int)} beside them sets another number.
- * When a sink stops early, functions up to the last such stage may have run on as many extra elements as these stages hold; later functions
- * have run on none. Tasks that still run are then interrupted and joined, and resources are closed.
+ * its concurrency limit and window, the others by their buffer, which holds 256 elements unless an adjacent {@link #buffer(int)} sets a
+ * different capacity. When a sink stops early, functions up to the last such stage may have run on as many extra elements as these stages
+ * hold; later functions have run on none. Tasks that are still running are then interrupted and joined, and resources are closed.
  *
- * <p><b>Failures.</b> When a source, a function or a close fails, the stream ends: nothing more is taken from upstream, and the other tasks
- * of that stage are cancelled, also those of earlier elements. Results that were ready are still processed downstream, in order up to the
- * first missing one, including incomplete batches. Then the sink throws the failure. An exception suppressed in it says for which element a
- * function has thrown it. If a stage downstream handles failed elements ({@link #outcomes}, {@link #recover}, {@link #dropFailed}), an
- * element whose function fails does not end the stream: that stage receives a failed element in its place. Upstream of branches, this holds
- * if all branches handle failed elements, or a stage after the branches does. A branch that a function reads during the run, such as that
- * of {@link #using}, counts as one that does not.
+ * <p><b>Failures.</b> When a source, a function or a close operation fails, the stream ends: nothing more is taken from upstream, and the
+ * other tasks of that stage are cancelled, including tasks for earlier elements. Results that were ready are still processed downstream, in
+ * order up to the first missing one, including incomplete batches. Then the sink throws the failure. If a function threw it, a suppressed
+ * exception identifies the element. If a stage downstream handles failed elements ({@link #outcomes}, {@link #recover},
+ * {@link #dropFailed}), an element whose function fails does not end the stream: that stage receives a failed element in its place.
+ * Upstream of branches, this holds if all branches handle failed elements, or a stage after the branches does. A branch that is read during
+ * the run by a function, such as the one passed to {@link #using}, is treated as not handling them.
  *
- * <p><b>Elements</b> are never null. What one stage writes while it processes an element is visible to the next.
+ * <p><b>Elements</b> are never null. Writes made by a stage while it processes an element are visible to the next stage.
  *
  * @param <T> the type of the elements
  */
@@ -129,26 +129,26 @@ public final class Pipeline<T> extends Stages<T> {
 
     // Sources
 
-    /** Emits the elements that the collection has when the pipeline is run. */
+    /** Emits the elements that the collection contains when the pipeline is run. */
     public static <T> Pipeline<T> from(Collection<? extends T> elements) {
         return of(CollectionPull.of(Objects.requireNonNull(elements, "elements")));
     }
 
     /** Emits the given elements. */
     @SafeVarargs
-    @SuppressWarnings("varargs") // only read
+    @SuppressWarnings("varargs") // the array is only read
     public static <T> Pipeline<T> of(T... elements) {
         return from(List.of(elements));
     }
 
-    /** Emits the elements of an iterator, which may be endless. The pipeline can be run once. */
+    /** Emits the elements of an iterator, which may be infinite. The pipeline can be run only once. */
     public static <T> Pipeline<T> from(Iterator<? extends T> elements) {
         Objects.requireNonNull(elements, "elements");
         return of(IteratorPull.of("iterator", () -> elements, null));
     }
 
     /**
-     * Emits the elements of a stream and closes it at the end. The pipeline can be run once.
+     * Emits the elements of a stream and closes it at the end. The pipeline can be run only once.
      *
      * <p>Threads other than the caller's may read the stream. Where that is a problem, as for database rows whose transaction is bound to
      * the caller's thread, use a {@link #gatherer}, which leaves the reading to the caller's thread.
@@ -165,7 +165,7 @@ public final class Pipeline<T> extends Stages<T> {
     }
 
     /**
-     * Emits the elements of a stream that {@code open} opens in each run, and always closes it at the end. So
+     * Emits the elements of a stream that {@code open} opens in each run, and always closes it at the end. For example,
      * {@code fromStream(() -> Files.walk(root))} can be run repeatedly.
      */
     public static <T> Pipeline<T> fromStream(TaskCallable<? extends Stream<? extends T>, ? extends Exception> open) {
@@ -182,7 +182,7 @@ public final class Pipeline<T> extends Stages<T> {
 
     /**
      * Emits the elements of a publisher. Each run subscribes anew, requests up to 256 elements ahead, and cancels the subscription if it
-     * ends before the publisher does. If the publisher fails, so does the stream, after all elements received until then.
+     * finishes before the publisher does. If the publisher fails, so does the stream, after all elements received until then.
      */
     public static <T> Pipeline<T> from(Flow.Publisher<? extends T> publisher) {
         return of(PublisherPull.of(Objects.requireNonNull(publisher, "publisher")));
@@ -199,15 +199,15 @@ public final class Pipeline<T> extends Stages<T> {
     }
 
     /**
-     * Emits the lines of a UTF-8 stream, which is not closed. The pipeline can be run once. Fails if the text is not valid UTF-8.
+     * Emits the lines of a UTF-8 stream, which is not closed. The pipeline can be run only once. Fails if the text is not valid UTF-8.
      *
-     * <p>A read that cannot be interrupted, such as one of {@link System#in}, delays the end of a cancelled pipeline.
+     * <p>An uninterruptible read, such as a read from {@link System#in}, delays the termination of a cancelled pipeline.
      */
     public static Pipeline<String> lines(InputStream in) {
         return of(LinePull.of(Objects.requireNonNull(in, "in")));
     }
 
-    /** Emits the elements that {@code generator} produces in a task of its own. */
+    /** Emits the elements that {@code generator} produces in its own task. */
     public static <T> Pipeline<T> generate(Generator<T> generator) {
         Objects.requireNonNull(generator, "generator");
         return of(GeneratorPull.of(output -> generator.generate(
@@ -219,7 +219,9 @@ public final class Pipeline<T> extends Stages<T> {
         return of(TickPull.of(period));
     }
 
-    /** Emits elements computed from a state: {@code function} returns an element and the next state, or nothing to end the stream. */
+    /**
+     * Emits elements computed from a state: {@code function} returns an element and the next state, or an empty optional to end the stream.
+     */
     public static <T, S> Pipeline<T> unfold(
             S first, TaskFunction<? super S, Optional<Unfolded<T, S>>, ? extends Exception> function) {
         Objects.requireNonNull(first, "first");
@@ -257,10 +259,10 @@ public final class Pipeline<T> extends Stages<T> {
     // Adapters to other kinds of streams
 
     /**
-     * Returns a processor that passes the elements it receives through {@code stages} to its subscriber, of which it accepts one. The
-     * pipeline starts with that subscription, in the context of the {@code subscribe} call, and requests up to 256 elements ahead of its
-     * subscriber. When the subscriber cancels or the pipeline needs no more elements, the processor cancels its own subscription. Otherwise
-     * it behaves like {@link #from(Flow.Publisher)} and {@link #publisher}.
+     * Returns a processor that passes the elements it receives through {@code stages} to a single subscriber. The pipeline starts on
+     * subscription, in the context of the {@code subscribe} call, and requests up to 256 elements ahead of its subscriber. When the
+     * subscriber cancels or the pipeline needs no more elements, the processor cancels its own subscription. Otherwise it behaves like
+     * {@link #from(Flow.Publisher)} and {@link #publisher}.
      *
      * @param stages called once, by this method; may use the given pipeline once
      */
@@ -280,13 +282,13 @@ public final class Pipeline<T> extends Stages<T> {
      *
      * <p>Sequential: the stream's thread passes elements to a run of the pipeline, up to 256 ahead, pushes available results downstream,
      * and waits for the rest at the end. The stream's terminal operation throws failures of the pipeline as sinks do, after the results
-     * that precede them. If its thread is interrupted while it waits, it throws a {@link dev.braid.FanOutException} with that interrupt as
-     * the cause. The run is cancelled and joined when the pipeline or the stages downstream need no more elements, or when one downstream
-     * throws. After the terminal operation has returned, nothing of the run is left.
+     * that precede them. If its thread is interrupted while it waits, it throws a {@link dev.braid.FanOutException} caused by the
+     * interrupt. The run is cancelled and joined when the pipeline or the stages downstream need no more elements, or when a downstream
+     * stage throws. No part of the run outlives the terminal operation.
      *
-     * <p>A gatherer does not learn that the stream failed <em>upstream</em> of it, or that the stream's {@link Stream#iterator() iterator}
+     * <p>A gatherer cannot detect that the stream failed <em>upstream</em> of it, or that the stream's {@link Stream#iterator() iterator}
      * was abandoned before its end. The run is then cancelled and reported once the garbage collector finds it unreachable. Where that
-     * matters, begin with {@link #from(Stream)}, whose sinks always join.
+     * matters, start with {@link #from(Stream)}, whose sinks always join.
      *
      * @param stages called for each run, by the thread that runs the stream; may use the given pipeline once
      */
@@ -302,9 +304,9 @@ public final class Pipeline<T> extends Stages<T> {
     // The whole pipeline
 
     /**
-     * Returns this pipeline with {@code policy} for the run as a whole: its name, deadline and timeout, grace period, observers, whether
-     * it interrupts, and the values it carries to the threads. Parallel stages carry the values that their own policies name. Settings for
-     * the number of tasks, their attempts and their failures have no effect.
+     * Returns this pipeline with {@code policy} applied to the run as a whole: its name, deadline and timeout, grace period, observers,
+     * whether it interrupts, and the values it propagates to threads. Parallel stages propagate the values specified by their own policies.
+     * Settings for concurrency, attempts and task failures have no effect.
      *
      * <p>The policy of the pipeline whose sink is called applies to all its parts. The policies of pipelines that are merged into it or
      * created by {@code flatMap} are ignored.
@@ -313,7 +315,7 @@ public final class Pipeline<T> extends Stages<T> {
         return new Pipeline<>(last, Objects.requireNonNull(policy, "policy"), watcher);
     }
 
-    /** Returns this pipeline with {@code watch} showing its runs, and those of pipelines derived from it. */
+    /** Returns this pipeline with {@code watch} showing its runs and the runs of pipelines derived from it. */
     public Pipeline<T> watchedBy(Watch watch) {
         Objects.requireNonNull(watch, "watch");
         return new Pipeline<>(last, policy, watch::show);
@@ -324,7 +326,7 @@ public final class Pipeline<T> extends Stages<T> {
         return new GraphPrinter(last).mermaid(_ -> "");
     }
 
-    /** Returns this pipeline with a line for each stage. */
+    /** Returns a description of this pipeline, with one line per stage. */
     @Override
     public String toString() {
         return new GraphPrinter(last).text(_ -> "");

@@ -61,7 +61,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     abstract <R> Pipeline<R> then(Stage stage);
 
     /**
-     * Names the last stage, for printed pipelines.
+     * Sets the name shown for the last stage when the pipeline is printed.
      *
      * @throws IllegalArgumentException if the name is blank
      */
@@ -72,7 +72,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
         return then(new NamedStage(last(), name));
     }
 
-    // One element after the other, in the thread that asks for the next one
+    // Sequential stages, which run on the thread that requests the next element
 
     /** Applies {@code function} to each element. */
     public final <R> Pipeline<R> map(TaskFunction<? super T, ? extends R, ? extends Exception> function) {
@@ -85,8 +85,8 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     }
 
     /**
-     * Replaces each element with the elements of the pipeline that {@code function} returns for it, one pipeline after the other. If such a
-     * pipeline fails, even in its source, the element has failed.
+     * Replaces each element with the elements of the pipeline that {@code function} returns for it, one pipeline at a time. If such a
+     * pipeline fails, even in its source, the element fails.
      */
     public final <R> Pipeline<R> flatMap(
             TaskFunction<? super T, ? extends Pipeline<? extends R>, ? extends Exception> function) {
@@ -133,22 +133,22 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
         return distinct(element -> element);
     }
 
-    /** Drops elements whose key equals that of an earlier one. Keeps all distinct keys in memory. */
+    /** Drops elements whose key equals an earlier element's key. Keeps all distinct keys in memory. */
     public final Pipeline<T> distinct(TaskFunction<? super T, ?, ? extends Exception> key) {
         return then(FilterPull.distinct(last(), Objects.requireNonNull(key, "key")));
     }
 
     /**
      * Drops elements that equal one of the {@code last} elements before them, dropped ones included: {@code distinctWithin(1)} keeps the
-     * first of equal neighbors. Keeps at most {@code last} elements in memory.
+     * first of consecutive equal elements. Keeps at most {@code last} elements in memory.
      */
     public final Pipeline<T> distinctWithin(int last) {
         return distinctWithin(last, element -> element);
     }
 
     /**
-     * Drops elements whose key equals that of one of the {@code last} elements before them, dropped ones included. Keeps at most {@code
-     * last} keys in memory.
+     * Drops elements whose key equals the key of one of the {@code last} elements before them, dropped ones included. Keeps at most
+     * {@code last} keys in memory.
      */
     public final Pipeline<T> distinctWithin(int last, TaskFunction<? super T, ?, ? extends Exception> key) {
         return then(FilterPull.distinctWithin(last(), last, Objects.requireNonNull(key, "key")));
@@ -159,27 +159,27 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
         return then(Steps.peek(last(), Objects.requireNonNull(consumer, "consumer")));
     }
 
-    // Many elements at once
+    // Parallel stages
 
     /**
-     * Applies {@code function} to many elements at once, under {@code policy}: its limit, its observers, its retries and timeouts for each
-     * element. Ordered: a slow element holds back at most the policy's {@linkplain FanOut#withWindow window} of results. Elements whose
-     * failure the policy tolerates are left out, unless a stage downstream {@linkplain #outcomes handles} failed elements: that stage then
-     * receives all of them.
+     * Applies {@code function} to elements concurrently under {@code policy}, which sets the concurrency limit, the observers, and each
+     * element's retries and timeouts. Results are emitted in input order; a slow element delays at most the policy's
+     * {@linkplain FanOut#withWindow window} of results. Elements whose failure the policy tolerates are omitted, unless a stage downstream
+     * {@linkplain #outcomes handles} failed elements, in which case that stage receives all of them.
      */
     public final <R> Pipeline<R> parallel(FanOut policy, TaskFunction<? super T, ? extends R, ? extends Exception> function) {
         return then(parallel(ParallelPull.Order.INPUT, null, local(policy, function)));
     }
 
-    /** Like {@link #parallel(FanOut, TaskFunction)}, as completed. */
+    /** Like {@link #parallel(FanOut, TaskFunction)}, but emits results in completion order. */
     public final <R> Pipeline<R> parallelUnordered(
             FanOut policy, TaskFunction<? super T, ? extends R, ? extends Exception> function) {
         return then(parallel(ParallelPull.Order.COMPLETION, null, local(policy, function)));
     }
 
     /**
-     * Like {@link #parallelUnordered(FanOut, TaskFunction)}, but processes elements with equal keys one after the other and emits their
-     * results in order. Replaces a {@linkplain FanOut#withLimitPer limit per key} of the policy.
+     * Like {@link #parallelUnordered(FanOut, TaskFunction)}, but processes elements with equal keys sequentially and emits their results in
+     * order. Replaces the policy's {@linkplain FanOut#withLimitPer per-key limit}, if any.
      *
      * @param key returns the key of an element, never null; should be quick, since other elements wait for it
      */
@@ -191,20 +191,23 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     }
 
     /**
-     * Like {@link #parallel(FanOut, TaskFunction)}, on the members of a cluster: {@code parallel(CRAWL.on(cluster), Crawler::fetch)}.
+     * Like {@link #parallel(FanOut, TaskFunction)}, but runs on the members of a cluster: {@code parallel(CRAWL.on(cluster),
+     * Crawler::fetch)}.
      */
     public final <R> Pipeline<R> parallel(
             RemoteFanOut policy, RemoteFunction<? super T, ? extends R, ? extends Exception> function) {
         return then(parallel(ParallelPull.Order.INPUT, null, remote(policy, function)));
     }
 
-    /** Like {@link #parallelUnordered(FanOut, TaskFunction)}, on the members of a cluster. */
+    /** Like {@link #parallelUnordered(FanOut, TaskFunction)}, but runs on the members of a cluster. */
     public final <R> Pipeline<R> parallelUnordered(
             RemoteFanOut policy, RemoteFunction<? super T, ? extends R, ? extends Exception> function) {
         return then(parallel(ParallelPull.Order.COMPLETION, null, remote(policy, function)));
     }
 
-    /** Like {@link #parallelPer(TaskFunction, FanOut, TaskFunction)}, on the members of a cluster. The key function runs here. */
+    /**
+     * Like {@link #parallelPer(TaskFunction, FanOut, TaskFunction)}, but runs on the members of a cluster. The key function runs locally.
+     */
     public final <R> Pipeline<R> parallelPer(
             TaskFunction<? super T, ?, ? extends Exception> key,
             RemoteFanOut policy,
@@ -227,56 +230,60 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
 
     // Grouping
 
-    /** Groups elements into lists of {@code size}; the last one may be shorter. A failure follows the list of the elements before it. */
+    /**
+     * Groups elements into lists of {@code size}; the last one may be shorter. On a failure, the elements collected so far are emitted
+     * first.
+     */
     public final Pipeline<List<T>> batch(int size) {
         return then(BatchPull.of(last(), BatchSize.ofElements(size)));
     }
 
     /**
-     * Groups elements into lists of {@code size}, or of those that arrive within {@code time} of the first one. Reads ahead in a task of
-     * its own.
+     * Groups elements into lists of {@code size}, but emits a shorter list once {@code time} has elapsed since its first element. Reads
+     * ahead in its own task.
      */
     public final Pipeline<List<T>> batch(int size, Duration time) {
         return then(TimedBatchPull.of(last(), BatchSize.ofElements(size), time));
     }
 
     /**
-     * Groups elements into lists that together weigh at most {@code most}; a heavier element gets a list of its own. A list that has
+     * Groups elements into lists with a total weight of at most {@code most}; a heavier element gets a list of its own. A list that has
      * reached this weight is emitted at once; elements of weight zero do not fill a list.
      *
-     * @param weight returns the weight of an element, not negative
+     * @param weight returns the weight of an element, which must not be negative
      */
     public final Pipeline<List<T>> batchByWeight(long most, TaskFunction<? super T, Long, ? extends Exception> weight) {
         return then(BatchPull.of(last(), BatchSize.ofWeight(most, Objects.requireNonNull(weight, "weight"))));
     }
 
     /**
-     * Groups elements as {@link #batchByWeight(long, TaskFunction)} does, but emits a list at the latest when {@code time} has passed since
-     * its first element. Reads ahead in a task of its own.
+     * Groups elements as {@link #batchByWeight(long, TaskFunction)} does, but emits a list no later than {@code time} after its first
+     * element. Reads ahead in its own task.
      */
     public final Pipeline<List<T>> batchByWeight(long most, Duration time, TaskFunction<? super T, Long, ? extends Exception> weight) {
         return then(TimedBatchPull.of(last(), BatchSize.ofWeight(most, Objects.requireNonNull(weight, "weight")), time));
     }
 
     /**
-     * Emits a list of each element and the {@code size − 1} elements before it, from the {@code size}-th element on: nothing if there are
-     * fewer. {@code gather(Gatherers.windowSliding(size))} then emits one list of them all.
+     * Emits sliding windows: for each element from the {@code size}-th on, a list of the preceding {@code size − 1} elements and that
+     * element. Emits nothing if there are fewer than {@code size} elements, whereas {@code gather(Gatherers.windowSliding(size))} emits
+     * them as a single list.
      */
     public final Pipeline<List<T>> sliding(int size) {
         return then(SlidingPull.of(last(), size));
     }
 
     /**
-     * Passes the elements through a gatherer of Java's streams, one after the other. It is finished at the end, and when no more elements
-     * are wanted; after a failure, what it emits then is left out. Failed elements pass by it.
+     * Passes the elements sequentially through a stream gatherer. Its finisher runs when the input ends or no more elements are needed;
+     * after a failure, the finisher's output is discarded. Failed elements bypass the gatherer.
      */
     public final <R> Pipeline<R> gather(Gatherer<? super T, ?, R> gatherer) {
         return then(GatherPull.of(last(), Objects.requireNonNull(gatherer, "gatherer")));
     }
 
     /**
-     * Collects all elements and emits the result as the only element, also if there were none. For branches and groups, which have no sink
-     * of their own.
+     * Collects all elements and emits the result as the only element, even if the input is empty. Intended for branches and groups, which
+     * have no sink of their own.
      */
     public final <A, R> Pipeline<R> collecting(Collector<? super T, A, ? extends R> collector) {
         return then(CollectPull.of(last(), Objects.requireNonNull(collector, "collector")));
@@ -284,39 +291,37 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
 
     // Several pipelines
 
-    /**
-     * Merges this pipeline with others: emits elements as they arrive. Each pipeline is read ahead in a task of its own and keeps its
-     * order.
-     */
+    /** Merges this pipeline with others: emits elements as they arrive. Each pipeline is read ahead in its own task and keeps its order. */
     @SafeVarargs
-    @SuppressWarnings("varargs") // only read
+    @SuppressWarnings("varargs") // the array is only read
     public final Pipeline<T> merge(Pipeline<? extends T>... others) {
         return then(MergePull.of(withLast(others)));
     }
 
     /**
-     * Merges this pipeline with others whose elements are sorted, as this one's are, into one that is sorted too. Of equal elements, those
-     * of an earlier pipeline come first. Each pipeline keeps its order; one that is not sorted makes the result unsorted, and no element is
-     * lost. Reads one element of each pipeline ahead, one pipeline after the other; with a {@link #buffer} at their ends they run
-     * concurrently.
+     * Merges this sorted pipeline with other sorted pipelines into one sorted pipeline. If elements are equal, the one from the earlier
+     * pipeline comes first. Each pipeline keeps its order; an unsorted input makes the result unsorted, but no element is lost. Reads one
+     * element ahead from each pipeline, sequentially; append a {@link #buffer} to each pipeline to run them concurrently.
      */
     @SafeVarargs
-    @SuppressWarnings("varargs") // only read
+    @SuppressWarnings("varargs") // the array is only read
     public final Pipeline<T> mergeSorted(Comparator<? super T> order, Pipeline<? extends T>... others) {
         Objects.requireNonNull(order, "order");
         return then(MergeSortedPull.of(withLast(others), order));
     }
 
-    /** Emits the elements of this pipeline, then those of the others. Each pipeline starts when the one before it has ended. */
+    /**
+     * Emits the elements of this pipeline, followed by the elements of the others. Each pipeline starts when the previous one has finished.
+     */
     @SafeVarargs
-    @SuppressWarnings("varargs") // only read
+    @SuppressWarnings("varargs") // the array is only read
     public final Pipeline<T> concat(Pipeline<? extends T>... others) {
         return then(ConcatPull.of(withLast(others)));
     }
 
-    /** Emits an element of this pipeline and of each other one in turn; when one has ended, continues with the rest. */
+    /** Emits one element from this pipeline and from each of the others in turn. When one is exhausted, continues with the rest. */
     @SafeVarargs
-    @SuppressWarnings("varargs") // only read
+    @SuppressWarnings("varargs") // the array is only read
     public final Pipeline<T> interleave(Pipeline<? extends T>... others) {
         return then(InterleavePull.of(withLast(others)));
     }
@@ -339,10 +344,10 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     // Branches
 
     /**
-     * Sends every element to each of {@code branches} pipelines and emits the elements of the pipeline that {@code graph} makes of them.
-     * The slowest branch sets the pace: a branch that is not read holds up the others once its buffer is full, unless it has ended.
+     * Sends every element to each of {@code branches} pipelines and emits the elements of the pipeline that {@code graph} builds from them.
+     * The slowest branch sets the pace: a branch that is not read blocks the others once its buffer is full, unless it has finished.
      *
-     * @throws IllegalArgumentException if the pipeline that {@code graph} returns does not use each branch once
+     * @throws IllegalArgumentException if the pipeline that {@code graph} returns does not use each branch exactly once
      */
     public final <R> Pipeline<R> broadcast(int branches, Function<? super List<Pipeline<T>>, ? extends Pipeline<R>> graph) {
         Objects.requireNonNull(graph, "graph");
@@ -352,7 +357,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
 
     /** Sends every element through each of {@code branches} and emits their results as they arrive. */
     @SafeVarargs
-    @SuppressWarnings("varargs") // only read
+    @SuppressWarnings("varargs") // the array is only read
     public final <R> Pipeline<R> broadcast(Function<? super Pipeline<T>, ? extends Pipeline<? extends R>>... branches) {
         for (int i = 0; i < branches.length; i++) {
             Objects.requireNonNull(branches[i], "branches[" + i + "]");
@@ -368,8 +373,8 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     }
 
     /**
-     * Distributes the elements over {@code branches} identical pipelines and emits their results as they arrive. Each branch runs in a task
-     * of its own and takes the next element when it is free. Unlike a {@linkplain #parallelUnordered parallel} stage, a branch may have
+     * Distributes the elements over {@code branches} identical pipelines and emits their results as they arrive. Each branch runs in its
+     * own task and takes the next element when it is free. Unlike a {@linkplain #parallelUnordered parallel} stage, a branch may have
      * several stages, and it keeps its elements in order.
      */
     public final <R> Pipeline<R> balance(int branches, Function<? super Pipeline<T>, ? extends Pipeline<? extends R>> branch) {
@@ -378,10 +383,10 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     }
 
     /**
-     * Splits this pipeline in two and emits the elements of the pipeline that {@code graph} makes of both parts. The first part receives
+     * Splits this pipeline in two and emits the elements of the pipeline that {@code graph} builds from both parts. The first part receives
      * the elements that {@code predicate} accepts, and failed elements; the second receives the others.
      *
-     * @throws IllegalArgumentException if the pipeline that {@code graph} returns does not use each part once
+     * @throws IllegalArgumentException if the pipeline that {@code graph} returns does not use each part exactly once
      */
     public final <R> Pipeline<R> partition(
             TaskFunction<? super T, Boolean, ? extends Exception> predicate,
@@ -393,12 +398,12 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     }
 
     /**
-     * Groups the elements by key, sends each group through a pipeline that {@code perGroup} makes, and emits the results as they arrive.
-     * Each group runs in a task of its own. At most {@code mostOpen} groups are open at a time: to open another one, the group that has
-     * gone without an element for the longest time is closed. Later elements with its key form a new group. When the pipeline of an open
-     * group needs no more elements ({@code take}), further ones are dropped.
+     * Groups the elements by key, sends each group through a pipeline that {@code perGroup} builds, and emits the results as they arrive.
+     * Each group runs in its own task. At most {@code mostOpen} groups are open at a time: to open another one, the group that has gone
+     * without an element for the longest time is closed. Later elements with its key form a new group. When the pipeline of an open group
+     * needs no more elements ({@code take}), further ones are dropped.
      *
-     * <p>A group may have a resource of its own, which is closed when the group ends, in whatever way:
+     * <p>A group may have its own resource, which is closed however the group terminates:
      *
      * <pre>{@code
      * orders.groupBy(Order::customer, 100, (customer, group) ->
@@ -433,29 +438,29 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     }
 
     /**
-     * Fails with a {@link TaskTimeoutException} if no element comes for {@code silence}, before the first element, between two, or before
-     * the end. Backpressure does not count as silence: neither the time in which the stages downstream ask for no element, nor the time
-     * in which a slow sibling branch or group holds back the input. Reads ahead in a task of its own, which is interrupted on a timeout,
-     * so that a source that blocks ends.
+     * Fails with a {@link TaskTimeoutException} if no element arrives for {@code silence}, whether before the first element, between
+     * elements, or after the last one. Backpressure does not count as silence: time is not counted while the stages downstream request no
+     * elements, or while a slow sibling branch or group blocks the input. Reads ahead in its own task, which is interrupted on a timeout to
+     * stop a blocked source.
      */
     public final Pipeline<T> idleTimeout(Duration silence) {
         return then(IdleTimeoutPull.of(last(), silence));
     }
 
     /**
-     * Reads up to {@code capacity} elements ahead in a task of its own, so that the stages before and after it run concurrently.
+     * Reads up to {@code capacity} elements ahead in its own task, so that the stages before and after it run concurrently.
      *
-     * <p>Where a stage has a buffer already, this sets its size and adds none: before {@link #merge}, {@link #stream} and the timed
-     * {@code batch}, at the beginning and the end of branches and groups, and after {@code merge}, {@code generate} and stages with
-     * branches or groups, for their results.
+     * <p>Where a stage already has a buffer, this method sets its capacity instead of adding another: before {@link #merge},
+     * {@link #stream} and the timed {@code batch}, at the start and end of branches and groups, and after {@code merge}, {@code generate}
+     * and stages with branches or groups, for their results.
      */
     public final Pipeline<T> buffer(int capacity) {
         return then(new BufferStage(last(), capacity));
     }
 
     /**
-     * Like {@link #buffer(int)}, but never holds up the stages before it: when it is full, an element is dropped. Failed elements are not
-     * dropped; they wait for room.
+     * Like {@link #buffer(int)}, but never blocks the stages upstream: when the buffer is full, an element is dropped. Failed elements are
+     * not dropped; they wait for room.
      *
      * @param onDropped receives each dropped element; a {@link Watch} counts them
      */
@@ -472,7 +477,9 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
                 of));
     }
 
-    /** Emits the last element of each {@code period} at the end of the period, if there was one. Always emits the last element of all. */
+    /**
+     * Emits the last element of each {@code period} at the end of the period, if there was one. Always emits the stream's final element.
+     */
     public final Pipeline<T> sample(Duration period) {
         return then(SamplePull.of(last(), period));
     }
@@ -482,7 +489,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     /**
      * Replaces each element with its outcome, so that a failed element does not end the stream. This covers the functions between this
      * stage and the source, or the previous stage that handles failed elements; a failure of the source itself still ends the stream. After
-     * a {@code parallel} stage, an outcome has the number of attempts.
+     * a {@code parallel} stage, an outcome includes the number of attempts.
      *
      * <p>{@code outcomes().map(Outcome::getOrThrow)} emits all results before the first failure, in order, and then fails with it.
      */
@@ -511,15 +518,16 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     }
 
     /**
-     * Drops failed elements, and reports them with their failures: {@code dropFailed((element, failure) -> log(element, failure))}. The
-     * element is the one that the failing stage received: for {@code zip}, that of the first pipeline; for a {@code collecting} or {@code
-     * gather} that fails at the end, which has no element, the failure. A failure of the source is not dropped, but ends the stream.
+     * Drops failed elements and reports them with their failures: {@code dropFailed((element, failure) -> log(element, failure))}. The
+     * reported element is the one that the failing stage received; for {@code zip}, it is the element from the first pipeline. If
+     * {@code collecting} or {@code gather} fails at the end of its input, there is no such element, so the failure is passed in its place.
+     * A source failure is not dropped; it ends the stream.
      *
      * @param onFailure receives each dropped element; a {@link Watch} counts them
-     * @param more receive it after that
+     * @param more additional listeners, which are called after {@code onFailure}
      */
     public final Pipeline<T> dropFailed(FailureListener onFailure, FailureListener... more) {
-        // With variable arity, because dropFailed(failures::add) could mean either method otherwise: a list has an add with two parameters.
+        // This overload uses varargs because dropFailed(failures::add) would otherwise be ambiguous: List also has a two-argument add.
         Objects.requireNonNull(onFailure, "onFailure");
         List<FailureListener> others = Arrays.stream(more).map(each -> Objects.requireNonNull(each, "more")).toList();
         return then(Steps.dropFailed(last(), (element, failure) -> {

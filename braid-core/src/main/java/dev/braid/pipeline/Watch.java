@@ -8,11 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows the progress of a pipeline. Pass it to {@link Pipeline#watchedBy} before the run, then read it from any thread at any time. It
- * shows the run that began last, even after its end. Reading does not stop the pipeline, so the numbers of a running one are approximate.
+ * shows the most recently started run, even after it has finished. Reading does not stop the pipeline, so the counts are approximate while
+ * it is running.
  */
 public final class Watch {
 
-    /** The run that began last; written by the thread that starts it, null before the first run. */
+    /** The most recently started run; written by the thread that starts it, null before the first run. */
     private volatile @Nullable PipelineRun run;
 
     /** Creates a watch that shows no run yet. */
@@ -27,7 +28,7 @@ public final class Watch {
      * @param in how many elements these stages have emitted
      * @param out how many elements it has emitted
      * @param dropped how many elements it has dropped
-     * @param waiting how many elements are in its buffer, or wait for their turn or for a reader
+     * @param waiting how many elements are in its buffer, or are waiting for their turn or for a reader
      * @param busy how many tasks of a parallel stage are running
      */
     public record Counts(
@@ -49,12 +50,12 @@ public final class Watch {
         }
     }
 
-    /** Shows {@code latest} from here on. Called when a run begins. */
+    /** Switches this watch to {@code latest}. Called when a run starts. */
     void show(PipelineRun latest) {
         run = latest;
     }
 
-    /** Returns the stages, each after its inputs; empty if no run has begun. */
+    /** Returns the stages, each after its inputs; empty if no run has started. */
     public List<Counts> stages() {
         PipelineRun shown = run;
         return shown == null

@@ -6,7 +6,7 @@ import dev.braid.internal.run.LocalRun;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 
-/** A run of blocks that each have a thread and may add more blocks. */
+/** A run that executes each block on its own thread. Running blocks may add more blocks. */
 public final class GroupRun extends NestedRun {
 
     private final ForkSource blocks;

@@ -10,28 +10,28 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run inside of a pipeline's task, which starts it below its own context, reads from it and ends it. That context is not known until
- * then, so the run is created when it starts. Used by one thread at a time, except for the queries.
+ * A run nested in a pipeline task, which starts it under the task's context, reads from it and closes it. The context is not known earlier,
+ * so the underlying run is created on start. Used by one thread at a time, except for the query methods.
  */
 public abstract sealed class NestedRun permits GroupRun, ParallelRun {
 
     private final String name;
     private final Function<ContextNode, LocalRun<?>> factory;
 
-    /** Written by the thread that starts the run, before other threads know of it. */
+    /** Written by the thread that starts the run, before other threads can see it. */
     private volatile @Nullable LocalRun<?> run;
 
     /**
      * Creates a run that has not started.
      *
-     * @param factory creates the run below a context
+     * @param factory creates the run under the given parent context
      */
     NestedRun(String name, Function<ContextNode, LocalRun<?>> factory) {
         this.name = name;
         this.factory = factory;
     }
 
-    /** Starts the run below the context of the calling code. Does not block. */
+    /** Starts the run under the caller's context. Does not block. */
     public final void start() {
         LocalRun<?> created = factory.apply(CurrentContext.node());
         run = created;
@@ -45,9 +45,9 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
     }
 
     /**
-     * Joins the run, whose tasks end by themselves or because it was cancelled.
+     * Waits for the run's tasks to finish, whether normally or through cancellation.
      *
-     * @throws Exception what ended the run, unless all tasks succeeded or an earlier call has thrown it
+     * @throws Exception the exception that terminated the run, unless all tasks succeeded or an earlier call has thrown it
      */
     public final void finish() throws Exception {
         if (run().finish()) {
@@ -58,7 +58,7 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
     /**
      * Cancels and joins the run, unless it has finished or never started. Idempotent.
      *
-     * @return failures that were not thrown or reported yet
+     * @return the failures that have not yet been thrown or reported
      */
     public final List<Throwable> close() {
         LocalRun<?> started = run;
@@ -69,13 +69,13 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
         return started.termination().failures();
     }
 
-    /** Returns about how many tasks are running. */
+    /** Returns the approximate number of running tasks. */
     public final int runningCount() {
         LocalRun<?> started = run;
         return started == null ? 0 : started.progress().threadsAtWork();
     }
 
-    /** Returns whether tasks wait for a slot of their key. */
+    /** Returns whether any task is waiting for a slot under its per-key limit. */
     final boolean hasDeferredTasks() {
         LocalRun<?> started = run;
         return started != null && started.progress().hasDeferredTasks();

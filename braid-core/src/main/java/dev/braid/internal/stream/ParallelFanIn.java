@@ -6,8 +6,8 @@ import dev.braid.internal.fanin.Window;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fan-in of a parallel stage: results for one reader, in the order of the tasks or as completed. After a cancellation, results that are
- * done can still be taken, in order up to the first gap.
+ * The fan-in of a parallel stage, which buffers results for a single reader in input or completion order. After cancellation, completed
+ * results can still be taken; in input order, only up to the first gap.
  */
 final class ParallelFanIn extends StreamingFanIn<Object, @Nullable Object> {
 
@@ -22,7 +22,7 @@ final class ParallelFanIn extends StreamingFanIn<Object, @Nullable Object> {
         this.results = new ResultBuffer(window, stage.ordered());
     }
 
-    /** As {@link ResultBuffer#take}. */
+    /** Delegates to {@link ResultBuffer#take}. */
     Object take(Runnable beforeWaiting, Runnable afterWaiting) throws InterruptedException {
         return results.take(crew(), beforeWaiting, afterWaiting);
     }

@@ -6,7 +6,7 @@ import dev.braid.internal.run.LocalRun;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The run of a parallel stage: tasks pulled from upstream, and results for one reader. */
+/** The run of a parallel stage, which pulls tasks from upstream and delivers their results to a single reader. */
 public final class ParallelRun extends NestedRun {
 
     private final ParallelFanIn results;
@@ -28,7 +28,7 @@ public final class ParallelRun extends NestedRun {
     }
 
     /**
-     * Waits for the next result and returns it, or {@link ResultSource#END} if the run has ended.
+     * Waits for the next result and returns it, or {@link ResultSource#END} if the run has finished.
      *
      * @param beforeWaiting called before each wait
      * @param afterWaiting called after each wait
@@ -43,29 +43,29 @@ public final class ParallelRun extends NestedRun {
         return result;
     }
 
-    /** Returns whether a result can be taken, or none will come. */
+    /** Returns whether a result is available or no more will arrive. */
     public boolean isReady() {
         return results.isReady();
     }
 
-    /** Returns about how many results were not taken yet. */
+    /** Returns the approximate number of results waiting to be taken. */
     public int waiting() {
         return results.waiting();
     }
 
-    /** Returns whether a task runs, apart from pulling from upstream. */
+    /** Returns whether any task is running or pending. Pulling from upstream does not count. */
     public boolean isWorking() {
-        // In this order: a deferred task starts before it stops counting as deferred.
+        // The order of the checks matters: a deferred task starts before it stops counting as deferred.
         return holdsTasks() || runningCount() > (tasks.isInside() ? 1 : 0);
     }
 
-    /** Returns whether no task runs, and none can before a result is taken. */
+    /** Returns whether no task is running and none can start until a result is taken. */
     public boolean isAtRest() {
-        // In this order: a full window stays full while the reader waits, and then no task begins that does not run yet.
+        // The order of the checks matters: a full window stays full while the reader waits, so no new task can start.
         return !tasks.hasRoom() && !holdsTasks() && runningCount() == 0 && !run().progress().isExhausted();
     }
 
-    /** Returns whether tasks are deferred until others end, or were pulled and are about to start. */
+    /** Returns whether any task is deferred until others finish, or has been pulled and is about to start. */
     private boolean holdsTasks() {
         return tasks.hasUnclaimedTasks() || hasDeferredTasks();
     }

@@ -37,20 +37,22 @@ public final class PipelineRuns {
 
     private PipelineRuns() {}
 
-    /** Returns the plan of a whole pipeline, which runs as a single task. Limits, attempts and tolerance are for its parallel stages. */
+    /**
+     * Returns the plan of a whole pipeline, which runs as a single task. Limits, attempts and tolerance apply only to its parallel stages.
+     */
     public static RunPlan planOf(FanOut pipelinePolicy) {
         RunPlan policy = Policy.planOf(pipelinePolicy);
         return RunPlan.basedOn(policy).orNamed("pipeline").with(policy.run());
     }
 
-    /** Captures from the calling thread the values that the plan propagates to its tasks. */
+    /** Captures the calling thread's values that the plan propagates to its tasks. */
     public static ContextSnapshot capture(RunPlan plan) {
         return ContextSnapshot.capture(plan).withObserversOf(plan);
     }
 
     /**
-     * Wraps the stages upstream of a parallel one, which the threads of that stage run. They still belong to the pipeline: they find its
-     * propagated values, and are interrupted only if and when its plan allows that.
+     * Wraps the stages upstream of a parallel stage, which run on that stage's threads. They still belong to the pipeline: they see its
+     * propagated values and are interrupted only if and when its plan allows.
      */
     public static <R extends @Nullable Object> Callable<R> wrapUpstream(RunPlan pipeline, ContextSnapshot captured, Callable<R> upstream) {
         ContextSnapshot snapshot = captured.betweenTasks(pipeline);
@@ -59,7 +61,7 @@ public final class PipelineRuns {
     }
 
     /**
-     * Runs {@code body} as the only task of a run. Blocking, fail-fast; checked exceptions are thrown as the cause of an unchecked one.
+     * Runs {@code body} as the only task of a run. Blocks and fails fast; checked exceptions are wrapped in an unchecked exception.
      *
      * @param form the name of the method that was called
      */
@@ -78,20 +80,20 @@ public final class PipelineRuns {
     }
 
     /**
-     * Creates a run of {@code body} that nobody waits for. Only observers receive what the body throws.
+     * Creates a background run of {@code body}. Exceptions from the body are reported only to observers.
      *
-     * @param finished called once, when the run is over, by the thread that concluded it; must not block
+     * @param finished called once, when the run has finished, by the thread that concluded it; must not block
      */
     public static LocalRun<?> background(RunPlan pipeline, ContextSnapshot captured, String form, Callable<?> body, Runnable finished) {
         return runOf(pipeline, captured, form, pipeline.run().callerContext(), sourceOf(body)).finishWhenTasksEnd(finished);
     }
 
     /**
-     * Creates a run of {@code body}, in the context of this call, whose results are read from outside.
+     * Creates a run of {@code body} in the caller's context, for a reader outside the run.
      *
-     * @param closed called once, by the last thread, when nothing runs and no more results come; must not block
-     * @param closing called at the end of the run, after the join, by the thread that reads or closes it, or by another one if the reader
-     *     is lost; also called if the run never started, unless its reader is lost
+     * @param closed called once, by the last thread, when no task is running and no more results will arrive; must not block
+     * @param closing called at the end of the run, after the join, by the thread that reads or closes it, or by another thread if the
+     *     reader is abandoned; also called if the run never started, unless its reader is abandoned
      */
     public static StreamRun read(
             RunPlan pipeline,
@@ -108,18 +110,18 @@ public final class PipelineRuns {
     }
 
     /**
-     * Creates a run of blocks that each have a thread.
+     * Creates a run that executes each block on its own thread.
      *
-     * @param closed called once, by the last thread, when no block runs
+     * @param closed called once, by the last thread, when all blocks have finished
      */
     public static GroupRun group(
             RunPlan pipeline, ContextSnapshot captured, String name, List<? extends Callable<?>> blocks, Runnable closed) {
         RunPlan plan = RunPlan.insideOf(pipeline, name);
         var source = new ForkSource(_ -> {});
         blocks.forEach(source::add);
-        source.seal(); // only a running block adds more
+        source.seal(); // only a running block can add more
         Function<ContextNode, LocalRun<?>> factory = parent -> {
-            var function = captured.withObserversOf(pipeline).wrap(CALL_BLOCK); // by the task that starts the run
+            var function = captured.withObserversOf(pipeline).wrap(CALL_BLOCK); // evaluated by the task that starts the run
             return LocalRun.<Callable<?>, @Nullable Object, @Nullable Object>observedAs(
                     plan, "", parent, source, function, new NoResultFanIn(), null).whenTasksEnd(closed);
         };
@@ -130,7 +132,7 @@ public final class PipelineRuns {
      * Creates the run of a parallel stage.
      *
      * @param policy the stage's own policy
-     * @param onTheirWay gets the results of the stage
+     * @param onTheirWay tracks the stage's results until they are delivered
      */
     public static ParallelRun parallel(RunPlan policy, ParallelStageSpec stage, UndeliveredResults onTheirWay) {
         RunPlan plan = planOfStage(policy, stage, onTheirWay.handler());
@@ -152,7 +154,7 @@ public final class PipelineRuns {
         return new ParallelRun(plan.label(), factory, fanIn, source, timer);
     }
 
-    /** Returns a number for a pipeline that starts, which nothing else has. */
+    /** Returns a unique ID for a new pipeline run. */
     public static long nextId() {
         return RunObservation.nextId();
     }
@@ -170,7 +172,7 @@ public final class PipelineRuns {
                 .with(ofPipeline);
     }
 
-    /** Returns {@code function} for tasks; other elements pass through it, and no policy sees them. */
+    /** Returns a function that applies {@code function} to tasks. Other elements pass through unchanged and bypass the policy. */
     private static TaskFunction<Object, Object, Exception> ofTasks(
             ParallelStageSpec stage, TaskFunction<? super Object, ? extends Object, ?> function) {
         return element -> {

@@ -2,13 +2,13 @@ package dev.braid.internal.stream;
 
 import dev.braid.internal.crew.ElementSource;
 
-/** Limits how many tasks a run takes from its source at a time, besides its policy. */
+/** Limits how many tasks a run takes from its source at a time, in addition to the limits in its policy. */
 @FunctionalInterface
 public interface SourceLimit {
 
-    /** Limits nothing. */
+    /** Imposes no limit. */
     SourceLimit NONE = tasks -> tasks;
 
-    /** Returns a source of the same tasks that may give fewer at a time. Called once for a run, before it begins. */
+    /** Returns a source of the same tasks that may supply fewer at a time. Called once per run, before it starts. */
     ElementSource limit(ElementSource tasks);
 }

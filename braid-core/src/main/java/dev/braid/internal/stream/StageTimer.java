@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Measures, for observers, how long a parallel stage waits for the stages around it. Safe for use by many threads. */
+/** Measures, for observers, how long a parallel stage waits for its upstream and downstream stages. Thread-safe. */
 final class StageTimer implements StageWaits {
 
     private final long pipeline;
@@ -30,12 +30,12 @@ final class StageTimer implements StageWaits {
         }
     }
 
-    /** The reader has taken a result. */
+    /** Called when the reader has taken a result. */
     void onReaderLeft() {
         output.start(host.nanoTime());
     }
 
-    /** The reader asks for a result. */
+    /** Called when the reader requests a result. */
     void onReaderArrived() {
         output.stop(host.nanoTime());
     }

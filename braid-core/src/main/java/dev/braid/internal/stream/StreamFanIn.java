@@ -6,7 +6,7 @@ import dev.braid.internal.fanin.Window;
 import dev.braid.internal.host.Interrupts;
 import org.jspecify.annotations.Nullable;
 
-/** Fan-in of {@code stream}: a queue of results, as completed, for the reader of the stream. */
+/** The fan-in of {@code stream}, which queues results in completion order for the stream's reader. */
 public final class StreamFanIn<V extends @Nullable Object> extends StreamingFanIn<V, @Nullable Object> implements ResultSource {
 
     private static final Object NULL = new Object();

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@link FanOut}'s form {@code stream}. It accepts all options, so it takes the plan as it is. */
+/** Implements the {@code stream} form of {@link FanOut}. This form supports all options, so it uses the plan unchanged. */
 public final class StreamForm {
 
     private StreamForm() {}
@@ -27,7 +27,7 @@ public final class StreamForm {
         return StreamForm.<T, R, R>stream(plan, tasks, function, ResultMapper.values());
     }
 
-    /** As {@link #stream}, for the tasks of a map. */
+    /** Like {@link #stream}, but takes the tasks from a map. */
     public static <K, T, R extends @Nullable Object> Stream<Map.Entry<K, R>> streamEntries(
             RunPlan plan, TaskInput<Map.Entry<K, T>> tasks, TaskFunction<? super T, ? extends R, ?> function) {
         return stream(MapForms.forEntries(plan), tasks, MapForms.<K, T, R>ofValue(function), ResultMapper.<K, R>entries());
@@ -50,8 +50,8 @@ public final class StreamForm {
         return ResultSpliterator.of(run);
     }
 
-    /** Returns the next result, or the end if another thread has closed the stream, and so discarded the result. */
-    @SuppressWarnings({"unchecked", "NullAway"}) // the mapper has made the result
+    /** Returns the next result, or the end marker if another thread has closed the stream and thereby discarded the result. */
+    @SuppressWarnings({"unchecked", "NullAway"}) // the mapper produced the result
     private static <R extends @Nullable Object> @Nullable Object takeUndiscarded(
             ResultSource source, ResultMapper<?, R> mapper, UndeliveredResults results) throws InterruptedException {
         Object next = source.take();

@@ -36,8 +36,8 @@ public final class StreamRun {
     /**
      * Creates a run that has not started.
      *
-     * @param form how it is read
-     * @param factory creates the run when the first result is wanted
+     * @param form the kind of reader
+     * @param factory creates the run when the first result is requested
      * @param tasks the tasks' origin, to be closed at the end
      */
     StreamRun(String name, ReaderForm form, ResultSource results, Supplier<LocalRun<?>> factory, TaskInput<?> tasks) {
@@ -50,8 +50,8 @@ public final class StreamRun {
     }
 
     /**
-     * Returns the next result, like {@link ResultSource#take}. Throws what ended the run, checked exceptions as the cause of an unchecked
-     * one.
+     * Returns the next result, like {@link ResultSource#take}. Throws the exception that terminated the run, wrapped in an unchecked
+     * exception if it is checked.
      */
     public @Nullable Object take() {
         LocalRun<?> started = run == null ? start() : run;
@@ -85,11 +85,11 @@ public final class StreamRun {
         }
     }
 
-    /** Cancels the tasks of a lost reader, and logs that. Does not block. */
+    /** Cancels the tasks of an abandoned reader and logs the leak. Does not block. */
     public void abandon() {
         LocalRun<?> lost = run;
         if (lost != null && !lost.isConcluded()) {
-            // On a thread of its own, because the cleaner must not wait for tasks, observers or closing actions.
+            // Abort on a separate thread, because the cleaner must not wait for tasks, observers or closing actions.
             SystemHost.INSTANCE.execute(() -> ContextClassLoader.run(loader, () -> abort(lost, " was lost")));
             LostRunLog.INSTANCE.add(form, name);
         }

@@ -1,11 +1,11 @@
 /**
- * Runs whose results are read while tasks run: the form {@code stream} ({@link dev.braid.internal.stream.StreamRun}), and the runs that
- * execute a pipeline, which {@link dev.braid.internal.stream.PipelineRuns} creates.
+ * Runs whose results are read while tasks are still running: the {@code stream} form ({@link dev.braid.internal.stream.StreamRun}), and the
+ * runs that execute a pipeline, which {@link dev.braid.internal.stream.PipelineRuns} creates.
  *
- * <p>{@code StreamForm} and {@code ResultSpliterator} make the stream, which {@code LostRunLog} reports if it is lost. {@code ParallelRun}
- * is the run of a parallel stage ({@code ParallelStageSpec}, {@code ParallelFanIn}), {@code GroupRun} one of tasks that add others; both
- * are a {@code NestedRun}. Results wait in a {@code ResultBuffer}, which {@code StreamFanIn} and {@code ParallelFanIn} fill; a {@code
- * ResultSource} gives them to the reader, whose kind a {@code ReaderForm} describes.
+ * <p>{@code StreamForm} and {@code ResultSpliterator} create the stream, and {@code LostRunLog} reports it if it is abandoned.
+ * {@code ParallelRun} is the run of a parallel stage ({@code ParallelStageSpec}, {@code ParallelFanIn}), and {@code GroupRun} runs tasks
+ * that may add more tasks; both extend {@code NestedRun}. Results wait in a {@code ResultBuffer}, which {@code StreamFanIn} and
+ * {@code ParallelFanIn} fill; a {@code ResultSource} delivers them to the reader, and a {@code ReaderForm} describes the kind of reader.
  */
 @NullMarked
 package dev.braid.internal.stream;

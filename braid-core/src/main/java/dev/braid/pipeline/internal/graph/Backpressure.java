@@ -7,14 +7,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds out whether a reader gets no elements only because a splitter upstream waits for room in another branch or group. */
+/** Detects whether a reader is starved only because an upstream splitter is waiting for room in another branch or group. */
 public final class Backpressure {
 
     private Backpressure() {}
 
     /**
-     * Follows the waits for elements upstream, starting at {@code writers}. Returns how long ago backpressure last held back the segments
-     * at which they end: 0 if it still does. If any of these segments has been free for {@code limit}, returns that.
+     * Follows the chains of waits for elements upstream from {@code writers}. Returns the time since backpressure last blocked the segments
+     * at the ends of these chains, or 0 if it still does. Returns {@code limit} if any of these segments has been unblocked for that long.
      */
     public static long nanosSince(List<Segment> writers, long limit) {
         long now = CurrentContext.host().nanoTime();
@@ -22,8 +22,8 @@ public final class Backpressure {
         Set<Segment> visited = new HashSet<>(writers);
         Deque<Segment> pending = new ArrayDeque<>(writers);
         for (Segment segment = pending.poll(); segment != null; segment = pending.poll()) {
-            long since = segment.nanosSinceWaitForRoom(now, visited); // a full lane on the way to the reader is no sibling's
-            Wait wait = segment.recentWait(now, limit); // if it has just ended, an element may be on its way
+            long since = segment.nanosSinceWaitForRoom(now, visited); // ignores full lanes that lead to the reader itself
+            Wait wait = segment.recentWait(now, limit); // if the wait just finished, an element may be in flight
             Segment sharedInput = segment.sharedInput();
             if (since < limit) {
                 longest = Math.max(longest, since);

@@ -6,7 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 
-/** The beginning of one branch of a {@link SplitterStage}, as the functions of {@code broadcast} and the like receive it. */
+/** The start of one branch of a {@link SplitterStage}, as passed to the functions of {@code broadcast} and similar stages. */
 public record BranchStage(SplitterStage splitter, int number) implements Stage {
 
     @Override
@@ -34,15 +34,15 @@ public record BranchStage(SplitterStage splitter, int number) implements Stage {
         return List.of(splitter);
     }
 
-    /** Returns none: the splitter is opened once for all branches, by the stage that joins them. */
+    /** Returns an empty list: the splitter is opened once for all branches, by the stage that joins them. */
     @Override
     public List<Stage> openedStages() {
         return List.of();
     }
 
     /**
-     * Checks that {@code joined}, which the user made of {@code branches}, uses each of them exactly once. Returns false if functions that
-     * are called during the run have to use the rest of them.
+     * Checks that {@code joined}, which the user built from {@code branches}, uses each of them exactly once. Returns false if some
+     * branches are left for functions to use during the run.
      */
     public static boolean requireUsed(Stage joined, List<? extends Stage> branches, String method) {
         IdentityHashMap<Stage, Integer> uses = new IdentityHashMap<>();
@@ -72,13 +72,13 @@ public record BranchStage(SplitterStage splitter, int number) implements Stage {
         return areAllUsed;
     }
 
-    /** Returns the message for a branch that nothing uses. */
+    /** Returns the error message for an unused branch. */
     public static String unused(String method, String branch) {
         return "Pipeline." + method + ": the returned pipeline does not use " + branch
                 + ", which would block the pipeline once its buffer is full; use it once";
     }
 
-    /** Returns for each branch the label of the stage that reads it in {@code joined}, for messages. */
+    /** Returns the label of the stage that reads each branch in {@code joined}, for messages. */
     public static List<String> readers(Stage joined, List<BranchStage> branches) {
         IdentityHashMap<Stage, String> readers = new IdentityHashMap<>();
         branches.forEach(branch -> readers.put(branch, ""));

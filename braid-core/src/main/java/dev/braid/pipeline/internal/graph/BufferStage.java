@@ -3,8 +3,8 @@ package dev.braid.pipeline.internal.graph;
 import java.util.List;
 
 /**
- * The description of {@code buffer(n)}. If a stage beside it has a buffer in this place, that one gets its capacity; otherwise it is a
- * buffer of its own.
+ * Describes {@code buffer(n)}. If an adjacent stage already has a buffer at this position, this stage only sets its capacity; otherwise it
+ * adds a buffer.
  */
 public record BufferStage(Stage input, int capacity) implements Stage {
 
@@ -20,11 +20,11 @@ public record BufferStage(Stage input, int capacity) implements Stage {
     }
 
     /**
-     * Opens a stage for a caller that puts its elements into a lane of {@link #laneCapacity}. A buffer at the end then needs no lane of its
-     * own. It sets the capacity of the buffers of the stage before it.
+     * Opens a stage for a caller that puts its elements into a lane of {@link #laneCapacity}. A trailing buffer then needs no separate
+     * lane, and sets the buffer capacity of the preceding stage.
      */
     static Pull openForLane(OpeningContext opening, Stage stage) {
-        // Without further calls, because the stages of a long chain are opened one inside the other.
+        // Avoid helper calls here: stages are opened recursively, so extra frames add up in a long chain.
         if (!(stage.unnamed() instanceof BufferStage(Stage input, int capacity))) {
             return opening.register(stage, stage.open(opening));
         }
@@ -32,7 +32,7 @@ public record BufferStage(Stage input, int capacity) implements Stage {
         return opening.register(stage, opening.register(input, pull));
     }
 
-    /** Returns the capacity of a lane for the elements of {@code stage}: the capacity of a buffer at its end, otherwise {@code usual}. */
+    /** Returns the capacity of a lane for the elements of {@code stage}: the capacity of a trailing buffer, otherwise {@code usual}. */
     public static int laneCapacity(Stage stage, int usual) {
         return stage.unnamed() instanceof BufferStage buffer ? buffer.capacity : usual;
     }

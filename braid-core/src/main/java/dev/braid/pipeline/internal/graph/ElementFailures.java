@@ -9,12 +9,12 @@ import dev.braid.internal.run.TaskWorker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes what a stage's function throws for an element: makes a failed element of it, or throws it if no stage downstream handles these.
- * Either way, the exception then says which element it was. Costs nothing until a function throws.
+ * Handles exceptions that a stage's function throws for an element. Converts each to a failed element, or rethrows it if no stage
+ * downstream handles failed elements. Either way, a note on the exception identifies the element. Costs nothing until a function throws.
  */
 public final class ElementFailures {
 
-    /** Stands for stages upstream if the elements are not counted between them and the function: notes then have no number. */
+    /** A placeholder for when elements are not counted between upstream and the function. Notes then omit the element's index. */
     public static final StageCounters UNCOUNTED = () -> 0;
 
     private final String stage;
@@ -22,10 +22,10 @@ public final class ElementFailures {
     private final boolean handled;
 
     /**
-     * Creates an object for one opened stage.
+     * Creates a handler for one opened stage.
      *
      * @param stage the name of the stage, for messages
-     * @param upstream has returned the elements that the function receives, the current one last
+     * @param upstream counts the elements passed to the function, up to and including the current one
      * @param handled whether a stage downstream handles failed elements
      */
     public ElementFailures(String stage, StageCounters upstream, boolean handled) {
@@ -34,16 +34,16 @@ public final class ElementFailures {
         this.handled = handled;
     }
 
-    /** Creates an object for a sink. */
+    /** Creates a handler for a sink. */
     public static ElementFailures ofSink(String sink, Pull last) {
         return new ElementFailures(sink, last, false);
     }
 
     /**
-     * Returns the failed element for one whose function has thrown.
+     * Converts an exception thrown by the function to a failed element.
      *
-     * @param received what the function has received: the element that came last from upstream; a failed one, or the end, for a function
-     *     that takes these
+     * @param received the function's input: the latest element from upstream, or a failed element or the end signal if the function accepts
+     *     signals
      * @throws Exception {@code thrown}, if no stage handles failed elements, or if the calling code is cancelled
      */
     public Signal toSignal(Throwable thrown, Object received) throws Exception {
@@ -55,15 +55,15 @@ public final class ElementFailures {
         return Signal.failed(failure, received instanceof Signal signal ? signal.element() : received);
     }
 
-    /** Throws {@code thrown}, which then says which element it was. Never returns. */
+    /** Adds a note that identifies the element to {@code thrown}, and throws it. Never returns. */
     public Exception rethrow(Throwable thrown, Object received) throws Exception {
-        if (!StageFailures.isCancelled()) { // otherwise it is no failure of the element
+        if (!StageFailures.isCancelled()) { // after cancellation, the element is not the cause
             nameElement(thrown, received);
         }
         throw StageFailures.sneakyThrow(thrown);
     }
 
-    /** Says in {@code thrown} which element it was, unless it is or wraps the failure of one that had failed before. */
+    /** Adds a note that identifies the element, unless {@code thrown} is or wraps the element's earlier failure. */
     private void nameElement(Throwable thrown, Object received) {
         if (received instanceof Signal signal) {
             if (signal != Signal.END && !passesOn(thrown, signal.failure())) {
@@ -79,7 +79,7 @@ public final class ElementFailures {
         return thrown == earlier || SafeText.cause(thrown) == earlier;
     }
 
-    /** Returns {@code map: element 129 (https://shop.example/129) failed}; no note if nothing is known of the element. */
+    /** Returns a note such as {@code map: element 129 (https://shop.example/129) failed}, or null if nothing is known about the element. */
     private FailureNote.@Nullable Text describe(String index, @Nullable Object element) {
         String text = element == null ? "" : TaskWorker.requireCurrent().elementNames().brief(element);
         return index.isEmpty() && text.isEmpty() ? null : FailureNote.Text.failed(stage + ": element" + index, text);

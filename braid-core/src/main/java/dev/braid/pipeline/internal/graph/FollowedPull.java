@@ -5,14 +5,14 @@ import dev.braid.pipeline.internal.graph.FusedStage.Withheld;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Follows elements through a fused stage, to deliver or discard those that the stage takes and does not pass on. */
+/** Tracks elements through a fused stage, to deliver or discard those that the stage takes and does not pass on. */
 final class FollowedPull extends Pull {
 
     private final UndeliveredResults results;
     private final Withheld withheld;
     private final Pull stage;
 
-    /** The element that the stage took last; null if that is decided. */
+    /** The element that the stage took last, or null once it has been accounted for. */
     private @Nullable Object taken;
 
     FollowedPull(Pull upstream, UndeliveredResults results, FusedStage description, boolean handled) {
@@ -41,7 +41,7 @@ final class FollowedPull extends Pull {
         }
     }
 
-    /** The stage has not passed on the element that it took last. */
+    /** Accounts for the last element that the stage took, if the stage did not pass it on. */
     private void decideTaken() {
         if (taken != null) {
             switch (withheld) {

@@ -5,12 +5,12 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Prints the graph of a pipeline. Numbers its visible stages, beginning at the sources. */
+/** Prints the graph of a pipeline. Numbers its visible stages, starting at the sources. */
 public final class GraphPrinter {
 
     private final List<NumberedStage> nodes = new ArrayList<>();
 
-    /** For each visited stage the numbers that {@link #number} returned. */
+    /** The result of {@link #number} for each visited stage. */
     private final IdentityHashMap<Stage, List<Integer>> numbers = new IdentityHashMap<>();
 
     /**
@@ -30,7 +30,7 @@ public final class GraphPrinter {
         return List.copyOf(nodes);
     }
 
-    /** Numbers a stage after its inputs. Returns its number, or those of its inputs if it has no label and so is not visible. */
+    /** Numbers a stage after its inputs. Returns its number, or its inputs' numbers if it has no label and so is not visible. */
     private List<Integer> number(Stage stage) {
         List<Integer> known = numbers.get(stage);
         if (known != null) {
@@ -50,7 +50,7 @@ public final class GraphPrinter {
         return own;
     }
 
-    /** Supplies the text that is printed beside a stage's label. */
+    /** Supplies the text that is printed next to a stage's label. */
     @FunctionalInterface
     public interface Note {
 

@@ -15,20 +15,20 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges the output of several tasks, the feeders, into one stream: each feeder fills a lane of its own, and one reader takes from all of
- * them. The reader starts the tasks with its first request, and joins them. When a feeder fails, the others are stopped at once; the reader
- * still gets all that was put before, and the failure then.
+ * Merges the output of several tasks, the feeders, into one stream: each feeder fills its own lane, and one reader takes from all of them.
+ * The reader starts the tasks with its first request, and joins them. When a feeder fails, the others are stopped at once; the reader still
+ * receives all buffered elements, followed by the failure.
  */
 public final class LaneMerger {
 
     // How the reader finds elements. It polls one lane, `current`, and the lanes in `ready`, but never all lanes, so that the cost of an
     // element does not grow with their number. A lane that is in neither is unlisted: a writer that puts something there lists it, by CAS
-    // on `isListed`, and pushes it onto the stack `announced`, from which the reader takes all at once.
+    // on `isListed`, and pushes it onto the stack `announced`, from which the reader takes all lanes at once.
     //
-    // Before the reader lets go of an empty lane it resets `isListed` and, after a full fence, looks at the lane once more. So either the
+    // Before the reader unlists an empty lane, it resets `isListed` and, after a full fence, checks the lane once more. So either the
     // writer sees the reset and announces the lane, or the reader sees the element.
 
-    /** The most elements taken from one lane before the next one's turn. */
+    /** The maximum number of elements taken from one lane before moving on to the next. */
     private static final int ELEMENTS_PER_TURN = 64;
 
     private final OpeningContext opening;
@@ -51,22 +51,20 @@ public final class LaneMerger {
     /** Written by the reader at the start, before any task can read it. */
     private volatile @Nullable GroupRun run;
 
-    /** All tasks have ended; written by the last one's thread. */
+    /** Whether all tasks have finished; written by the last task's thread. */
     private volatile boolean closed;
 
-    // Only the reader uses these: the inputs whose turn comes next, the input of this turn, and how many more elements it may deliver.
+    // Used only by the reader: the inputs waiting for a turn, the current input, and how many more elements it may deliver in this turn.
     private final Deque<Input> ready = new ArrayDeque<>();
     private @Nullable Input current;
     private int remainingTurn;
 
-    /** The lane of one feeder, and its place in the lists of the reader. */
+    /** The lane of one feeder, and its position in the reader's lists. */
     private final class Input implements Waker {
 
         private final Lane lane;
 
-        /**
-         * The reader's gate. Copied here, because in a cache line that the reader writes for each element it would slow down the writer.
-         */
+        /** The reader's gate. Copied here so that the writer is not slowed down by a cache line that the reader writes for each element. */
         private final Gate readerGate = gate;
 
         /** Whether this input is announced, ready or current. Set by the writer or the reader by CAS, reset by the reader. */
@@ -103,16 +101,16 @@ public final class LaneMerger {
     @FunctionalInterface
     public interface Output {
 
-        /** Puts an element, after waiting for room. */
+        /** Puts an element, waiting for room if necessary. */
         void put(Object element) throws InterruptedException;
     }
 
     /**
      * Creates a merger without feeders.
      *
-     * @param opening of the stage that reads
-     * @param name of the tasks and lanes
-     * @param capacity of each lane whose input does not end with a buffer
+     * @param opening the context of the reading stage
+     * @param name the name of the tasks and lanes
+     * @param capacity the capacity of each lane whose input does not end with a buffer
      */
     public LaneMerger(OpeningContext opening, String name, int capacity) {
         this.opening = opening;
@@ -128,13 +126,13 @@ public final class LaneMerger {
         return addOpened(stage, BufferStage.openForLane(opening.withSegment(segment), stage), segment);
     }
 
-    /** As {@link #add(Stage)}, for a stage that the caller has opened for a lane, in {@code segment}. */
+    /** Like {@link #add(Stage)}, but for a stage that the caller has opened for a lane, in {@code segment}. */
     Pull addOpened(Stage stage, Pull input, Segment segment) {
         add(output -> drain(input, output), segment, BufferStage.laneCapacity(stage, capacity));
         return input;
     }
 
-    /** Adds a feeder with a lane of the usual capacity. */
+    /** Adds a feeder with a lane of the default capacity. */
     public void add(Feeder feeder, Segment segment) {
         add(feeder, segment, capacity);
     }
@@ -178,7 +176,7 @@ public final class LaneMerger {
 
     // Called by the reader
 
-    /** Returns the next element of any lane, or the end. */
+    /** Returns the next element from any lane, or the end signal. */
     public Object next() throws Exception {
         startOnce();
         while (true) {
@@ -195,13 +193,13 @@ public final class LaneMerger {
         }
     }
 
-    /** Returns what {@link #next()} returns, or null if nothing comes for {@code nanos}. */
+    /** Like {@link #next()}, but returns null if nothing arrives within {@code nanos}. */
     public @Nullable Object next(long nanos) throws Exception {
         startOnce();
         if (!isReady()) {
             Segment segment = opening.segment();
             segment.beforeWaiting();
-            segment.recordWait(new Wait(this::isReady, this::writers, null)); // a wait with a timeout is never part of a deadlock
+            segment.recordWait(new Wait(this::isReady, this::writers, null)); // this timed wait cannot be part of a deadlock
             try {
                 if (!gate.await(this::isReady, nanos)) {
                     return null;
@@ -213,7 +211,7 @@ public final class LaneMerger {
         return next();
     }
 
-    /** As {@link #next(long)}, but the deadlock detector sees the wait. */
+    /** Like {@link #next(long)}, but the deadlock detector sees the wait. */
     @Nullable Object nextWhileHeldBack(long nanos) throws Exception {
         opening.segment().enterWait(new Wait(this::isReady, this::writers, null));
         try {
@@ -235,7 +233,7 @@ public final class LaneMerger {
         }
     }
 
-    /** Whether there may be something to read. The deadlock detector asks too, while the reader waits. */
+    /** Returns whether there may be something to read. Also called by the deadlock detector while the reader waits. */
     private boolean isReady() {
         Input reading = current;
         return closed || isOtherListed() || (reading != null && reading.lane.isReady());
@@ -276,7 +274,7 @@ public final class LaneMerger {
         }
     }
 
-    /** Moves announced inputs to the ready ones, first come first: the stack has them in reverse order. */
+    /** Moves announced inputs to the ready queue in FIFO order, which requires reversing the stack. */
     private void takeAnnounced() {
         Input first = null;
         for (Input last = announced.getAndSet(null); last != null; ) {
@@ -293,11 +291,11 @@ public final class LaneMerger {
         }
     }
 
-    /** Lists an input that has more elements for its next turn; lets go of an empty one. */
+    /** Requeues an input that has more elements, or unlists an empty one. */
     private void endTurn(Input input) {
         if (!input.lane.isReady()) {
             input.isListed.set(false);
-            VarHandle.fullFence(); // see above: between the reset and the last look at the lane
+            VarHandle.fullFence(); // orders the reset before the final check of the lane; see above
             if ((!input.lane.isReady() && !input.lane.hasEnded()) || !input.isListed.compareAndSet(false, true)) {
                 return;
             }
@@ -305,7 +303,7 @@ public final class LaneMerger {
         ready.add(input);
     }
 
-    /** Returns the segments that may still put something. */
+    /** Returns the segments that may still produce elements. */
     List<Segment> writers() {
         return inputs.stream()
                 .map(input -> input.lane)

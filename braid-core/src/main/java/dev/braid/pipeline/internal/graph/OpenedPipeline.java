@@ -5,7 +5,7 @@ import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.UndeliveredResults;
 import org.jspecify.annotations.Nullable;
 
-/** A pipeline that is opened for a run that does not end with the calling method, such as that of a stream or a publisher. */
+/** A pipeline opened for a run that outlives the calling method, as with a stream or a publisher. */
 public final class OpenedPipeline {
 
     private final PipelineRun run;
@@ -18,27 +18,27 @@ public final class OpenedPipeline {
         this.last = last;
     }
 
-    /** Opens a pipeline. Called in the thread that calls the sink. */
+    /** Opens a pipeline. Called on the thread that calls the sink. */
     public static OpenedPipeline of(PipelineDescription pipeline) {
         return PipelineRun.open(pipeline, OpeningContext::open);
     }
 
-    /** As {@link #of}, for a reader that puts the elements into a lane of {@link BufferStage#laneCapacity}. */
+    /** Like {@link #of}, but for a reader that puts the elements into a lane of {@link BufferStage#laneCapacity}. */
     public static OpenedPipeline forLane(PipelineDescription pipeline) {
         return PipelineRun.open(pipeline, BufferStage::openForLane);
     }
 
-    /** Returns the policy of the whole pipeline. */
+    /** Returns the plan of the whole pipeline. */
     public RunPlan plan() {
         return run.plan();
     }
 
-    /** Returns the values that the policy passes from the thread that called the sink to the pipeline's threads. */
+    /** Returns the values that the policy propagates from the thread that called the sink to the pipeline's threads. */
     public ContextSnapshot contextSnapshot() {
         return run.contextSnapshot();
     }
 
-    /** Returns the results of parallel stages that are on their way to the reader, who delivers and at last discards them. */
+    /** Returns the in-flight results of parallel stages. The reader marks them as delivered and finally discards the rest. */
     public UndeliveredResults results() {
         return run.results();
     }
@@ -64,7 +64,7 @@ public final class OpenedPipeline {
         }
     }
 
-    /** Closes the stages that the run has left open. Called after the run, or if it has not begun. */
+    /** Closes the stages that the run has left open. Called after the run, or if it never started. */
     public PipelineCloser close() {
         return PipelineCloser.close(last);
     }

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The context in which a stage is opened: the run, the segment, the opened branches, and whether a stage downstream handles failed
- * elements. Immutable; each stage passes it on to its inputs, changed by the {@code with…} methods where they run under other conditions.
+ * elements. Immutable; each stage passes it on to its inputs, or derives a copy with the {@code with…} methods if they run under different
+ * conditions.
  */
 public final class OpeningContext {
 
@@ -17,13 +18,13 @@ public final class OpeningContext {
     private final Segment segment;
     private final @Nullable Split split;
 
-    /** The branches and groups around the opened stage that functions may read during the run; null if there are none. */
+    /** The branches and groups enclosing the opened stage that functions may read during the run; null if there are none. */
     private final @Nullable UnreadBranches unread;
 
-    /** The stages opened for one element's inner pipeline; null while the pipeline itself is opened, whose run keeps its stages. */
+    /** The stages opened for one element's inner pipeline; null while opening the top-level pipeline, whose run tracks its stages. */
     private final @Nullable List<Pull> inner;
 
-    /** The opened branches of one splitter, and those of the splitters around it. */
+    /** The opened branches of one splitter, linked to the enclosing splitters. */
     private record Split(SplitterStage splitter, Branches branches, @Nullable Split outer) {}
 
     private OpeningContext(
@@ -46,25 +47,25 @@ public final class OpeningContext {
         return new OpeningContext(run, false, new Segment(run.deadlocks()), null, null, null);
     }
 
-    /** Opens a stage and all upstream. */
+    /** Opens a stage and all stages upstream. */
     public Pull open(Stage stage) {
         return register(stage, stage.open(this));
     }
 
-    /** As {@link #open(Stage)}; if the stage returns its elements from buffers of its own, these get {@code capacity}. */
+    /** Like {@link #open(Stage)}, but sets the capacity of the stage's output buffers, if it has any. */
     public Pull open(Stage stage, int capacity) {
         return register(stage, stage.unnamed().open(this, capacity));
     }
 
-    /** As {@link #open(Stage)}, for a stage whose elements the caller passes to a function that may make something else of them. */
+    /** Like {@link #open(Stage)}, but for a stage whose elements the caller passes to a function that may transform them. */
     public Pull openForFunction(Stage stage) {
         return DeliveringPull.of(open(stage), run.results());
     }
 
-    /** Opens several stages and all upstream. */
+    /** Opens several stages and all stages upstream. */
     public List<Pull> openAll(List<Stage> stages) {
         List<Pull> opened = new ArrayList<>();
-        for (Stage stage : stages) { // no stream: its frames would add to the stack for each level of a deep chain
+        for (Stage stage : stages) { // a stream would add stack frames for each level of a deep chain
             opened.add(open(stage));
         }
         return opened;
@@ -88,7 +89,7 @@ public final class OpeningContext {
         return openInner(stage, OpeningContext::open);
     }
 
-    /** As {@link #openInner(Stage)}, for a caller that puts the elements into a lane of {@link BufferStage#laneCapacity}. */
+    /** Like {@link #openInner(Stage)}, but for a caller that puts the elements into a lane of {@link BufferStage#laneCapacity}. */
     public Pull openInnerForLane(Stage stage) {
         return openInner(stage, BufferStage::openForLane);
     }
@@ -101,11 +102,11 @@ public final class OpeningContext {
             PipelineCloser.closeUnopened(stage, opened, thrown);
             throw thrown;
         } finally {
-            opened.clear(); // the context may live on in these stages, and must not keep them
+            opened.clear(); // these stages may retain the context, which must not keep them reachable
         }
     }
 
-    /** Whether a stage downstream handles failed elements. If none does, the first failure ends the stream. */
+    /** Returns whether a stage downstream handles failed elements. If none does, the first failure ends the stream. */
     public boolean areFailuresHandled() {
         return failuresHandled;
     }
@@ -134,18 +135,18 @@ public final class OpeningContext {
         return run;
     }
 
-    /** Returns the context for the stages that the user has made of the branches of {@code splitter}. */
+    /** Returns the context for the stages that the user has built from the branches of {@code splitter}. */
     public OpeningContext withBranches(SplitterStage splitter, Branches branches) {
         run.deadlocks().enable();
         return new OpeningContext(run, failuresHandled, segment, new Split(splitter, branches, split), unread, inner);
     }
 
-    /** Returns the context for stages of which functions may read branches during the run that {@code closer} closes otherwise. */
+    /** Returns the context for stages whose functions may read branches during the run. {@code closer} closes any that stay unread. */
     public OpeningContext withUnreadBranches(UnreadBranches.Closer closer) {
         return new OpeningContext(run, failuresHandled, segment, split, new UnreadBranches(closer, unread), inner);
     }
 
-    /** Returns the branches that functions may read during the run, as {@link #withUnreadBranches} has set them. */
+    /** Returns the branches that functions may read during the run, as set by {@link #withUnreadBranches}. */
     public UnreadBranches unreadBranches() {
         return Objects.requireNonNull(unread);
     }

@@ -32,7 +32,7 @@ public final class PipelineRun {
     /** All stages opened so far, to be closed if one of them cannot be opened. */
     private final List<Pull> opened = new ArrayList<>();
 
-    /** Whether any source gives each element only once; written before the first of these elements. */
+    /** Whether any source yields each element only once; written before the first of these elements. */
     private volatile boolean unrepeatable;
 
     private final IdentityHashMap<Stage, StageCounters> counters = new IdentityHashMap<>();
@@ -44,7 +44,7 @@ public final class PipelineRun {
         this.contextSnapshot = PipelineRuns.capture(plan);
     }
 
-    /** Returns the actions of the pipeline's policy and of those of its parallel stages: an element may pass through several of these. */
+    /** Combines the discard handlers of the pipeline and its parallel stages, since an element may pass through several stages. */
     private DiscardHandler discardHandler() {
         DiscardHandler all = plan.discardHandler();
         for (GraphPrinter.NumberedStage node : printer.nodes()) {
@@ -53,7 +53,7 @@ public final class PipelineRun {
         return all;
     }
 
-    /** Returns the number by which observers know the pipeline. */
+    /** Returns the ID that identifies this run to observers. */
     public long id() {
         return id;
     }
@@ -63,7 +63,7 @@ public final class PipelineRun {
     public interface Loop<A extends @Nullable Object> {
 
         /**
-         * Takes elements until the end, or until the answer is known.
+         * Takes elements until the end, or until the result is known.
          *
          * @param segment the segment in which the loop runs
          */
@@ -71,10 +71,10 @@ public final class PipelineRun {
     }
 
     /**
-     * Runs a pipeline in a task of its own, and returns the sink's answer. Blocking: when it returns or throws, nothing runs and nothing is
-     * open.
+     * Runs a pipeline in its own task and returns the sink's result. Blocks until all tasks have finished and all stages are closed, even
+     * on failure.
      *
-     * @param watcher receives the run before it begins
+     * @param watcher receives the run before it starts
      * @param form the name of the sink's method
      * @param last the last stage
      */
@@ -85,9 +85,9 @@ public final class PipelineRun {
     }
 
     /**
-     * As {@link #call}, for a sink that passes elements to nobody before it returns.
+     * Like {@link #call}, but for a sink that delivers elements only through its return value.
      *
-     * @param elements returns the elements in the answer
+     * @param elements returns the elements in the result
      */
     public static <A extends @Nullable Object> A callForElements(
             FanOut policy, Consumer<PipelineRun> watcher, String form, Stage last, Loop<A> loop, Function<A, Collection<?>> elements)
@@ -105,7 +105,7 @@ public final class PipelineRun {
             results.deliverAll(elements.apply(answer));
             return answer;
         } catch (Throwable thrown) {
-            PipelineCloser.close(pull).attachTo(thrown); // the task may have been cancelled before it began
+            PipelineCloser.close(pull).attachTo(thrown); // the task may have been cancelled before it started
             throw thrown;
         } finally {
             deadlocks.end();
@@ -113,7 +113,7 @@ public final class PipelineRun {
         }
     }
 
-    /** Opens a pipeline for a run that does not end with the calling method. */
+    /** Opens a pipeline for a run that outlives the calling method. */
     static OpenedPipeline open(PipelineDescription pipeline, BiFunction<OpeningContext, Stage, Pull> opener) {
         PipelineRun run = new PipelineRun(pipeline.policy(), pipeline.last());
         OpeningContext opening = OpeningContext.of(run);
@@ -146,7 +146,7 @@ public final class PipelineRun {
         return answer;
     }
 
-    /** Called for each stage that is opened, before the run begins. */
+    /** Called for each stage that is opened, before the run starts. */
     void register(Stage stage, StageCounters stageCounters) {
         counters.put(stage, stageCounters);
         if (stageCounters instanceof Pull pull) {
@@ -171,7 +171,7 @@ public final class PipelineRun {
         return contextSnapshot;
     }
 
-    /** Returns the results of parallel stages that are on their way. */
+    /** Returns the in-flight results of parallel stages. */
     public UndeliveredResults results() {
         return results;
     }
@@ -190,7 +190,7 @@ public final class PipelineRun {
     }
 
     /**
-     * Returns a block that runs {@code block} under the pipeline's policy in the threads of a parallel stage. Called by the task that
+     * Returns a block that runs {@code block} under the pipeline's policy on the threads of a parallel stage. Called by the task that
      * starts that stage.
      */
     <R extends @Nullable Object> Callable<R> withContext(Callable<R> block) {
@@ -198,9 +198,9 @@ public final class PipelineRun {
     }
 
     /**
-     * Creates a nested run of tasks that each have a thread, without starting it.
+     * Creates a nested run with one thread per task, without starting it.
      *
-     * @param closed called by the last thread when no task runs anymore
+     * @param closed called by the last thread when all tasks have finished
      */
     GroupRun newGroup(String name, List<? extends Callable<?>> bodies, Runnable closed) {
         return PipelineRuns.group(plan, contextSnapshot, name, bodies, closed);

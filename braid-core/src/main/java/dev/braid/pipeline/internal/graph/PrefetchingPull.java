@@ -3,7 +3,7 @@ package dev.braid.pipeline.internal.graph;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An opened stage whose one input is pulled ahead by a task of its own: a buffer, or a stage with a time. */
+/** An opened stage that prefetches its single input in a separate task: a buffer or a timed stage. */
 public class PrefetchingPull extends Pull {
 
     private final Pull input;
@@ -12,7 +12,7 @@ public class PrefetchingPull extends Pull {
     protected PrefetchingPull(OpeningContext opening, String name, Stage input) {
         this.merger = new LaneMerger(opening, name, Lane.CAPACITY);
         Segment segment = opening.newSegment();
-        // Not merger.add(input): the stages of a chain are opened one inside the other, so each frame shortens the longest chain.
+        // This inlines merger.add(input): stages are opened recursively, so each extra frame reduces the maximum chain length.
         this.input = merger.addOpened(input, BufferStage.openForLane(opening.withSegment(segment), input), segment);
     }
 
@@ -26,12 +26,12 @@ public class PrefetchingPull extends Pull {
         return merger.next();
     }
 
-    /** Returns the next element of the input, or a signal; null if none comes for {@code nanos}. */
+    /** Returns the next element of the input, or a signal; null if none arrives within {@code nanos}. */
     protected final @Nullable Object take(long nanos) throws Exception {
         return merger.next(nanos);
     }
 
-    /** As {@link #take(long)}, for a reader that would wait again if the time passes. The deadlock detector counts it as waiting. */
+    /** Like {@link #take(long)}, but for a reader that would wait again after a timeout. The deadlock detector counts it as waiting. */
     protected final @Nullable Object takeWhileHeldBack(long nanos) throws Exception {
         return merger.nextWhileHeldBack(nanos);
     }

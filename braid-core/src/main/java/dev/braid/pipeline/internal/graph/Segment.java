@@ -9,10 +9,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stages that one thread at a time pulls as a loop. Threads of other segments need to know three things about it:
+ * The stages that one thread at a time pulls in a single loop. Threads of other segments need to know three things about it:
  *
  * <ul>
- * <li>what must be done before its thread waits, such as to flush an output ({@link #onBeforeWaiting});
+ * <li>what must be done before its thread waits, such as flushing an output ({@link #onBeforeWaiting});
  * <li>what it waits for, so that the {@link DeadlockDetector} finds segments that wait for one another;
  * <li>when no thread will pull here anymore, so that no writer waits for room in a lane that nobody reads ({@link #onEnd}).
  * </ul>
@@ -26,7 +26,7 @@ public final class Segment {
     //   idle         no thread pulls here for the moment; `idleWait` is the wait until the next one comes;
     //   ended        no thread will pull here anymore.
 
-    /** In place of the time of something that has not happened. */
+    /** The timestamp of an event that has not happened yet. */
     private static final long NOT_YET = Long.MIN_VALUE;
 
     private final DeadlockDetector deadlocks;
@@ -38,7 +38,7 @@ public final class Segment {
      */
     private volatile @Nullable Segment puller;
 
-    /** The shared input that this segment's thread has last become the puller of; written by that thread, read by Backpressure. */
+    /** The shared input that this segment's thread pulled most recently; written by that thread, read by Backpressure. */
     private volatile @Nullable Segment sharedInput;
 
     /** The wait of an idle segment for the next thread; null if the segment is never idle. Written before any thread pulls here. */
@@ -56,25 +56,25 @@ public final class Segment {
     /** The message of a deadlock. Written by the deadlock detector before it wakes the waiting thread, which throws it and resets this. */
     private volatile @Nullable String deadlock;
 
-    /** The wait of a segment that has not started; null if it has a thread from the beginning. */
+    /** The wait of a segment that has not started; null if it has a thread from the start. */
     private final @Nullable Wait startWait;
 
-    /** Actions for the end of the segment. The thread that removes an action runs it, so each runs once. */
+    /** The actions to run when the segment ends. The thread that removes an action runs it, so each runs once. */
     private final Set<Runnable> onEnd = ConcurrentHashMap.newKeySet();
 
-    /** No thread will pull here anymore. Written before the actions for the end are run, so that {@link #onEnd} misses none. */
+    /** True once no thread will pull here again. Written before the end actions run, so that {@link #onEnd} misses none. */
     private volatile boolean ended;
 
-    /** Threads pull here or are about to. Written by the thread that starts them, before it does. */
+    /** True once threads pull here or are about to. Written by the thread that starts them, before it does. */
     private volatile boolean started;
 
-    /** A segment whose thread exists already. */
+    /** Creates a segment whose thread already exists. */
     Segment(DeadlockDetector deadlocks) {
         this.deadlocks = deadlocks;
         this.startWait = null;
     }
 
-    /** A segment whose threads are started by the thread of {@code starter}, when that needs them. */
+    /** Creates a segment whose threads are started on demand by the thread of {@code starter}. */
     Segment(DeadlockDetector deadlocks, Segment starter) {
         this.deadlocks = deadlocks;
         this.startWait = Wait.forElement(() -> started, List.of(starter));
@@ -102,7 +102,7 @@ public final class Segment {
         return puller;
     }
 
-    /** Declares when the segment is idle: until {@code wait} is over no thread pulls here. */
+    /** Sets the idle condition: no thread pulls here until {@code wait} is over. */
     public void setIdleWait(Wait wait) {
         idleWait = wait;
     }
@@ -112,12 +112,12 @@ public final class Segment {
         deadlocks.scheduleCheck();
     }
 
-    /** Whether its thread waits at a gate, where {@link #fail} reaches it. */
+    /** Returns whether the segment's thread is waiting at a gate, where {@link #fail} can wake it. */
     boolean isAtGate() {
         return waitingAt != null;
     }
 
-    /** Ends the wait at a gate with an exception. */
+    /** Makes the thread that is waiting at a gate throw an exception. */
     void fail(String message) {
         deadlock = message;
         Gate gate = waitingAt;
@@ -126,12 +126,12 @@ public final class Segment {
         }
     }
 
-    /** Returns the wait that must end before a thread pulls here, if none does; null if that is not known. */
+    /** Returns the wait that must complete before a thread pulls from this idle or unstarted segment, or null if unknown. */
     @Nullable Wait idleWait() {
         return startWait == null || started ? idleWait : startWait;
     }
 
-    /** Registers an action that must not block, for the moment when no thread will pull here anymore; runs it at once if that has come. */
+    /** Registers an action to run when the segment ends, or runs it immediately if it already has. The action must not block. */
     public void onEnd(Runnable action) {
         onEnd.add(action);
         if (ended && onEnd.remove(action)) {
@@ -139,14 +139,14 @@ public final class Segment {
         }
     }
 
-    /** Withdraws an action for the end. */
+    /** Unregisters an action registered with {@link #onEnd}. */
     void removeOnEnd(Runnable action) {
         onEnd.remove(action);
     }
 
     /**
-     * Called by any thread when no thread will pull here anymore: after the end, after a failure, or because no more elements are wanted.
-     * Retries while there is no memory for the few bytes that this needs; otherwise other threads would wait forever.
+     * Called by any thread when no thread will pull here anymore: at the end of the input, after a failure, or because no more elements are
+     * wanted. Retries its small allocations on {@code OutOfMemoryError}, because other threads would otherwise wait forever.
      */
     public void end() {
         ended = true;
@@ -172,7 +172,7 @@ public final class Segment {
         }
     }
 
-    /** Called by the segment's thread before it waits for another thread, for something outside of the pipeline, or for a time. */
+    /** Called by the segment's thread before it waits for another thread, for something outside the pipeline, or for a delay to elapse. */
     public void beforeWaiting() {
         for (Runnable action : beforeWaiting) {
             action.run();
@@ -189,9 +189,9 @@ public final class Segment {
     }
 
     /**
-     * Waits at a gate until {@code ready}, which another segment brings about.
+     * Waits at a gate until another segment makes {@code ready} true.
      *
-     * @param wait the same wait as the deadlock detector sees it
+     * @param wait describes this wait to the deadlock detector
      * @throws IllegalStateException if the wait is part of a deadlock
      */
     public void await(Gate gate, BooleanSupplier ready, Wait wait) throws InterruptedException {
@@ -214,13 +214,13 @@ public final class Segment {
         }
     }
 
-    /** Registers a wait that is not at a gate. The deadlock detector sees it but cannot end it. */
+    /** Registers a wait that is not at a gate. The deadlock detector sees it but cannot abort it. */
     public void enterWait(Wait wait) {
         recordWait(wait);
         deadlocks.enter(this, wait);
     }
 
-    /** Ends a wait that {@link #enterWait} has registered. */
+    /** Unregisters the wait registered with {@link #enterWait}. */
     public void leaveWait() {
         recordEndOfWait();
         deadlocks.leave(this);

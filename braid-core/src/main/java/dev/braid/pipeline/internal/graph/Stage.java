@@ -6,24 +6,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One stage of a pipeline: immutable, opened anew for each run. Most stages are a {@link StageDescription}, or a {@link FusedStage} if they
- * run in the thread that pulls from them.
+ * run on the thread that pulls from them.
  */
 public interface Stage {
 
     /**
-     * Opens this stage and all upstream for one run. Called in the thread that calls the sink: starts nothing, opens no resource and calls
-     * no function of the user.
+     * Opens this stage and all stages upstream for one run. Called on the thread that calls the sink or, for an inner pipeline, on the
+     * pulling thread. Starts nothing, opens no resources and calls no user functions.
      */
     Pull open(OpeningContext opening);
 
-    /**
-     * As {@link #open(OpeningContext)}. If the stage returns its elements from buffers of its own, each holds {@code capacity} elements.
-     */
+    /** Like {@link #open(OpeningContext)}. If the stage returns its elements from its own buffers, each holds {@code capacity} elements. */
     default Pull open(OpeningContext opening, int capacity) {
         return open(opening);
     }
 
-    /** Opens the stage so that it returns outcomes instead of results, if it knows more about them than its elements show; else null. */
+    /** Opens the stage so that it returns outcomes instead of results. Returns null if its outcomes would add no information. */
     default @Nullable Pull openOutcomes(OpeningContext opening) {
         return null;
     }
@@ -51,7 +49,7 @@ public interface Stage {
         return this;
     }
 
-    /** Returns the stages that {@link #open} opens, each as often as it does. */
+    /** Returns the stages that {@link #open} opens, listing a stage once for each time it is opened. */
     default List<Stage> openedStages() {
         return inputs();
     }
@@ -59,16 +57,16 @@ public interface Stage {
     /** What other stages need to know about a stage. */
     enum Trait {
 
-        /** It is a source whose elements cannot be read again, so they are lost if a run ends before they reach a task. */
+        /** The stage is a source whose elements cannot be read again, so they are lost if a run stops before they reach a task. */
         UNREPEATABLE,
 
-        /** Its function may read other pipelines during the run, among them branches and groups that it was given. */
+        /** The stage's function may read other pipelines during the run, including branches and groups that it was given. */
         READS_LATER,
 
-        /** A task of the run fills its buffers, so that the stages before and after them run concurrently. */
+        /** A task of the run fills the stage's buffers, so that the stages before and after them run concurrently. */
         FILLED_BY_TASK,
 
-        /** Nested stages with its label are the same as one stage with all their inputs, as with a merge of merges. */
+        /** Nested stages with the same label are equivalent to one stage with all their inputs, as with a merge of merges. */
         ASSOCIATIVE
     }
 }

@@ -17,7 +17,7 @@ public final class StageDescription implements Stage {
     @FunctionalInterface
     public interface Opener {
 
-        /** Opens the stage. If it has buffers of its own, each holds {@code capacity} elements. */
+        /** Opens the stage. If it has its own buffers, each holds {@code capacity} elements. */
         Pull open(OpeningContext opening, int capacity);
     }
 
@@ -26,7 +26,7 @@ public final class StageDescription implements Stage {
     private final Set<Trait> traits;
     private final Opener opener;
 
-    // What only a few stages have. Each is set by a with… method, before the description is shared.
+    // Optional properties, which few stages need. Each is set by a with… method, before the description is shared.
     private FanOut policy = FanOut.unlimited();
     private @Nullable Opener outcomesOpener;
     private @Nullable Consumer<PipelineCloser> discardAction;
@@ -65,15 +65,15 @@ public final class StageDescription implements Stage {
         return this;
     }
 
-    /** Declares a stage that this one opens besides its inputs. */
+    /** Declares a stage that this one opens in addition to its inputs. */
     public StageDescription withOpened(Stage stage) {
         this.alsoOpened = stage;
         return this;
     }
 
     /**
-     * Returns {@code parts} in order, with each {@linkplain Trait#ASSOCIATIVE associative} stage of this label replaced by its own parts.
-     * Not recursive, because a program may nest stages in a loop, thousands deep.
+     * Returns {@code parts} in order, with each {@linkplain Trait#ASSOCIATIVE associative} stage that has this label replaced by its own
+     * parts. Not recursive, because a program may nest stages in a loop, thousands deep.
      */
     public static List<Stage> flatten(String label, List<Stage> parts) {
         List<Stage> flat = new ArrayList<>();

@@ -11,8 +11,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The segments and their waits as a graph, built anew for each search for a deadlock. A segment is free if it runs, or if a free one may
- * wake it; the others are stuck. The search visits each segment and each wait once.
+ * The wait-for graph of the segments, rebuilt for each deadlock check. A segment is free if it is running or a free segment may wake it;
+ * the others are stuck. The search visits each segment and each wait once.
  */
 final class WaitGraph {
 
@@ -23,19 +23,19 @@ final class WaitGraph {
 
     private WaitGraph() {}
 
-    /** One segment, in the state in which it was found. */
+    /** A snapshot of one segment's state. */
     private static final class Vertex {
 
-        /** The wait of the segment, idle or not; null if it runs. */
+        /** The wait of the segment, idle or not; null if it is running. */
         private final @Nullable Wait wait;
 
         /** The segments that this one may wake. */
         private final List<Vertex> dependents = new ArrayList<>();
 
-        /** The segment whose thread pulls here and waits, if that is another. */
+        /** The segment whose thread pulls here and waits, if it is a different segment. */
         private @Nullable Vertex puller;
 
-        /** In how many segments this one's thread waits: one at most, but the snapshot may show it in two. */
+        /** The number of segments in which this segment's thread is waiting: at most one, though the snapshot may show two. */
         private int pulledSegments;
 
         /** Whether the segment can continue, or may be woken by one that can. */
@@ -46,7 +46,7 @@ final class WaitGraph {
         }
     }
 
-    /** Returns those of the waiting segments that are stuck. */
+    /** Returns the waiting segments that are stuck. */
     static Map<Segment, ActiveWait> findStuck(Map<Segment, ActiveWait> waiting) {
         Map<Segment, ActiveWait> stuck = new HashMap<>(waiting);
         WaitGraph graph = new WaitGraph();

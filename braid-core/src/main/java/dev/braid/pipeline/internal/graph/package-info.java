@@ -1,19 +1,19 @@
 /**
- * How a pipeline runs: the parts of which stages, sources and sinks are made. In the order in which a run meets them:
+ * The pipeline runtime: the building blocks of stages, sources and sinks, listed in the order in which a run uses them:
  *
  * <ol>
- * <li>A {@link dev.braid.pipeline.internal.graph.Stage} describes one stage and leads to its inputs. Nothing runs yet.
- * <li>A sink creates a {@link dev.braid.pipeline.internal.graph.PipelineRun}, which opens the last stage, and through it all upstream. An
- *     {@link dev.braid.pipeline.internal.graph.OpeningContext} tells each stage about the run and about what comes downstream.
+ * <li>A {@link dev.braid.pipeline.internal.graph.Stage} describes one stage and refers to its inputs. Nothing runs yet.
+ * <li>A sink creates a {@link dev.braid.pipeline.internal.graph.PipelineRun}, which opens the last stage, and through it all stages
+ *     upstream. An {@link dev.braid.pipeline.internal.graph.OpeningContext} tells each stage about the run and about what comes downstream.
  * <li>An opened stage is a {@link dev.braid.pipeline.internal.graph.Pull}: the sink's loop pulls from the last one, which pulls from its
  *     inputs. It returns elements, and {@link dev.braid.pipeline.internal.graph.Signal}s for the end and for failed elements.
- * <li>Stages that one thread pulls as a loop form a {@link dev.braid.pipeline.internal.graph.Segment}. Between two segments is a {@link
- *     dev.braid.pipeline.internal.graph.Lane}, a bounded buffer; a {@link dev.braid.pipeline.internal.graph.LaneMerger} runs the tasks that
- *     fill lanes and reads them. Threads wait for one another at a {@link dev.braid.pipeline.internal.graph.Gate}.
+ * <li>Stages that one thread pulls in a single loop form a {@link dev.braid.pipeline.internal.graph.Segment}. Between two segments is a
+ *     {@link dev.braid.pipeline.internal.graph.Lane}, a bounded buffer; a {@link dev.braid.pipeline.internal.graph.LaneMerger} runs the
+ *     tasks that fill lanes and reads them. Threads wait for one another at a {@link dev.braid.pipeline.internal.graph.Gate}.
  * <li>A {@link dev.braid.pipeline.internal.graph.SplitterStage} splits a stream into branches. Where they meet again, segments may wait for
- *     one another forever; the {@code DeadlockDetector} finds that and fails the run.
- * <li>If a policy handles discarded results, a {@code FollowedPull} and a {@code DeliveringPull} find out which of them functions and sinks
- *     receive. The run discards the others.
+ *     one another forever; the {@code DeadlockDetector} detects this and fails the run.
+ * <li>If a policy handles discarded results, a {@code FollowedPull} and a {@code DeliveringPull} track which results reach a function or a
+ *     sink. The run discards the others.
  * <li>At the end a {@link dev.braid.pipeline.internal.graph.PipelineCloser} closes all stages and collects what they throw.
  * </ol>
  */

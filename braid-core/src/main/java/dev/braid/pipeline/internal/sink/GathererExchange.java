@@ -10,8 +10,8 @@ import dev.braid.pipeline.internal.graph.StageDescription;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the thread of a Java stream with a pipeline: passes the stream's elements in and takes results out. The thread waits for both at
- * one gate, for room for its element and for a result, so the two sides cannot wait for each other forever.
+ * Connects the thread of a Java stream with a pipeline: passes the stream's elements in and takes results out. The thread waits at a single
+ * gate for either room for its element or a result, so the two sides cannot deadlock.
  */
 final class GathererExchange implements ResultSource {
 
@@ -30,7 +30,7 @@ final class GathererExchange implements ResultSource {
     private @Nullable Object pending;
     private boolean inputEnded;
 
-    /** Returns the source that emits the offered elements. It can be opened once. */
+    /** Returns the source that emits the offered elements. It can be opened only once. */
     Stage source() {
         var once = new SingleUseGuard();
         StageDescription.Opener opener = (opening, capacity) -> {

@@ -33,10 +33,10 @@ final class Outlet {
      */
     private volatile @Nullable Throwable unreported;
 
-    /** The failure that ended the pipeline before a cancellation did; the pipeline may still be closing. Used by the task only. */
+    /** The failure that terminated the pipeline before any cancellation; the pipeline may still be closing. Used by the task only. */
     private @Nullable Throwable failure;
 
-    /** What a stage threw after the run was cancelled. Used by the task only. */
+    /** The exception that a stage threw after the run was cancelled. Used by the task only. */
     private @Nullable Throwable thrownWhenCancelled;
 
     /** Creates an outlet for a reader that waits at {@code reader}. */
@@ -47,7 +47,7 @@ final class Outlet {
         lane.setReader(segment);
     }
 
-    /** Creates the run, not started, whose results {@code results} reads. */
+    /** Creates an unstarted run that is read through {@code results}. */
     StreamRun newRun(ReaderForm form, ResultSource results) {
         return PipelineRuns.read(opened.plan(), opened.contextSnapshot(), form, this::fill, results, lane::end, this::closeRest);
     }
@@ -61,7 +61,7 @@ final class Outlet {
         if (next == null) {
             return ended ? ResultSource.END : null;
         }
-        return opened.results().deliver(next) ? next : ResultSource.END; // or another thread has closed the pipeline
+        return opened.results().deliver(next) ? next : ResultSource.END; // END if another thread has closed the pipeline
     }
 
     /** Returns whether {@link #poll} would return an element or the end. */
@@ -91,7 +91,7 @@ final class Outlet {
             lane.end();
         }
         try {
-            context.throwIfCancelled(); // a cancellation closes the lane, and the pipeline then ends without an exception
+            context.throwIfCancelled(); // a cancellation closes the lane, and the pipeline then finishes without an exception
         } catch (RuntimeException cancelled) {
             if (thrownWhenCancelled != null) {
                 Failures.suppress(cancelled, List.of(thrownWhenCancelled)); // the run looks for real failures there
@@ -105,7 +105,7 @@ final class Outlet {
         try {
             pull.pushTo(lane::put);
         } catch (Throwable thrown) {
-            if (!Context.current().isCancelled()) { // a cancelled function may end with any exception
+            if (!Context.current().isCancelled()) { // a cancelled function may throw any exception
                 failure = thrown;
                 throw thrown;
             }
@@ -114,7 +114,7 @@ final class Outlet {
         return null;
     }
 
-    /** Closes, after the join, the stages that the run has not closed; throws failures to close that the run's result does not contain. */
+    /** Closes any stages still open after the join, and throws the close failures that the run's result does not contain. */
     private void closeRest() {
         PipelineCloser closing = opened.close();
         Throwable thrown = unreported;

@@ -13,7 +13,7 @@ public final class PipelineProcessor<T, R> implements Flow.Processor<T, R> {
     private final SubscriberInbox inbox = new SubscriberInbox();
     private final Flow.Publisher<R> publisher;
 
-    /** Creates a processor with the pipeline that {@code stages} makes of its input. */
+    /** Creates a processor with the pipeline that {@code stages} builds from its input. */
     public PipelineProcessor(Function<Stage, PipelineDescription> stages) {
         PipelineDescription pipeline = stages.apply(PublisherPull.ofProcessor(inbox));
         publisher = new PipelinePublisher<>(pipeline, PipelineSubscription.Start.WHEN_SUBSCRIBED);

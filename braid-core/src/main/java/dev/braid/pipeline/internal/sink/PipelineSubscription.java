@@ -20,13 +20,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A subscription to a pipeline, and the run that serves it. The run's one task sends all signals, one after the other.
+ * A subscription to a pipeline, and the run that serves it. The run's single task sends all signals serially.
  *
  * <p>The task moves the phase between {@code SIGNALLING} (it is in the subscriber's code) and {@code PULLING} (it is in the pipeline, or
- * waits for demand), and at last to {@code OVER} (it sends the terminal signal). Before that, a thread that cancels can move it to
- * {@code CANCELLED}, or to a phase with a violation of the protocol; then no more elements are sent. That thread then cancels the
- * pipeline's context, which lies within the run's, so that upstream work stops at once. It cancels the run itself, which interrupts the
- * task, only if the task was {@code PULLING}: the subscriber's code must not be interrupted.
+ * waits for demand), and finally to {@code OVER} (it sends the terminal signal). Before that, a thread that cancels can move it to
+ * {@code CANCELLED}, or to a phase that records a protocol violation; then no more elements are sent. That thread then cancels the
+ * pipeline's context, which is a child of the run's context, so that upstream work stops at once. It cancels the run itself, which
+ * interrupts the task, only if the task was {@code PULLING}: the subscriber's code must not be interrupted.
  */
 public final class PipelineSubscription implements Flow.Subscription {
 
@@ -48,7 +48,7 @@ public final class PipelineSubscription implements Flow.Subscription {
     private final Host host = CurrentContext.host();
     private final @Nullable ClassLoader loader = ContextClassLoader.current();
 
-    /** How many elements the subscriber has requested and not received; raised by threads that request, lowered by the task. */
+    /** The outstanding demand; incremented by requesting threads and decremented by the task. */
     private final AtomicLong demand = new AtomicLong();
 
     /** Where the task waits for demand. */
@@ -65,7 +65,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         /** At the first request. */
         WHEN_REQUESTED,
 
-        /** At the subscription, so that an end or a failure that is already there is signalled at once. */
+        /** On subscription, so that a pending completion or failure is signaled immediately. */
         WHEN_SUBSCRIBED
     }
 
@@ -96,7 +96,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         this.run = PipelineRuns.background(opened.plan(), opened.contextSnapshot(), "publisher", this::serve, this::onRunClosed);
     }
 
-    @SuppressWarnings("unchecked") // the pipeline's elements are of its type
+    @SuppressWarnings("unchecked") // the pipeline's elements have the subscriber's element type
     static PipelineSubscription of(OpenedPipeline opened, Start start, Flow.Subscriber<?> subscriber) {
         return new PipelineSubscription(opened, start, (Flow.Subscriber<Object>) subscriber);
     }
@@ -184,14 +184,13 @@ public final class PipelineSubscription implements Flow.Subscription {
         try {
             return pull.next();
         } catch (Throwable thrown) {
-            Context.current().throwIfCancelled(); // a cancelled function may end with any exception
+            Context.current().throwIfCancelled(); // a cancelled function may throw any exception
             throw thrown;
         }
     }
 
     /**
-     * Runs a call of the subscriber in the phase {@code SIGNALLING}. A subscriber that throws, which it must not, is treated as if it had
-     * cancelled.
+     * Calls the subscriber in the {@code SIGNALLING} phase. A subscriber that throws, which it must not, is treated as if it had cancelled.
      */
     private void signal(Runnable call) {
         try {
@@ -210,7 +209,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         }
     }
 
-    /** Sends the terminal signal after the pipeline has ended and closed. */
+    /** Sends the terminal signal after the pipeline has finished and been closed. */
     private void end(@Nullable Throwable thrown) throws Exception {
         opened.results().discardRest();
         Phase before = phase.getAndUpdate(now -> now.ended ? now : OVER);
@@ -238,7 +237,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         }
     }
 
-    /** Logs a failure that came after the subscriber had cancelled, unless it is only the cancellation itself. */
+    /** Logs a failure that occurred after the subscriber had cancelled, unless it is only the cancellation itself. */
     private static void logUndelivered(@Nullable Throwable thrown) {
         if (thrown != null && (!StageFailures.isCausedByCancel(thrown) || thrown.getSuppressed().length > 0)) {
             LastSignal.logUndelivered(thrown);
@@ -258,7 +257,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         }
     }
 
-    /** Ends a run whose task never started, because the run was cancelled before or there was no memory. */
+    /** Terminates a run whose task never started, because the run was already cancelled or memory ran out. */
     private void endUnstarted() {
         Throwable cause;
         try {

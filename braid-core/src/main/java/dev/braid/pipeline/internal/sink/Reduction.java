@@ -26,11 +26,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Combines the elements of one run with an associative function, in the tasks of a parallel stage. A task combines neighbors: elements, or
- * results of other tasks. So all calls of the function are under the policy, and its limit says how many run at once.
+ * results of other tasks. The policy therefore applies to every call to the function, and its concurrency limit determines how many run at
+ * once.
  *
- * <p>Spans stand in the order of their elements. A span is being combined by a task, or holds results that wait for neighbors. Waiting
- * spans that are adjacent are joined at once. A span with enough results becomes the next task; how many are enough depends on how long
- * tasks take ({@link TaskSize}).
+ * <p>Spans are kept in element order. A span either is being combined by a task, or holds results that wait for neighbors. Waiting spans
+ * that are adjacent are joined at once. A span with enough results becomes the next task; how many are enough depends on how long tasks
+ * take ({@link TaskSize}).
  */
 public final class Reduction {
 
@@ -57,17 +58,17 @@ public final class Reduction {
     @GuardedBy("this")
     private final Deque<Span> ready = new ArrayDeque<>();
 
-    /** Neighboring elements that a task combines or has combined. Used only while the lock of the reduction is held. */
+    /** Neighboring elements that a task combines or has combined. Used only while the reduction's lock is held. */
     private static final class Span {
 
         private Span before = this;
         private Span after = this;
 
-        /** The results that wait; null while a task combines them, and when the span has been removed. */
+        /** The waiting results; null while a task combines them, and when the span has been removed. */
         private @Nullable List<Object> waiting;
     }
 
-    /** A task. Not a record, so that nothing calls {@code equals} of its elements. */
+    /** A task. Not a record, so that nothing calls {@code equals} on its elements. */
     private static final class ReduceTask implements Wrapper {
 
         private final Span span;
@@ -80,7 +81,7 @@ public final class Reduction {
             this.size = size;
         }
 
-        /** Observers receive the values as what the task works on. */
+        /** Returns the values, which observers see as the task's input. */
         @Override
         public Object wrapped() {
             return values;
@@ -103,7 +104,7 @@ public final class Reduction {
         private static final long SHORT_NANOS = 50_000;
         private static final long LONG_NANOS = 4 * SHORT_NANOS;
 
-        /** Written by tasks as they end; the last write counts. */
+        /** Written by tasks as they finish; the last write wins. */
         private volatile int current = MIN;
 
         private void adapt(int count, long nanos) {
@@ -149,7 +150,7 @@ public final class Reduction {
 
     // In the thread that takes the next task
 
-    /** Emits the tasks: waiting results come before elements, which would only add more results. */
+    /** Emits the tasks. Waiting results take priority over new elements, which would only add more results. */
     private final class TaskPull extends FusedPull {
 
         private TaskPull(Pull upstream) {
@@ -256,8 +257,8 @@ public final class Reduction {
     }
 
     /**
-     * Leaves out the elements of a task whose failure the policy tolerates. Throws the failure of a task that combined results, because
-     * more would be lost than the elements that failed.
+     * Omits the elements of a task whose failure the policy tolerates. Throws the failure of a task that combined results, because more
+     * would be lost than the elements that failed.
      */
     private void leaveOut(ReduceTask task, Throwable failure) throws Exception {
         if (task.size == resultTaskSize) {
@@ -268,7 +269,7 @@ public final class Reduction {
 
     // In any thread
 
-    /** Ends the work on a span: joins its results with those that wait next to it. */
+    /** Completes a span by joining its results with any adjacent waiting results. */
     private synchronized void complete(Span span, List<Object> values) {
         runningTasks--;
         List<Object> all = new ArrayList<>(values);

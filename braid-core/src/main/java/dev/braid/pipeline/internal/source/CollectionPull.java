@@ -7,7 +7,7 @@ import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.Collection;
 
-/** Emits the elements that a collection has when the pipeline is opened. */
+/** Emits the elements that a collection contains when the pipeline is opened. */
 public final class CollectionPull extends SourcePull {
 
     private final Object[] elements;

@@ -11,7 +11,7 @@ import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
 
-/** Emits the elements of a generator, which runs in a task of its own. */
+/** Emits the elements of a generator, which runs in its own task. */
 public final class GeneratorPull extends Pull {
 
     private final LaneMerger merger;

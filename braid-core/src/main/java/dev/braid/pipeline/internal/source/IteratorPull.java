@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Emits the elements of an iterator, or of a stream, which is closed at the end. Can be run once. */
+/** Emits the elements of an iterator, or of a stream, which is closed at the end. Can be run only once. */
 public final class IteratorPull extends SourcePull {
 
     private final Supplier<? extends Iterator<?>> opener;
@@ -25,7 +25,7 @@ public final class IteratorPull extends SourcePull {
     }
 
     /**
-     * Describes a source that can be run once.
+     * Describes a source that can be run only once.
      *
      * @param closeAction closes the stream; null for an iterator
      */

@@ -25,7 +25,7 @@ public final class PublisherPull extends SourcePull {
         this.publisher = publisher;
     }
 
-    /** Describes a source that subscribes in each run. No task fills its buffer: the publisher may emit in the thread that requests. */
+    /** Describes a source that subscribes in each run. No task fills its buffer: the publisher may emit on the thread that requests. */
     public static Stage of(Flow.Publisher<?> publisher) {
         return StageDescription.source(
                 "publisher",
@@ -33,7 +33,7 @@ public final class PublisherPull extends SourcePull {
                 Trait.UNREPEATABLE);
     }
 
-    /** Describes the input of a processor, whose inbox the user subscribes. Can be run once. */
+    /** Describes the input of a processor, whose inbox the user subscribes to a publisher. Can be run only once. */
     public static Stage ofProcessor(SubscriberInbox inbox) {
         var once = new SingleUseGuard();
         StageDescription.Opener opener = (opening, capacity) -> {

@@ -6,7 +6,7 @@ import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageDescription;
 
-/** Emits the integers from a first one, inclusive, to an end, exclusive. */
+/** Emits the integers from {@code first}, inclusive, to {@code end}, exclusive. */
 public final class RangePull extends SourcePull {
 
     private final long end;

@@ -36,7 +36,7 @@ public final class ResourcePull extends Pull {
         this.reader = opening.newLateReader();
     }
 
-    /** Describes this source. Whether its elements can be read again is up to the source inside. */
+    /** Describes this source. Whether its elements can be read again depends on the inner source. */
     public static Stage of(
             String label,
             TaskCallable<?, ?> open,

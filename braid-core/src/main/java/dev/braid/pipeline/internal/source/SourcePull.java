@@ -6,7 +6,7 @@ import dev.braid.internal.host.Host;
 import dev.braid.internal.host.TimeSlice;
 import dev.braid.pipeline.internal.graph.Pull;
 
-/** An opened source that produces elements in the pulling thread. Every long loop of a pipeline's thread pulls from one. */
+/** An opened source that produces elements on the pulling thread. Every long-running loop on a pipeline thread pulls from one. */
 public abstract class SourcePull extends Pull {
 
     private final TimeSlice slice = new TimeSlice();
@@ -27,7 +27,7 @@ public abstract class SourcePull extends Pull {
     private void checkContextAndSlice() {
         Context context = Context.current();
         if (context.isCancelled()) {
-            context.throwIfCancelled(); // not without the check before it, because this would yield too
+            context.throwIfCancelled(); // guarded by the check above, because this call would otherwise yield too
         }
         Host host = CurrentContext.host();
         long now = host.workNanos();

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Receives elements from a publisher and holds them for a pipeline.
  *
- * <p>Only the reading thread calls the subscription (Reactive Streams 2.7): it requests as many elements as the lane holds, fills up the
- * request when half of them have been taken, and cancels when it closes. The one exception is a subscription that arrives after the close:
- * the publisher's thread, which brings it, cancels it.
+ * <p>Only the reading thread calls the subscription (Reactive Streams 2.7): it requests as many elements as the lane holds, replenishes the
+ * demand when half of them have been taken, and cancels when it closes. The one exception is a subscription that arrives after the inbox is
+ * closed, which is cancelled on the publisher thread that delivers it.
  */
 public final class SubscriberInbox implements Flow.Subscriber<Object> {
 
-    /** Stands in for the subscription after the close. */
+    /** A sentinel that replaces the subscription once the inbox is closed. */
     private static final Flow.Subscription CLOSED = new Flow.Subscription() {
 
         @Override
@@ -39,20 +39,22 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
     /** The failure after the last element; written by the publisher's thread before it ends the lane. */
     private volatile @Nullable Throwable failure;
 
-    /** Whether the inbox itself has ended the lane, so that the subscription is still to be cancelled; written like the failure. */
+    /**
+     * Whether the inbox itself ended the lane, so the subscription must still be cancelled; written by the publisher's thread beforehand.
+     */
     private volatile boolean endedByInbox;
 
-    /** How many elements are requested and not taken; used by the reading thread only. */
+    /** The number of elements requested but not yet taken; used only by the reading thread. */
     private int requested;
 
-    /** How many elements may be requested and not taken. Written before the first request. */
+    /** The maximum number of elements requested but not yet taken. Written before the first request. */
     private int capacity;
 
     SubscriberInbox(int capacity) {
         setCapacity(capacity);
     }
 
-    /** Creates an inbox of the usual capacity. */
+    /** Creates an inbox with the default capacity. */
     public SubscriberInbox() {
         this(Lane.CAPACITY);
     }
@@ -112,7 +114,7 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
 
     // The pipeline's side
 
-    /** Returns the next element or {@link Signal#END}; waits for one of them. Throws the publisher's failure after the last element. */
+    /** Returns the next element or {@link Signal#END}, waiting if necessary. Throws the publisher's failure after the last element. */
     Object take(Segment segment) throws Exception {
         while (true) {
             boolean ended = lane.hasEnded(); // read before poll(): if that then finds nothing, nothing will come
@@ -153,7 +155,7 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
         throw StageFailures.sneakyThrow(thrown instanceof InterruptedException ? Exceptions.foreignInterrupt("the publisher", thrown) : thrown);
     }
 
-    /** Cancels the subscription unless the publisher has ended it. */
+    /** Cancels the subscription unless the publisher has terminated it. */
     void close() {
         lane.close();
         Flow.Subscription current = subscription.getAndSet(CLOSED);

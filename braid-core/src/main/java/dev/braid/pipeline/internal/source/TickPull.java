@@ -12,7 +12,7 @@ import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
 import java.time.Duration;
 
-/** Emits the time at even intervals. If the pipeline is too slow, ticks are skipped, as by Go's ticker. */
+/** Emits the time at regular intervals. If the pipeline is too slow, ticks are skipped, as with Go's ticker. */
 public final class TickPull extends Pull {
 
     private final long period;

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Builds stages that split their input into branches and join these again. */
+/** Builds stages that split their input into branches and rejoin them. */
 public final class BranchingStages {
 
     private BranchingStages() {}
@@ -28,7 +28,7 @@ public final class BranchingStages {
         return splitAndJoin("partition", new SplitterStage("partition", input, true), 2, RoutingBranches.byPredicate(predicate), graph);
     }
 
-    /** Merges {@code branches} pipelines that {@code branch} builds, all alike. The next element goes to one that is free. */
+    /** Merges {@code branches} identical pipelines built by {@code branch}. Each element goes to a free branch. */
     public static Stage balance(Stage input, int branches, Function<BranchStage, Stage> branch) {
         ArgumentChecks.atLeastOne(branches, "balance", "a number of branches");
         return splitAndJoin(
@@ -38,7 +38,7 @@ public final class BranchingStages {
                 (opening, edges) -> new SharedBranches(opening, edges.size()),
                 all -> {
                     List<Stage> ends = new ArrayList<>();
-                    for (BranchStage start : all) { // no stream: its frames would add to the stack for each level of nested branches
+                    for (BranchStage start : all) { // a stream would add stack frames for each level of nested branches
                         ends.add(branch.apply(start));
                     }
                     return MergePull.of(ends);

@@ -8,7 +8,7 @@ import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.List;
 
-/** Returns the elements of several inputs, one input after the other. */
+/** Returns the elements of several inputs, one input at a time. */
 public final class ConcatPull extends Pull {
 
     private final List<Pull> inputs;

@@ -45,7 +45,7 @@ public final class DebouncePull extends PrefetchingPull {
         return emit(last);
     }
 
-    /** Returns the next element; null if none comes in time. */
+    /** Returns the next element; null if none arrives in time. */
     private @Nullable Object takeSoon() throws Exception {
         return deferred.next(() -> take(quietNanos));
     }

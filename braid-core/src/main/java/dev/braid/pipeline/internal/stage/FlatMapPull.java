@@ -14,8 +14,8 @@ import dev.braid.pipeline.internal.graph.StageDescription;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces each element by the elements of a pipeline that a function makes of it, one such pipeline after the other. If that pipeline
- * fails, the element has failed.
+ * Replaces each element with the elements of the pipeline that a function returns for it, one pipeline at a time. If that pipeline fails,
+ * the element fails.
  */
 public final class FlatMapPull extends FusedPull {
 
@@ -25,7 +25,7 @@ public final class FlatMapPull extends FusedPull {
     private final LateReader reader;
     private @Nullable Pull inner;
 
-    /** The element of which {@link #inner} was made; the end if there is none. */
+    /** The element from which {@link #inner} was built, or the end signal if there is none. */
     private Object outer = Signal.END;
 
     private FlatMapPull(Pull upstream, OpeningContext opening, TaskFunction<Object, Stage, Exception> function) {
@@ -46,7 +46,7 @@ public final class FlatMapPull extends FusedPull {
         while (true) {
             Pull open = inner;
             if (open == null) {
-                outer = Signal.END; // so that the element can be collected while the next one is made
+                outer = Signal.END; // lets the element be garbage collected while the next one is produced
                 Object next = upstream.next();
                 if (next instanceof Signal) {
                     if (next == Signal.END) {

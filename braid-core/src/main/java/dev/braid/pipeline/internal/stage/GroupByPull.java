@@ -38,10 +38,10 @@ import org.jspecify.annotations.Nullable;
  * Splits the elements into groups by key and returns the elements of the groups' pipelines as they arrive. Each open group runs its
  * pipeline in a task; one more task pulls the input and dispatches its elements to the groups.
  *
- * <p>When the maximum number of groups is open, that task ends the least recently used group, and the next one takes its place: its
- * elements are dispatched at once, but its pipeline begins when that of the group before it has ended. So the dispatching task need not
- * wait for the end of each group. It waits only if the group to end has not begun itself, so each open group has at most one behind it, and
- * if the key's last group has not ended: two groups of one key may use the same file.
+ * <p>When the maximum number of groups is open, that task evicts the least recently used group, and the next one takes its place: its
+ * elements are dispatched at once, but its pipeline starts only when the evicted group's pipeline has finished. So the dispatching task
+ * need not wait for each group to finish. It does wait in two cases: if the group to evict has not started yet, so that each group has at
+ * most one waiting successor; and if the key's previous group has not finished, because two groups with the same key may use the same file.
  */
 public final class GroupByPull extends Pull {
 
@@ -53,19 +53,19 @@ public final class GroupByPull extends Pull {
     private final ElementFailures failures;
     private final LaneMerger merger;
 
-    /** The function that makes the pipelines of groups. */
+    /** Represents the function that builds each group's pipeline. */
     private final LateReader perGroup;
 
-    /** Where the dispatching task waits for the beginning or the end of a group. */
+    /** Where the dispatching task waits for a group to start or finish. */
     private final Gate groupGate = new Gate();
 
     /** The opened pipelines of groups whose tasks have not started, for {@link #close}: if the run is cancelled, the tasks never start. */
     private final Set<Pull> notStarted = ConcurrentHashMap.newKeySet();
 
-    /** The last group of each key that has no open one, unless that has long ended; used by the dispatching task only. */
+    /** The last group of each key that has no open group; finished groups are eventually purged. Used only by the dispatching task. */
     private final Map<Object, Group> endingGroups = new HashMap<>();
 
-    /** The failure of the input; written by the dispatching task, read after that task has ended. */
+    /** The failure of the input; written by the dispatching task, read after that task has finished. */
     private @Nullable Throwable pending;
 
     private GroupByPull(OpeningContext opening, Stage upstream, Grouping grouping, int capacity) {
@@ -110,13 +110,13 @@ public final class GroupByPull extends Pull {
         private final Gate gate = new Gate();
         private final Lane lane = new Lane("groupBy \u2192 group", Lane.CAPACITY, gate, inputSegment);
 
-        /** Whether the pipeline has begun, or cannot begin; set by the thread that adds its task. */
+        /** Whether the pipeline has started or failed to start; set by the thread that adds its task. */
         private volatile boolean started;
 
-        /** Written under the lock of this, by the group's task. */
+        /** Whether the group has finished; written under this group's lock by the thread that closes it, normally the group's task. */
         private volatile boolean ended;
 
-        /** Starts the next group in this place. */
+        /** Starts the group that replaces this one. */
         @GuardedBy("this")
         private @Nullable Callable<?> successor;
 
@@ -188,7 +188,7 @@ public final class GroupByPull extends Pull {
             return closing;
         }
 
-        /** Calls {@code next} when this group has ended: now, or in the group's task. */
+        /** Calls {@code next} immediately if this group has finished, and otherwise in the group's task when it finishes. */
         void whenEnded(Callable<?> next) throws Exception {
             synchronized (this) {
                 if (!ended) {
@@ -254,7 +254,7 @@ public final class GroupByPull extends Pull {
         return null;
     }
 
-    /** Ends the least recently used group if no more may be open, and returns it; otherwise returns null. */
+    /** Evicts and returns the least recently used group if the maximum number of groups is open; otherwise returns null. */
     private @Nullable Group endEldest(SequencedMap<Object, Group> openGroups) throws InterruptedException {
         if (openGroups.size() < grouping.maxOpen) {
             return null;
@@ -272,7 +272,7 @@ public final class GroupByPull extends Pull {
 
     /**
      * Opens a group. The group is put into the map before its task starts: the key's {@code hashCode} or {@code equals} may throw there,
-     * and nothing would end a group that runs but is not in the map.
+     * and nothing would close a group that runs but is not in the map.
      */
     private Group openGroup(Object key, SequencedMap<Object, Group> openGroups, @Nullable Group before) throws Exception {
         Group group = new Group(before);

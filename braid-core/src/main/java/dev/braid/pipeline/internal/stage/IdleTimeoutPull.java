@@ -11,7 +11,8 @@ import dev.braid.pipeline.internal.graph.StageDescription;
 import java.time.Duration;
 
 /**
- * Fails if its reader waits too long for an element. The task that reads the input may be blocked then; the end of the run cancels it.
+ * Fails if its reader waits too long for an element. The task that reads the input may still be blocked at that point; it is cancelled when
+ * the run terminates.
  *
  * <p>In a branch or a group, elements also stop coming while the splitter waits for room in a slow sibling. That is backpressure and says
  * nothing about the source, so the silence is measured from the end of such a wait.

@@ -8,7 +8,7 @@ import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Returns one element of each input in turn. When an input has ended, the others continue. */
+/** Returns one element from each input in turn. When an input is exhausted, the others continue. */
 public final class InterleavePull extends Pull {
 
     private final List<Pull> inputs;

@@ -12,8 +12,8 @@ import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.List;
 
 /**
- * Returns the elements of a pipeline that joins several branches of one input. If the input fails, the branches end after the elements that
- * they have received, and then the failure is thrown.
+ * Returns the elements of a pipeline that joins several branches of one input. If the input fails, the branches finish processing the
+ * elements that they have received, and then the failure is thrown.
  */
 final class JoinPull extends Pull {
 
@@ -29,7 +29,7 @@ final class JoinPull extends Pull {
      * Describes a pipeline that joins branches.
      *
      * @param splitter the splitter to which the branches belong
-     * @param edges a description of each branch for messages: from which stage it leads to which
+     * @param edges a description of each branch for messages, identifying the two stages it connects
      * @param factory opens the branches
      * @param joined the last stage of the pipeline that joins them
      * @param areAllRead whether that pipeline reads all branches; otherwise functions read some during the run

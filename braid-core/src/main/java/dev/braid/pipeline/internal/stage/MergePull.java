@@ -10,7 +10,7 @@ import dev.braid.pipeline.internal.graph.StageDescription;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Returns the elements of several inputs as they arrive. Each input is pulled by a task of its own. */
+/** Returns the elements of several inputs as they arrive. Each input is pulled by its own task. */
 public final class MergePull extends Pull {
 
     private final LaneMerger merger;

@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 
-/** Returns the least of the next elements of several inputs. Holds the next element of each, and reads one only when that is missing. */
+/** Merges sorted inputs by returning the smallest head element. Holds one element per input, and reads only to replace it. */
 public final class MergeSortedPull extends Pull {
 
     private final List<SortedInput> inputs = new ArrayList<>();
@@ -24,7 +24,7 @@ public final class MergeSortedPull extends Pull {
     /** The inputs whose next element is not known. */
     private final Deque<SortedInput> unread;
 
-    /** The next elements of the other inputs, in the reverse of their order: the last one is returned first. */
+    /** The next elements of the other inputs, in reverse order: the last one is returned first. */
     private final List<Head> heads = new ArrayList<>();
 
     private final Comparator<Head> lastFirst;
@@ -32,7 +32,7 @@ public final class MergeSortedPull extends Pull {
     /** The next element of an input. */
     private record Head(Object element, SortedInput input) {}
 
-    /** An input, and its place among the others. */
+    /** An input and its position in the list of inputs. */
     private record SortedInput(int number, Pull pull, ElementFailures failures) {}
 
     private MergeSortedPull(OpeningContext opening, List<Stage> stages, Comparator<Object> order) {
@@ -77,9 +77,9 @@ public final class MergeSortedPull extends Pull {
         return emit(first.element);
     }
 
-    /** Inserts an element after all comparisons, of which each may throw. */
+    /** Inserts an element. Any comparison may throw, so the list is modified only after the last one. */
     private void insert(Head head) {
-        heads.add(-Collections.binarySearch(heads, head, lastFirst) - 1, head); // never found: there is one of each input
+        heads.add(-Collections.binarySearch(heads, head, lastFirst) - 1, head); // never found: each input has only one head
     }
 
     @Override

@@ -23,7 +23,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a function to many elements at once, under a policy. The workers of a nested run pull from upstream; the thread that calls
+ * Applies a function to elements concurrently, under a policy. The workers of a nested run pull from upstream; the thread that calls
  * {@link #next()} takes the results from that run.
  */
 public final class ParallelPull extends Pull {
@@ -82,16 +82,18 @@ public final class ParallelPull extends Pull {
     /** The order of the results. */
     public enum Order {
 
-        /** The order of the elements. */
+        /** Input order. */
         INPUT("parallel"),
 
-        /** As completed. */
+        /** Completion order. */
         COMPLETION("parallelUnordered"),
 
-        /** The order of the elements for elements with the same key; otherwise as completed. */
+        /** Input order among elements with the same key; otherwise completion order. */
         KEY("parallelPer"),
 
-        /** As completed, for a reduction: each result, and each failure that the policy tolerates, comes as an {@link EndedTask}. */
+        /**
+         * Completion order, for a reduction: each result, and each failure that the policy tolerates, is emitted as an {@link EndedTask}.
+         */
         NONE("reduce");
 
         private final String label;

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Returns, at even intervals, the latest element that arrived in each, and always the last one. */
+/** Returns the latest element of each fixed interval, and always the final element. */
 public final class SamplePull extends Pull {
 
     private final Pull input;
@@ -33,7 +33,7 @@ public final class SamplePull extends Pull {
     private final StageTask task;
     private boolean started;
 
-    /** When the current interval ends, in the nanoseconds of the host. */
+    /** The end of the current interval, in nanoseconds on the host's clock. */
     private long intervalEnd;
 
     private SamplePull(OpeningContext opening, Stage upstream, long periodNanos) {

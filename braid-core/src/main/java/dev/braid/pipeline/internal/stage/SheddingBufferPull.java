@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * A buffer that does not make upstream wait: elements for which it has no room are dropped, counted and passed to a consumer. Only failed
+ * A buffer that does not block upstream: elements for which it has no room are dropped, counted and passed to a consumer. Only failed
  * elements wait for room.
  */
 public final class SheddingBufferPull extends Pull {

@@ -12,7 +12,7 @@ import dev.braid.internal.remote.RemoteRun;
 import dev.braid.internal.stream.SourceLimit;
 
 /**
- * The function of a parallel stage, on this machine or on others.
+ * The function of a parallel stage, which runs locally or remotely.
  *
  * @param policy the policy of the stage, for its description
  */

@@ -8,10 +8,10 @@ import dev.braid.pipeline.internal.graph.Signal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stage that handles each element by itself, in one step. {@link Steps} has the stages that are built on it.
+ * A stage that handles each element individually, in one step. {@link Steps} defines the stages built on it.
  *
  * <p>{@link MapPull} and {@link FilterPull} could be steps too, but have classes of their own: most pipelines spend their time there, and
- * the JIT inlines a function only if few others are called from the same place.
+ * the JIT inlines a function only if few others are called from the same call site.
  */
 final class StepPull extends FusedPull {
 

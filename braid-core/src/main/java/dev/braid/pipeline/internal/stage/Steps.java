@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 /** The stages that are a single {@linkplain StepPull step}. */
 public final class Steps {
 
-    /** Receives what a failed stage had received, and its failure. */
+    /** Receives the input element of the stage that failed, and the failure. */
     @FunctionalInterface
     public interface DropListener {
         void accept(Object element, Throwable failure) throws Exception;
@@ -27,7 +27,7 @@ public final class Steps {
 
     private Steps() {}
 
-    /** Calls a consumer with each element before it passes. */
+    /** Calls a consumer with each element before passing it on. */
     public static Stage peek(Stage input, TaskConsumer<?, ?> consumer) {
         var untyped = UserFunctions.untypedConsumer(consumer);
         return forElements("peek", input, () -> element -> {
@@ -36,7 +36,7 @@ public final class Steps {
         });
     }
 
-    /** Returns a new state for each element. If the function throws, the state stays as it was. */
+    /** Returns a new state for each element. If the function throws, the state is unchanged. */
     public static Stage scan(Stage input, Object first, Of2<?, ?, ?, ?> function) {
         @SuppressWarnings("unchecked")
         var untyped = (Of2<Object, Object, Object, Exception>) function;
@@ -52,13 +52,13 @@ public final class Steps {
         });
     }
 
-    /** Ends at the first element that a predicate rejects, and drops that element. */
+    /** Ends the stream at the first element that a predicate rejects, and drops that element. */
     public static Stage takeWhile(Stage input, TaskFunction<?, Boolean, ?> predicate) {
         var untyped = UserFunctions.untyped(predicate);
         return forElements("takeWhile", input, () -> element -> UserFunctions.test(untyped, element, "takeWhile") ? element : Signal.END);
     }
 
-    /** Replaces each failed element by one that a function makes of its failure. */
+    /** Replaces each failed element with the result of applying a function to its failure. */
     public static Stage recover(Stage input, TaskFunction<Object, Object, Exception> function) {
         return forFailures("recover", input, failed -> UserFunctions.requireElement(function.apply(failed.failure()), "recover"));
     }
@@ -71,7 +71,7 @@ public final class Steps {
         });
     }
 
-    /** Replaces each element, failed or not, by its {@link Outcome}. */
+    /** Replaces each element, failed or not, with its {@link Outcome}. */
     public static Stage outcomes(Stage input) {
         return StageDescription.of("outcomes", input, (opening, _) -> {
             OpeningContext handling = opening.handlingFailures();
@@ -88,13 +88,13 @@ public final class Steps {
         });
     }
 
-    /** Describes a stage that lets failed elements pass. */
+    /** Describes a stage that applies a step to regular elements and passes failed elements through. */
     private static Stage forElements(String name, Stage input, Supplier<ElementStep<Object>> stepOfRun) {
         return new FusedStage(name, input, (upstream, handled) ->
                 new StepPull(upstream, new ElementFailures(name, upstream, handled), stepOfRun.get(), failed -> failed));
     }
 
-    /** Describes a stage that lets all other elements pass. */
+    /** Describes a stage that applies a step to failed elements and passes all others through. */
     private static Stage forFailures(String name, Stage input, ElementStep<Signal> step) {
         return FusedStage.handlingFailures(name, input, (upstream, handled) ->
                 new StepPull(upstream, new ElementFailures(name, upstream, handled), element -> element, step));

@@ -22,7 +22,7 @@ public final class ThrottlePull extends FusedPull {
 
     private final int maxElements;
 
-    /** The times at which the last {@code maxElements} elements passed, the oldest first; in the host's nanoseconds. */
+    /** The times at which the last {@code maxElements} elements passed, oldest first, in nanoseconds on the host's clock. */
     private final Queue<Long> passTimes = new ArrayDeque<>();
 
     private ThrottlePull(OpeningContext opening, Stage input, int maxElements, long periodNanos) {

@@ -13,7 +13,7 @@ import dev.braid.pipeline.internal.graph.StageDescription;
 import dev.braid.pipeline.internal.graph.UserFunctions;
 import java.util.List;
 
-/** Combines the elements of two inputs in pairs, until one input has ended. A pair with a failed element becomes a failed element. */
+/** Combines the elements of two inputs in pairs, until one input is exhausted. A pair with a failed element becomes a failed element. */
 public final class ZipPull extends Pull {
 
     private final Pull left;

@@ -1,5 +1,5 @@
 /**
- * The stages between a pipeline's sources and its sink: one {@link dev.braid.pipeline.internal.graph.Pull} each, whose method {@code of}
+ * The stages between a pipeline's sources and its sink: one {@link dev.braid.pipeline.internal.graph.Pull} each, whose {@code of} method
  * describes the stage. The simple ones share a class, and are described by {@link dev.braid.pipeline.internal.stage.Steps}.
  */
 @NullMarked
