@@ -12,7 +12,7 @@ public final class CancellableContextNode extends ContextNode implements Cancell
 
     @Override
     public boolean cancel(Throwable cause) {
-        applyOverdueCancellation(); // an earlier cancellation from above or a deadline wins, even if it has not arrived here yet
+        applyOverdueCancellation(); // an ancestor's earlier cancellation or a deadline wins, even if it has not propagated here yet
         return super.cancel(cause);
     }
 }

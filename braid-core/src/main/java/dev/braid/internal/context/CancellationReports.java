@@ -19,12 +19,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells exceptions that only report a cancellation from real failures. A cancelled task nearly always throws the former, and P2 keeps them
- * out of the caller's exception.
+ * Distinguishes exceptions that only report a cancellation from real failures. A cancelled task nearly always throws the former, and P2
+ * keeps them out of the caller's exception.
  */
 public final class CancellationReports {
 
-    /** The whole messages with which libraries report an interrupt or a cancelled request in an exception of a general type. */
+    /** The complete messages that libraries use to report an interrupt or a cancelled request in a generic exception type. */
     private static final Pattern KNOWN_MESSAGE = Pattern.compile(
             String.join(
                     "|",
@@ -43,7 +43,7 @@ public final class CancellationReports {
 
     private CancellationReports() {}
 
-    /** Returns whether {@code thrown} is an interrupt and nothing else: what nearly every cancelled task throws. */
+    /** Returns whether {@code thrown} is an interrupt and nothing else, which is what nearly every cancelled task throws. */
     public static boolean isPlainInterrupt(Throwable thrown) {
         return thrown.getClass() == InterruptedException.class && thrown.getCause() == null && thrown.getSuppressed().length == 0;
     }
@@ -52,7 +52,7 @@ public final class CancellationReports {
      * Returns the real failures in what a cancelled task has thrown. That is the exception itself, unless it only reports the cancellation.
      * In that case each exception that is suppressed in it, or in one of its causes, is judged in the same way.
      *
-     * @param reason why the task was cancelled. It is reported anyway, so the search does not enter it
+     * @param reason why the task was cancelled. It is reported anyway, so the search skips it
      */
     public static List<Throwable> failuresIn(Throwable thrown, @Nullable Throwable reason) {
         if (Failures.holdsError(thrown, reason)) {
@@ -91,7 +91,7 @@ public final class CancellationReports {
 
     private static boolean isReport(Throwable thrown) {
         return switch (thrown) {
-            case SocketTimeoutException _ -> false; // an InterruptedIOException only by heritage
+            case SocketTimeoutException _ -> false; // extends InterruptedIOException, but does not signal an interrupt
             case InterruptedException _, InterruptedIOException _, ClosedByInterruptException _, FileLockInterruptionException _ -> true;
             case CancellationException _, DeadlineExceededException _ -> true;
             default -> KNOWN_MESSAGE.matcher(Objects.requireNonNullElse(SafeText.message(thrown), "")).matches();

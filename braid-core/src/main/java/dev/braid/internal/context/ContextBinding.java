@@ -14,10 +14,10 @@ public final class ContextBinding implements ThreadContext, Cancellation {
     private final @Nullable RunningTask task = CurrentContext.task();
     private final @Nullable Shieldable block = CurrentContext.block();
 
-    /** The binding around this one in the same thread; null if there is none. */
+    /** The enclosing binding on the same thread; null if there is none. */
     private final @Nullable ThreadContext outer = CurrentContext.binding();
 
-    /** Whether a shield keeps an interrupt from the thread that Braid did not send; used by that thread only. */
+    /** Whether a shield is deferring an interrupt that Braid did not send; used by the bound thread only. */
     private boolean interruptTaken;
 
     /** Unparks the thread when the context is cancelled; null until its first wait. Used by that thread only. */
@@ -30,7 +30,7 @@ public final class ContextBinding implements ThreadContext, Cancellation {
     <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> function) throws X, InterruptedException {
         Shieldable shieldedTask = context.isShielding() && task != null && task.shield() ? task : null;
         Shieldable shieldedBlock = context.isShielding() && block != null && block.shield() ? block : null;
-        interruptTaken = context.isShielding() && Thread.interrupted(); // the caller's own: those of Braid are held back already
+        interruptTaken = context.isShielding() && Thread.interrupted(); // the caller's own interrupt; Braid's are already deferred
         try {
             return ScopedValue.where(CurrentContext.BINDING, this).<R, Exception>call(function::call);
         } catch (Exception e) {
@@ -85,7 +85,9 @@ public final class ContextBinding implements ThreadContext, Cancellation {
         return outer != null && outer.takeInterrupt();
     }
 
-    /** Returns null also in a thread that has inherited the binding: the code that started that thread ends it. */
+    /**
+     * Also returns null in a thread that inherited the binding, because the code that started that thread is responsible for stopping it.
+     */
     @Override
     public @Nullable Cancellation cancellation() {
         return ContextNode.isCancellable(context) && isBoundHere() ? this : null;

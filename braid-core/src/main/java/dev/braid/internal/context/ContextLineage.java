@@ -3,8 +3,8 @@ package dev.braid.internal.context;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The place of a context among those around it, without a reference to any of them. An exception that is cached for hours can therefore
- * remember the call that it came from, and keep no run in memory.
+ * Records how a context is nested without referencing any context. An exception that is cached for hours can therefore remember which call
+ * it came from without retaining a run.
  */
 final class ContextLineage {
 
@@ -14,7 +14,7 @@ final class ContextLineage {
         this.outer = outer;
     }
 
-    /** Returns whether this context is {@code other}, or inside of it. */
+    /** Returns whether this context is {@code other} or is nested in it. */
     boolean isWithin(ContextLineage other) {
         ContextLineage next = this;
         while (next != null && next != other) {

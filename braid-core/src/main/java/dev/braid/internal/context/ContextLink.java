@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Links a context to its parent and to its deadline timer, so that a cancellation reaches its listeners and tasks. A context without any
- * has no link: it checks parent and deadline when asked. So it needs no closing, and a parent that lives long does not keep it in memory.
+ * has no link: it checks its parent and deadline on demand. It therefore needs no closing, and a long-lived parent does not retain it.
  */
 public final class ContextLink extends CancelListener {
 
@@ -18,7 +18,7 @@ public final class ContextLink extends CancelListener {
     @GuardedBy("this")
     private @Nullable Timer timer;
 
-    /** The link to the context around the parent, once the parent has ended. */
+    /** The link to the next ancestor, once the parent has completed. */
     @GuardedBy("this")
     private @Nullable ContextLink successor;
 
@@ -33,7 +33,7 @@ public final class ContextLink extends CancelListener {
     /**
      * Links the context, which has just been checked for a cancellation; may cancel it before returning. Called without any lock.
      *
-     * @return the parent's own link, if the caller has to {@linkplain ContextTreeNode#openLinks open} that next; otherwise null
+     * @return the parent's own link, if the caller has to {@linkplain ContextTreeNode#openLinks open} it next; otherwise null
      */
     @Nullable ContextLink open() {
         Timer started = node.startDeadline();
@@ -56,7 +56,9 @@ public final class ContextLink extends CancelListener {
         close(this);
     }
 
-    /** Closes the link, unless it is null, and those above that are open for it alone. Loops, because contexts may be nested deeply. */
+    /**
+     * Closes the link, if non-null, and any ancestor links that were open only for it. Iterative, because contexts may be deeply nested.
+     */
     static void close(@Nullable ContextLink first) {
         for (ContextLink next = first; next != null; ) {
             next = next.close();
@@ -81,7 +83,7 @@ public final class ContextLink extends CancelListener {
             started.cancel();
         }
         ContextLink ofParent = above == null ? null : above.unregister(this);
-        return next == null ? ofParent : next; // with a successor, the parent has ended and closes its own link
+        return next == null ? ofParent : next; // with a successor, the parent has completed and closes its own link
     }
 
     @Override
@@ -89,7 +91,7 @@ public final class ContextLink extends CancelListener {
         node.cancelWithParent(propagation);
     }
 
-    /** Links the context to the one around its parent, which has ended. */
+    /** Relinks the context to the next ancestor, because its parent has completed. */
     @Override
     void orphaned() {
         try {
@@ -100,7 +102,7 @@ public final class ContextLink extends CancelListener {
     }
 
     private void openSuccessor() {
-        node.applyOverdueCancellation(); // the context around the parent may have been cancelled meanwhile
+        node.applyOverdueCancellation(); // the next ancestor may have been cancelled meanwhile
         ContextLink opening = new ContextLink(node);
         synchronized (this) {
             if (closed) {

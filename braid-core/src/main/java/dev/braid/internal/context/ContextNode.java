@@ -16,19 +16,19 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A context. This class has the part that users see; the tree of contexts and their cancellation are in the superclasses. */
+/** A context. This class implements the public API; the superclasses implement the context tree and cancellation. */
 public non-sealed class ContextNode extends ContextTreeNode implements Context, Cancellation, ContextSupplier {
 
     private final @Nullable ContextNode around;
     private final boolean shielding;
 
-    /** The innermost context around this one whose code holds a resource and waits for the code in this one. */
+    /** The innermost enclosing context whose code holds a resource and waits for the code in this one. */
     private final @Nullable HoldingContext holderAround;
 
-    /** Created when an exception first needs it, under the lock of this. */
+    /** Created when an exception first needs it; written under this object's lock. */
     private volatile @Nullable ContextLineage lineage;
 
-    /** Creates a context that nothing cancels, on the given machine. */
+    /** Creates a context that nothing cancels, on the given host. */
     public ContextNode(Host host) {
         this(null, null, host, NO_DEADLINE, false);
     }
@@ -52,14 +52,14 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     }
 
     /**
-     * Returns the context around this one; null if there is none. That is the parent or, for a shield or a detached context, which have no
-     * parent, the context that it was made from. It only shows what the code is nested in; cancellation does not follow it.
+     * Returns the enclosing context; null if there is none. That is the parent or, for a shield or a detached context, which have no
+     * parent, the context that it was derived from. It only shows what the code is nested in; cancellation does not follow it.
      */
     public final @Nullable ContextNode around() {
         return around;
     }
 
-    /** Returns whether this is {@code context}, or inside of it. */
+    /** Returns whether this is {@code context} or is nested in it. */
     public final boolean isWithin(Context context) {
         ContextNode node = this;
         while (node != null && node != context) {
@@ -69,7 +69,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     }
 
     final ContextLineage lineage() {
-        Deque<ContextNode> missing = new ArrayDeque<>(); // contexts may be nested deeper than a stack allows
+        Deque<ContextNode> missing = new ArrayDeque<>(); // contexts may be nested too deeply for recursion
         for (ContextNode node = this; node != null && node.lineage == null; node = node.around) {
             missing.push(node);
         }
@@ -83,7 +83,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
         }
     }
 
-    /** Returns whether no code around this context waits for the code in it. */
+    /** Returns whether no enclosing code waits for the code in this context. */
     final boolean isDetached() {
         return hasNoParent() && !shielding;
     }
@@ -92,7 +92,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
         return holderAround;
     }
 
-    /** Returns the innermost context whose code holds a resource, this one or one around it. */
+    /** Returns the innermost context whose code holds a resource: either this one or an enclosing one. */
     public @Nullable HoldingContext holder() {
         return holderAround;
     }
@@ -198,7 +198,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
         return new ContextNode(null, this, host(), NO_DEADLINE, true);
     }
 
-    /** Converts {@code instant} to the clock of deadlines; one that has passed becomes the current time. */
+    /** Converts {@code instant} to the clock used for deadlines. An instant in the past becomes the current time. */
     public final long nanosAt(Instant instant) {
         Duration left = Duration.between(host().now(), instant);
         return host().nanoTime() + (left.isNegative() ? 0 : Durations.nanos(left));

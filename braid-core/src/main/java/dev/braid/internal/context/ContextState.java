@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a context: its deadline, its place in the tree of contexts, and how it ended. A context that is asked whether it is
- * cancelled checks its own cause, its deadline and its parent. Contexts may be nested deeper than a stack allows, so every walk up the
- * tree is a loop. Nothing that a run does at its start or for a task takes longer the deeper the run is nested.
+ * cancelled checks its own cause, its deadline and its parent. Contexts may be nested too deeply for recursion, so every walk up the tree
+ * is iterative. The cost of starting a run or a task does not depend on the nesting depth.
  */
 abstract class ContextState {
 
@@ -35,24 +35,25 @@ abstract class ContextState {
     private final Host host;
     private final long deadline;
 
-    /** The outermost cancellable context above this one, or this one itself. */
+    /** The outermost cancellable ancestor, or this context if there is none. */
     private final ContextState top;
 
     /**
-     * In the top context: how many cancellations are on their way down, and how many links are being opened that a cancellation might miss.
+     * Used in the top context only: the number of cancellations that are propagating, plus the number of links that are being opened and
+     * that a cancellation might miss.
      */
-    @SuppressWarnings("UnusedVariable") // by its VarHandle
+    @SuppressWarnings("UnusedVariable") // accessed through its VarHandle
     private volatile int inProgress;
 
     /**
-     * Whether a cancellation from above is complete only when it has reached this context; written before anything runs in this context.
+     * Whether an ancestor's cancellation is complete only when it has reached this context; written before anything runs in this context.
      */
     private volatile boolean linked;
 
-    /** How this context ended, null until then; set once, by CAS: by the first thread that cancels it, or by its run at its end. */
+    /** How this context ended, or null. Set once, by CAS: by the first thread to cancel it, or when its run or task finishes. */
     private volatile @Nullable ContextEnd end;
 
-    /** Whether the run or task of this context has ended; written after {@link #end}. */
+    /** Whether the run or task of this context has finished; written after {@link #end}. */
     private volatile boolean completed;
 
     ContextState(@Nullable ContextState parent, Host host, long deadline) {
@@ -71,7 +72,7 @@ abstract class ContextState {
         return isCancellable(parent);
     }
 
-    /** Returns whether nothing above can cancel this context: it is detached, a shield, or outside of all others. */
+    /** Returns whether this context has no ancestor that could cancel it: it is detached, a shield, or a root. */
     final boolean hasNoParent() {
         return parent == null;
     }
@@ -88,15 +89,15 @@ abstract class ContextState {
         return parent == null ? NO_DEADLINE : parent.deadline;
     }
 
-    /** Returns why this context was cancelled, as far as is recorded here: checks neither the clock nor the parent. */
+    /** Returns the cancellation cause recorded in this context, without checking the clock or the parent. */
     public final @Nullable Throwable ownCause() {
         ContextEnd known = end;
         return known == null ? null : known.cause();
     }
 
     /**
-     * Returns whether a deadline cancelled this context, its own or one above, as far as is recorded here. The type of the cause does not
-     * tell: causes are handed out, and a context may be cancelled with another one's {@link DeadlineExceededException}.
+     * Returns whether this context is recorded as cancelled by its own or an ancestor's deadline. Checking the type of the cause is not
+     * enough: causes are exposed to users, so a context may be cancelled with another context's {@link DeadlineExceededException}.
      */
     public final boolean isCancelledByDeadline() {
         ContextEnd known = end;
@@ -104,12 +105,13 @@ abstract class ContextState {
     }
 
     /**
-     * Returns whether this context or one above is recorded as cancelled; cancels nothing itself. A cancellation counts as soon as its
-     * context has a cause, however far down it has come. The tree is searched to the top only while a cancellation is on its way: otherwise
-     * a linked context without an end has been reached by every cancellation above, and answers for all contexts above it.
+     * Returns whether this context or an ancestor is recorded as cancelled; cancels nothing itself. A cancellation counts as soon as its
+     * context has a cause, however far it has propagated. The search continues to the top only while a cancellation is propagating. At any
+     * other time, every cancellation has reached all linked descendants, so a linked context that is still active proves that none of its
+     * ancestors is cancelled.
      */
     public final boolean isCancelledHereOrAbove() {
-        boolean allReached = top.inProgress == 0; // read before any end: a cancellation that is complete by now has set the ends below it
+        boolean allReached = top.inProgress == 0; // read first: a cancellation that is complete by now has marked its descendants
         for (ContextState node = this; node != null && isCancellable(node); node = node.parent) {
             ContextEnd known = node.end;
             if (known == null && allReached && node.linked) {
@@ -123,8 +125,8 @@ abstract class ContextState {
     }
 
     /**
-     * Changes the number of cancellations on their way down, and of links being opened, from this context or one below. To be raised before
-     * a cause is set.
+     * Adjusts the count of cancellations that are propagating, and links that are being opened, from this context or a descendant. The
+     * count must be incremented before a cause is set.
      */
     final void addInProgress(int delta) {
         IN_PROGRESS.getAndAdd(top, delta);
@@ -138,11 +140,11 @@ abstract class ContextState {
     }
 
     /**
-     * Cancels this context if its deadline has passed or a context above was cancelled, whichever was first. Without a link nothing else
-     * does that, and with one the timer or the cancelling thread may be late.
+     * Cancels this context if its deadline has passed or an ancestor was cancelled, whichever came first. Without a link nothing else does
+     * that, and with one the timer or the cancelling thread may be late.
      */
     public final void applyOverdueCancellation() {
-        if (end != null || (!isDeadlinePassed() && !isCancelledHereOrAbove())) { // no deadline above is sooner than the one here
+        if (end != null || (!isDeadlinePassed() && !isCancelledHereOrAbove())) { // no ancestor has an earlier deadline
             return;
         }
         try {
@@ -170,7 +172,8 @@ abstract class ContextState {
     }
 
     /**
-     * Returns the end that this context gets from its parent's cancellation or its own deadline, whichever was first; null if from neither.
+     * Returns the terminal state that results from the parent's cancellation or this context's own deadline, whichever came first; null if
+     * neither has occurred.
      */
     final @Nullable ContextEnd pendingEnd() {
         ContextState above = activeParent();
@@ -184,7 +187,7 @@ abstract class ContextState {
         return parentEnd.inheritedBy(this, parentEnd.cause());
     }
 
-    /** Returns whether the run or task of this context has ended. */
+    /** Returns whether the run or task of this context has finished. */
     public final boolean isCompleted() {
         return completed;
     }
@@ -198,12 +201,12 @@ abstract class ContextState {
         return node.completed;
     }
 
-    /** Returns whether this is the context of a run, a task or an attempt, which ends by itself and not with the contexts above it. */
+    /** Returns whether this is the context of a run, a task or an attempt, which completes independently of its ancestors. */
     protected boolean belongsToTasks() {
         return false;
     }
 
-    /** Returns the context that can cancel this one: the nearest one above that has not ended without a cancellation. */
+    /** Returns the context that can cancel this one: the nearest ancestor that has not completed normally. */
     final @Nullable ContextState activeParent() {
         ContextState above = parent;
         while (above != null && above.end == ContextEnd.NOT_CANCELLED) {
@@ -212,9 +215,9 @@ abstract class ContextState {
         return above;
     }
 
-    // Ending
+    // Termination
 
-    /** Sets how this context ended; returns false if that is set already. */
+    /** Records how this context ended; returns false if that was already recorded. */
     final boolean trySetEnd(ContextEnd newEnd) {
         return END.compareAndSet(this, null, newEnd);
     }
@@ -223,7 +226,7 @@ abstract class ContextState {
         return end;
     }
 
-    /** Cancels this context and all below; returns false if it was cancelled before or has ended. */
+    /** Cancels this context and its descendants; returns false if it is already cancelled or completed. */
     abstract boolean cancel(ContextEnd newEnd, Executor actionExecutor);
 
     final void setLinked() {
@@ -239,7 +242,10 @@ abstract class ContextState {
         return Exceptions.deadlineExceeded("deadline passed");
     }
 
-    /** Returns the cause with which this context is cancelled after a deadline above has cancelled its parent with {@code parentCause}. */
+    /**
+     * Returns the cause with which this context is cancelled after an ancestor's deadline has cancelled its parent with
+     * {@code parentCause}.
+     */
     protected Throwable inheritedDeadlineCause(Throwable parentCause) {
         return parentCause;
     }

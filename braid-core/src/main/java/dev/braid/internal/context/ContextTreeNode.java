@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cancels a context with all contexts below it, and calls its listeners. A context is linked to its parent and to a deadline timer
+ * Cancels a context and its descendants, and calls its listeners. A context is linked to its parent and to a deadline timer
  * ({@link ContextLink}) only while it has listeners, or while tasks run in it.
  */
 public abstract class ContextTreeNode extends ContextState {
@@ -35,13 +35,13 @@ public abstract class ContextTreeNode extends ContextState {
 
     // Cancelling
 
-    /** Cancels this context and all below; returns false if it was cancelled before or has ended. */
+    /** Cancels this context and its descendants; returns false if it is already cancelled or completed. */
     public boolean cancel(Throwable reason) {
         Objects.requireNonNull(reason, "cause");
         return end() == null && cancel(ContextEnd.cancelled(reason, host().nanoTime()), Runnable::run);
     }
 
-    /** As {@link #cancel(Throwable)}, but users' actions run on threads of their own, so this does not block. */
+    /** As {@link #cancel(Throwable)}, but user actions run on separate threads, so this does not block. */
     public final void cancelWithoutWaiting(Throwable reason) {
         if (end() == null) {
             cancel(ContextEnd.cancelled(reason, host().nanoTime()), host());
@@ -86,7 +86,7 @@ public abstract class ContextTreeNode extends ContextState {
                 propagation.addAll(all, Objects.requireNonNull(newEnd.cause()));
             }
         }
-        ContextLink.close(closing); // or a parent would keep its cancelled children for as long as it lives
+        ContextLink.close(closing); // otherwise the parent would retain its cancelled children for its whole lifetime
         return true;
     }
 
@@ -96,8 +96,8 @@ public abstract class ContextTreeNode extends ContextState {
     // Listening
 
     /**
-     * Registers an action of Braid's own, which must be quick and not throw. The cancelling thread calls it once. A call that is under way
-     * may still happen after the registration has been removed.
+     * Registers an internal action, which must be quick and not throw. The cancelling thread calls it once. A call that is under way may
+     * still happen after the registration has been removed.
      */
     public final Context.Registration onCancelled(Runnable action) {
         var listener = new CancelCallback(this, action);
@@ -134,7 +134,7 @@ public abstract class ContextTreeNode extends ContextState {
                 }
                 listeners.add(listener);
                 if (opening != null) {
-                    addInProgress(1); // the thread that adds the next listener takes this context for linked already
+                    addInProgress(1); // the thread that adds the next listener assumes that this context is already linked
                     link = opening;
                 }
             }
@@ -148,7 +148,8 @@ public abstract class ContextTreeNode extends ContextState {
     }
 
     /**
-     * Opens a link from {@link #register}, and those above that it needs. Loops, because contexts may be nested deeper than a stack allows.
+     * Opens a link returned by {@link #register}, and any ancestor links that it needs. Iterative, because contexts may be nested too
+     * deeply for recursion.
      */
     final void openLinks(@Nullable ContextLink first) {
         int opened = 0;
@@ -209,8 +210,8 @@ public abstract class ContextTreeNode extends ContextState {
     }
 
     /**
-     * Ends this context with its run or task, and closes the link. If it has not been cancelled by then, it never will be: its listeners
-     * are dropped, and the contexts that are still below it are linked to the one around it instead.
+     * Completes this context when its run or task finishes, and closes the link. If it has not been cancelled by then, it never will be:
+     * its listeners are dropped, and its remaining children are relinked to the next ancestor.
      */
     public final void complete() {
         IntrusiveList<CancelListener> remaining = null;
@@ -219,7 +220,7 @@ public abstract class ContextTreeNode extends ContextState {
             keepsLink = false;
             if (listeners != null && !listeners.isEmpty()) {
                 remaining = listeners;
-                addInProgress(1); // until they are linked to the context around this
+                addInProgress(1); // until the children are relinked to the next ancestor
             }
             if (trySetEnd(ContextEnd.NOT_CANCELLED)) {
                 listeners = null;
@@ -227,7 +228,7 @@ public abstract class ContextTreeNode extends ContextState {
             closing = link;
             link = null;
         }
-        setCompleted(); // after: a thread that has seen it ended and not cancelled never sees it cancelled
+        setCompleted(); // set last, so that a thread that sees the context completed and not cancelled never sees it cancelled later
         ContextLink.close(closing);
         if (remaining != null) {
             try {
@@ -247,18 +248,18 @@ public abstract class ContextTreeNode extends ContextState {
         return link != null || (listeners != null && !listeners.isEmpty());
     }
 
-    /** Returns the nearest context above that has not ended, if it can be cancelled; otherwise null. */
+    /** Returns the nearest ancestor that has not completed normally, if it can be cancelled; otherwise null. */
     final @Nullable ContextTreeNode cancellableParent() {
         ContextState parent = activeParent();
         return isCancellable(parent) ? (ContextTreeNode) parent : null; // ContextState has no other subclass
     }
 
-    /** Starts the timer that cancels this context at its deadline; returns null if that is the parent's deadline, or none. */
+    /** Starts the timer that cancels this context at its deadline; returns null if the deadline is inherited or absent. */
     public final @Nullable Timer startDeadline() {
         return hasOwnDeadline() ? host().schedule(Math.max(0, deadlineNanos() - host().nanoTime()), this::expire) : null;
     }
 
-    /** Cancels this context because its deadline has passed, unless that is the parent's. Does not block. */
+    /** Cancels this context because its deadline has passed, unless the deadline is inherited. Does not block. */
     public final void expire() {
         if (end() == null && hasOwnDeadline()) {
             cancel(ContextEnd.expired(this), host());

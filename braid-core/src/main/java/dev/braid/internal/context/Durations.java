@@ -33,8 +33,8 @@ public final class Durations {
     }
 
     /**
-     * Returns the duration, at least a millisecond: an API that counts in milliseconds would round less to zero, which often means no
-     * timeout.
+     * Returns the duration, but at least one millisecond. A millisecond-based API would round a shorter duration to zero, which often means
+     * no timeout.
      */
     public static Duration atLeastOneMilli(Duration duration) {
         return duration.compareTo(MILLI) < 0 ? MILLI : duration;

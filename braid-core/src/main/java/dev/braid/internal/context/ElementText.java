@@ -12,15 +12,15 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the text by which people recognize the element of a task, such as its address, and makes it fit into a message. */
+/** Produces text that identifies a task's element to a reader, such as its address, and shortens it for use in messages. */
 public final class ElementText {
 
     private static final String PROPERTY = "braid.element-text";
 
-    /** The most characters that {@link #brief} returns. */
+    /** The maximum number of characters that {@link #brief} keeps. */
     private static final int BRIEF = 80;
 
-    /** The most characters of any text: an element may be a whole file. */
+    /** The maximum length of any text, because an element may be a whole file. */
     private static final int MOST = 1_000;
 
     /** Joins the parts of an emoji. */
@@ -34,8 +34,8 @@ public final class ElementText {
     }
 
     /**
-     * Returns the text of an element, or of its key if it is an entry of a map. Only values of well-known classes have one, because the
-     * text of another object may hold secrets. For the same reason, strings and URIs lose whatever looks like a {@linkplain Secrets
+     * Returns the text of an element, or of its key if it is a map entry. Only values of well-known classes have one, because the text of
+     * another object may hold secrets. For the same reason, strings and URIs are stripped of anything that looks like a {@linkplain Secrets
      * secret}.
      *
      * @return an empty string if there is none
@@ -61,12 +61,12 @@ public final class ElementText {
         return SafeText.shorten(text, MOST);
     }
 
-    /** Returns a text as it follows the name or number of a task; nothing for an empty one. */
+    /** Formats {@code text} to follow a task's name or number; returns an empty string if the text is empty. */
     public static String inParentheses(String text) {
         return text.isEmpty() ? "" : " (" + text + ")";
     }
 
-    /** Returns the beginning of {@code text}, with escaped characters where they could change how the rest of a message is shown. */
+    /** Returns the beginning of {@code text}, escaping any characters that could change how the rest of a message is shown. */
     public static String brief(String text) {
         return SafeText.shorten(text, BRIEF).codePoints().mapToObj(ElementText::printable).collect(Collectors.joining());
     }

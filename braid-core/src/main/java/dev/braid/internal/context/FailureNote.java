@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A suppressed exception that tells which task or element failed, and where its run was called. The failure itself knows neither, and its
- * stack trace shows only the task's thread.
+ * A suppressed exception that identifies the task or element that failed, and shows where its run was called. The failure itself records
+ * neither, and its stack trace shows only the task's thread.
  *
  * <p><b>Shared instances.</b> Several tasks and calls may throw the same exception, for example from a cached future. Notes are therefore
  * added and changed under its monitor, which {@link Failures} and {@link Throwable#addSuppressed} take too. Such calls may also serve
- * different users, so each note remembers its call. A call adopts the notes of the calls nested in it. If it finds a note of any other
+ * different users, so each note remembers its call. A call adopts the notes of the calls nested in it. If it finds a note from any other
  * call, all notes lose the text of their elements. The shared instance may also be a cause, as with {@code Future.get()}, or a suppressed
  * exception.
  */
@@ -25,7 +25,7 @@ public final class FailureNote extends Throwable {
     /** The text without the element; null in a note that an older version has serialized. */
     private @Nullable String anonymousText;
 
-    /** Whether the text says where the run was called. */
+    /** Whether the text includes the run's call site. */
     private boolean placed;
 
     /** The call that the note belongs to; null after deserialization, because such a copy belongs to whoever received it. */
@@ -52,8 +52,8 @@ public final class FailureNote extends Throwable {
     }
 
     /**
-     * As {@link #adopt}, and suppresses a note in {@code thrown}, unless that has the same one already or is full. Never throws: without
-     * memory for a note, there is none.
+     * As {@link #adopt}, and also adds a note to {@code thrown}, unless it already has the same note or too many suppressed exceptions.
+     * Never throws: the note is omitted if memory is exhausted.
      *
      * @param call the context of the call that the failed task belongs to; null for a call that is unrelated to all others
      * @param text returns null for no note
@@ -72,11 +72,11 @@ public final class FailureNote extends Throwable {
                 adoptInside(thrown, lineage, call == null ? null : call.ownCause());
             }
         } catch (Throwable _) {
-            // the text of an element may throw, too
+            // Computing the element's text may also throw; the note is then omitted.
         }
     }
 
-    /** Adds the note, if any. Returns false if {@code thrown} has a note of an unrelated call. */
+    /** Adds the note, if any. Returns false if {@code thrown} has a note from an unrelated call. */
     private static boolean tryAdoptAndAdd(Throwable thrown, ContextLineage call, @Nullable Text text) {
         synchronized (thrown) {
             boolean isOwn = tryAdoptAll(thrown, call);
@@ -104,8 +104,8 @@ public final class FailureNote extends Throwable {
     }
 
     /**
-     * Makes the notes of {@code call} those of a call that is nested in {@code reader}, because a stream throws its failure where it is
-     * read, not where it was created. Never throws.
+     * Reassigns the notes of {@code call} to a call that is nested in {@code reader}, because a stream throws its failure where it is read,
+     * not where it was created. Never throws.
      */
     public static void handOver(Throwable thrown, ContextNode call, ContextNode reader) {
         try {
@@ -117,14 +117,14 @@ public final class FailureNote extends Throwable {
                 }
             }
         } catch (Throwable _) {
-            // the reader's call then takes the notes for those of an unrelated call
+            // The reader's call then treats the notes as belonging to an unrelated call.
         }
     }
 
     /**
-     * Says where the run was called that throws {@code thrown}: in the note about its task if there is one, or else in a new one.
+     * Records the call site of the run that throws {@code thrown}, in the note about its task if there is one, or else in a new note.
      *
-     * @param run the name of the run, with which notes about its tasks begin
+     * @param run the name of the run, which prefixes the notes about its tasks
      * @param place which method was called
      */
     public static void addPlace(Throwable thrown, ContextNode call, String run, String place, StackTraceElement[] stack) {

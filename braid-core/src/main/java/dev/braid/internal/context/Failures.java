@@ -14,15 +14,17 @@ import org.jspecify.annotations.Nullable;
 /** Collects the failures of one run after its first, and suppresses them in the exception that the run throws. */
 public final class Failures {
 
-    /** How many exceptions may be suppressed in one, including those that it already had. */
+    /** The maximum number of suppressed exceptions per exception, including any that it already had. */
     public static final int MAX_SUPPRESSED = 16;
 
     static final int MAX_VISITED = 10_000;
 
-    /** Replaced under the lock by each addition; null before. Most runs have no failures, and should neither allocate nor lock for them. */
+    /**
+     * Replaced under the lock by each addition; initially null. Most runs have no failures, and should neither allocate nor lock for them.
+     */
     private volatile @Nullable List<Throwable> laterFailures;
 
-    /** Adds a failure unless it is here already; returns false if there is no room, because there are {@value #MAX_SUPPRESSED}. */
+    /** Adds a failure unless it is already present; returns false if the maximum of {@value #MAX_SUPPRESSED} has been reached. */
     public synchronized boolean add(Throwable failure) {
         if (all().size() == MAX_SUPPRESSED) {
             return false;
@@ -49,18 +51,18 @@ public final class Failures {
     }
 
     /**
-     * Suppresses {@code others} in {@code thrown}: no instance twice, no cycles, and at most {@value #MAX_SUPPRESSED} in all, so that an
-     * exception instance that is thrown again and again does not grow. Exceptions for which there is no memory are left out, so that
-     * {@code thrown} still reaches the caller.
+     * Adds {@code others} to {@code thrown} as suppressed exceptions. Skips duplicates and cycles, and stops at {@value #MAX_SUPPRESSED} in
+     * total, so that an exception instance that is thrown repeatedly does not keep growing. If memory runs out, the rest are omitted, so
+     * that {@code thrown} still reaches the caller.
      *
-     * @return those that found no room in {@code thrown}
+     * @return the exceptions that did not fit in {@code thrown}
      */
     public static List<Throwable> suppress(Throwable thrown, List<? extends Throwable> others) {
         List<Throwable> leftOut = List.of();
         try {
             leftOut = suppressAll(thrown, others);
         } catch (OutOfMemoryError full) {
-            // the rest is left out
+            // The remaining exceptions are omitted.
         }
         return leftOut;
     }
@@ -76,7 +78,7 @@ public final class Failures {
                 if (before < MAX_SUPPRESSED) {
                     thrown.addSuppressed(other);
                 }
-                if (thrown.getSuppressed().length == before) { // also if the exception allows none
+                if (thrown.getSuppressed().length == before) { // also true if suppression is disabled
                     leftOut.add(other);
                 }
             }
@@ -90,12 +92,15 @@ public final class Failures {
         return reached.contains(to) || reached.size() > MAX_VISITED; // the latter is treated as a cycle
     }
 
-    /** Returns whether {@code thrown} is an error, or has one among its causes and suppressed exceptions, other than by {@code except}. */
+    /** Returns whether {@code thrown} is an error, or has one among its causes and suppressed exceptions, skipping {@code except}. */
     public static boolean holdsError(Throwable thrown, @Nullable Throwable except) {
         return reachable(thrown, except).stream().anyMatch(Error.class::isInstance);
     }
 
-    /** Logs those of {@code thrown} that {@linkplain #holdsError hold an error}, because no exception of the call can show them. */
+    /**
+     * Logs each exception in {@code thrown} that {@linkplain #holdsError contains an error}, because the call throws nothing that could
+     * report it.
+     */
     public static void logErrors(String run, List<Throwable> thrown, @Nullable Throwable except) {
         for (Throwable each : thrown) {
             if (holdsError(each, except)) {
@@ -105,8 +110,8 @@ public final class Failures {
     }
 
     /**
-     * Returns {@code from} and all exceptions that are found by following causes and suppressed ones, but not those beyond {@code except}.
-     * Stops after {@value #MAX_VISITED}: a {@code getCause()} that creates a new exception at each call never ends.
+     * Returns {@code from} and all exceptions reachable through causes and suppressed exceptions, without entering {@code except}. Stops
+     * after {@value #MAX_VISITED}, because a {@code getCause()} that creates a new exception on each call forms an infinite chain.
      */
     static Set<Throwable> reachable(Throwable from, @Nullable Throwable except) {
         Set<Throwable> visited = Collections.newSetFromMap(new IdentityHashMap<>());

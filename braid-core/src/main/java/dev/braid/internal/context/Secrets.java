@@ -5,7 +5,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Removes what looks like a secret from the text of an element. A best effort: it knows common shapes, not the user's data. */
+/** Removes likely secrets from an element's text. This is best-effort: it recognizes common formats, not the user's data. */
 public final class Secrets {
 
     private static final String MASK = "***";
@@ -19,15 +19,15 @@ public final class Secrets {
     private static final Pattern DATABASE_OPTIONS = Pattern.compile("[;?]");
 
     /**
-     * How a name ends that suggests a secret. The strongest words may be followed by others, as in "password_confirmation". Short words
-     * count only by themselves or after a hump, so that "bypass" and "spin" do not.
+     * Name suffixes that suggest a secret. The strongest words may be followed by others, as in "password_confirmation". Short words count
+     * only by themselves or at a camel-case boundary, so that "bypass" and "spin" do not.
      */
     private static final String SECRET_WORD = "(?:(?:password|passwd|passphrase|secret)(?:[-_.]\\p{Alpha}++){0,3}"
             + "|pwd|token|credentials?|authorization|cookie|signature"
             + "|(?:api|access|private|secret|account|signing|encryption|license)[-_.]?key|session[-_.]?id"
             + "|(?:(?<![a-z])|(?-i:(?<=[a-z])(?=[A-Z])))(?:pass|pin|auth|otp|cvv|cvc))[-_.]?\\d*";
 
-    /** A quoted value, or one that extends to white space or to the next name in a list. */
+    /** A quoted value, or one that extends to whitespace or to the next name in a list. */
     private static final String VALUE = "(?:\"(?:[^\"\\\\]|\\\\.)*+\"?|'[^']*+'?"
             + "|(?:(?:Bearer|Basic|Token|Digest|Negotiate|ApiKey)\\s++)?(?:[^\\s&;,]|[&;,](?![\\w.-]++=|[\\s\"']|$))++)";
 
@@ -39,11 +39,11 @@ public final class Secrets {
     /** A UUID, or an unbroken run that is long enough to be a hash or a token. */
     private static final String IDENTIFIER = "(?<!\\p{Alnum})(?:\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\p{Alnum}{24,}+)";
 
-    /** The digits of a payment card, unbroken or grouped as on the card. The decimals of a number are no candidate. */
+    /** The digits of a payment card, unbroken or grouped as on the card. The fractional digits of a number never match. */
     private static final String CARD = "(?<!\\d)(?<!\\d\\.)(?<card>\\d{13,19}+"
             + "|\\d{4}(?:(?:[ -]\\d{4}){2}[ -]\\d{1,4}+|[ -]\\d{6}[ -]\\d{4,5}+))(?!\\d)(?<more>[ -]\\d{3}(?!\\d))?";
 
-    /** Identifiers come first, so that no part of a UUID or a hash is taken for a card. */
+    /** Identifiers come first, so that no part of a UUID or a hash is mistaken for a card number. */
     private static final Pattern IDENTIFIER_OR_CARD = Pattern.compile(IDENTIFIER + "|" + CARD);
 
     private static final Pattern NO_TOKEN = Pattern.compile("(?:0x)?[\\p{XDigit}-]++|\\p{Alpha}++");

@@ -1,21 +1,22 @@
 /**
- * Contexts: cancellation with a cause, deadlines, listeners, and waits that end when their context is cancelled.
+ * Contexts: cancellation with a cause, deadlines, listeners, and waits that abort when their context is cancelled.
  *
  * <ul>
- * <li>{@link dev.braid.internal.context.ContextNode} is a context as users see it; {@code ContextTreeNode} cancels it with all below it,
- *     and {@code ContextState} holds its deadline and its end.
- * <li>{@code ContextLink} ties a context to its parent and to a timer, only while anything listens to it.
+ * <li>{@link dev.braid.internal.context.ContextNode} is a context as users see it; {@code ContextTreeNode} cancels it and its descendants,
+ *     and {@code ContextState} holds its deadline and terminal state.
+ * <li>{@code ContextLink} ties a context to its parent and to a timer, only while it has listeners or running tasks.
  * <li>{@link dev.braid.internal.context.CurrentContext} finds the context of the calling code.
  * <li>{@link dev.braid.internal.context.Waiter} parks a thread until it is woken or its context is cancelled.
  * <li>{@link dev.braid.internal.context.Exceptions} and {@link dev.braid.internal.context.Failures} create exceptions and attach later
- *     ones. {@code CancellationReports} tells which of them only report a cancellation, and a {@code FailureNote} names the task.
- * <li>{@code CancelPropagation} carries a cancellation down the tree; it calls the {@code CancelListener}s, users' {@code
- *     CancelAction}s last.
- * <li>{@code CancellableContextNode} is the context of {@code withCancel()}, {@code HoldingContext} that of code with a resource, {@code
- *     ContextBinding} that of {@code Context.call}.
- * <li>{@code ThreadContext}, {@code RunningTask} and {@code Shieldable} are the layers above as this one sees them.
- * <li>{@code InternalAccess} gives the layers members that a public class hides; {@code ExceptionAccess} those of exceptions.
- * <li>{@code SafeText} and {@code Durations} format users' objects and times; {@code ElementText} describes an element, without its
+ *     ones. {@code CancellationReports} determines which of them only report a cancellation, and a {@code FailureNote} identifies the task.
+ * <li>{@code CancelPropagation} propagates a cancellation down the tree; it calls the {@code CancelListener}s, with user
+ *     {@code CancelAction}s last.
+ * <li>{@code CancellableContextNode} implements {@code withCancel()}, {@code HoldingContext} is the context of code that holds a resource,
+ *     and {@code ContextBinding} implements {@code Context.call}.
+ * <li>{@code ThreadContext}, {@code RunningTask} and {@code Shieldable} are this layer's interfaces to the layers above.
+ * <li>{@code InternalAccess} exposes hidden members of public classes to the internal layers; {@code ExceptionAccess} does the same for
+ *     exceptions.
+ * <li>{@code SafeText} and {@code Durations} format user objects and durations; {@code ElementText} describes an element, without its
  *     {@code Secrets}.
  * </ul>
  */

@@ -19,7 +19,7 @@ final class AbsentWorkers {
     /** Created by the first thread that needs it, because small calls never do. Two threads may race, and one object is then dropped. */
     private volatile @Nullable ContentionBackoff backoff;
 
-    /** Their number. They will return, so a spare that got the carrier of one of them is not needed. */
+    /** The number of paused threads. They will resume, so a spare that got one of their carriers is not needed. */
     private final AtomicInteger count = new AtomicInteger();
 
     AbsentWorkers(Crew crew) {
@@ -71,12 +71,12 @@ final class AbsentWorkers {
     /** Counts the calling thread as absent; returns whether it may pause, because there is a task for it after that. */
     private boolean leave() {
         count.getAndIncrement();
-        return !crew.hasNoTaskNow(); // after counting this thread: a thread that leaves the crew wakes those it finds counted
+        return !crew.hasNoTaskNow(); // checked after the increment, because a thread that leaves the crew wakes only counted threads
     }
 
     /**
-     * Ends the pause of all, because no other thread is at work or the run is over. Other parked threads may wake spuriously, as at any
-     * time.
+     * Wakes all paused threads, because no other thread is working or the run is over. Other parked workers may see a spurious wakeup,
+     * which is always permitted.
      */
     void wakeAll() {
         if (count.get() > 0) {

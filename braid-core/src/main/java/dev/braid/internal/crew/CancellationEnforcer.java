@@ -7,13 +7,13 @@ import dev.braid.internal.host.Timer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows cancelled tasks until they have ended. It interrupts a task again that keeps running after it has taken its interrupt, and
- * reports each task once that outlasts the grace period.
+ * Monitors cancelled tasks until they finish. If a task keeps running after consuming its interrupt, the enforcer interrupts it again. A
+ * task that outlasts the grace period is reported once.
  *
- * <p><b>Cleanup time.</b> A task mostly takes its interrupt in order to clean up, and the next interrupt would cut that short. So the
- * enforcer checks, at growing intervals, until the task has taken the interrupt, and leaves it alone for the cleanup time from then on.
- * That time starts anew when the task leaves a shield, or a nested run that it had to wait for. Counting from the cancellation is not
- * enough: a task may be busy for long before it notices.
+ * <p><b>Cleanup time.</b> A task usually consumes its interrupt in order to clean up, and the next interrupt would cut that short. So the
+ * enforcer checks, at increasing intervals, until the task has consumed the interrupt, and leaves it alone for the cleanup time from then
+ * on. That time restarts when the task leaves a shield, or a nested run that it had to wait for. Counting from the cancellation is not
+ * enough: a task may be busy for a long time before it notices.
  */
 final class CancellationEnforcer implements Runnable {
 
@@ -32,7 +32,7 @@ final class CancellationEnforcer implements Runnable {
     @GuardedBy("this")
     private boolean stopped;
 
-    /** Whether there was no memory for the next timer: then the thread that joins the crew checks in its place. Read without the lock. */
+    /** Whether there was no memory for the next timer, so that the joining thread runs the checks instead. Read without the lock. */
     private volatile boolean lacksTimer;
 
     CancellationEnforcer(Crew crew, CrewSettings settings, Joiners joiners) {
@@ -41,7 +41,7 @@ final class CancellationEnforcer implements Runnable {
         this.settings = settings;
     }
 
-    /** Follows tasks that were cancelled just before {@code now}. */
+    /** Starts monitoring tasks that were cancelled just before {@code now}. */
     synchronized void begin(long now) {
         scheduleCheck(now + Math.min(CancelledTask.FIRST_PAUSE_NANOS, settings.graceNanos()));
     }

@@ -1,6 +1,6 @@
 package dev.braid.internal.crew;
 
-/** What the {@link CancellationEnforcer} remembers of one cancelled task. */
+/** The {@link CancellationEnforcer}'s record of one cancelled task. */
 final class CancelledTask {
 
     static final long FIRST_PAUSE_NANOS = 10_000_000;
@@ -11,7 +11,7 @@ final class CancelledTask {
     long checkAt;
     boolean reported;
 
-    /** Whether the task's cleanup time is running; set by the enforcer, cleared by the task's thread when the time starts anew. */
+    /** Whether the task's cleanup time is running; set by the enforcer, cleared by the task's thread when the time restarts. */
     volatile boolean cleaning;
 
     CancelledTask(long epoch, long cancelledAt) {

@@ -32,16 +32,16 @@ abstract sealed class Claimer permits StrictClaimer, OptimisticClaimer {
     }
 
     /**
-     * Assigns tasks to a worker that has {@linkplain Worker#begin() begun}.
+     * Assigns tasks to a worker that has called {@link Worker#begin()}.
      *
      * @param wanted how many tasks the thread expects to complete soon
      */
     abstract Claim claim(Worker worker, int wanted);
 
-    /** The calling thread has pulled a task from an iterator and does not start it at once. */
+    /** Called when the current thread has pulled a task from an iterator and will not start it immediately. */
     void onTasksHeld() {}
 
-    /** The crew has closed. */
+    /** Called when the crew has closed. */
     void stop() {}
 
     final Host host() {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Batches.</b> A thread whose tasks are short claims several at once; the {@link Claimer} decides how many.
  *
  * <p><b>The state</b> is one {@code long}: the number of active threads (from their arrival until they leave), the number of spares, and
- * whether the crew is closed. It closes, for good, when nothing can be claimed anymore and no thread is active. A spare that gets its
- * carrier later finds the crew closed and ends; nothing waits for it.
+ * whether the crew is closed. It closes, permanently, when nothing can be claimed anymore and no thread is active. A spare that gets its
+ * carrier later finds the crew closed and exits; nothing waits for it.
  *
  * <p><b>Code that makes tasks claimable calls {@link #ensureWorkers()}</b>: a thread that leaves a source, a reader that makes room in a
  * window. A thread whose claim returned {@link Claim#NOT_NOW} leaves and checks again after it has left, so one of the two always sees the
@@ -55,10 +55,10 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     private final CancellationEnforcer enforcer;
     private final @Nullable ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
 
-    /** The packed state: closed, spares, active threads. Moved by CAS by any thread. */
+    /** The packed state: closed, spares, active threads. Updated by CAS by any thread. */
     private volatile long state;
 
-    /** By how many threads the limit is exceeded, to replace threads that something other than a task blocks. Changed atomically. */
+    /** The number of threads allowed beyond the concurrency limit, to replace threads blocked outside a task. Updated atomically. */
     private volatile int lentSlots;
 
     /**
@@ -71,7 +71,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     private volatile boolean cancelled;
 
     /**
-     * Whether the enforcer follows cancelled tasks; written by cancellers before they start it, read by the thread that closes the crew.
+     * Whether the enforcer monitors cancelled tasks; written by cancellers before they start it, read by the thread that closes the crew.
      */
     private volatile boolean enforcing;
 
@@ -98,7 +98,9 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         closeIfDone();
     }
 
-    /** Starts a thread and a spare, both counted beforehand: the first one finds the spare, and runs its task without starting another. */
+    /**
+     * Starts a thread and a spare. Both are counted first, so the first thread sees the spare and runs its task without starting another.
+     */
     private void startTwo() {
         STATE.getAndAdd(this, 2 * ONE_SPARE);
         boolean started = false;
@@ -169,7 +171,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         return settings.host();
     }
 
-    /** Starts no more tasks, and cancels those that run. Idempotent, does not block. */
+    /** Stops starting tasks and cancels the running ones. Idempotent; does not block. */
     public void cancel() {
         cancelled = true;
         source.close();
@@ -234,8 +236,8 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     }
 
     /**
-     * Returns whether a closed source still has tasks to give and there is no thread for them: then one must be started, as soon as there
-     * is memory for it.
+     * Returns whether a closed source still has tasks to hand out but no thread to claim them. If so, a thread must be started as soon as
+     * memory allows.
      */
     private boolean lacksWorkerToDrain() {
         long now = state;
@@ -249,10 +251,10 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     private boolean startThread() {
         try {
             settings.threads().newThread(this).start();
-            settings.host().mayYield(); // the new thread may be the first to begin a task
+            settings.host().mayYield(); // the new thread may be the first to start a task
             return true;
         } catch (Throwable t) {
-            if (activate()) { // takes the place of that thread, or the run could end with an answer before it has failed
+            if (activate()) { // stands in for that thread; otherwise the run could return a result before the failure is recorded
                 try {
                     work.onThreadFailed(t);
                 } finally {
@@ -276,7 +278,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
             settings.host().giveWay(20_000); // threads that yielded their carrier come first
         }
         if (settings.computing() && active(state) > 0) {
-            awaitShortRun(); // or a platform thread would be started for it
+            awaitShortRun(); // otherwise a platform thread would be started even for a short run
         }
         if (!activate()) {
             return;
@@ -300,7 +302,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         }
     }
 
-    /** Waits a few microseconds without a timer, then a little longer, for a short run to end. */
+    /** Waits a few microseconds without a timer, then a little longer, for a short run to finish. */
     private void awaitShortRun() {
         for (int spins = 0; spins < SHORT_RUN_SPINS && !isClosed(); spins++) {
             Thread.onSpinWait();
@@ -310,28 +312,26 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         }
     }
 
-    /** A thread has claimed its first task. */
+    /** Called when a thread has claimed its first task. */
     void onFirstTaskClaimed() {
         newWorkerStreak++;
         settings.host().mayYield(); // in tests another thread may run here, between claim and start
     }
 
-    /** A thread has claimed another task. */
+    /** Called when a thread has claimed another task. */
     void onNextTaskClaimed() {
         if (newWorkerStreak != 0) {
-            newWorkerStreak = 0; // only if it changes: all threads read the neighboring fields
+            newWorkerStreak = 0; // written only on change, because all threads read the neighboring fields
         }
         settings.host().mayYield(); // as above
     }
 
-    /** Returns whether all tasks have begun: none can be claimed from the source or from another worker. */
+    /** Returns whether all tasks have started: none can be claimed from the source or from another worker. */
     boolean isFinished() {
         return claimer.reserved() == 0 && source.exhausted();
     }
 
-    /**
-     * Returns whether a claim would fail now: a thread that would make it leaves instead, because others may be waiting for it to leave.
-     */
+    /** Returns whether a claim would fail now. If so, the thread leaves instead, because others may be waiting for it to leave. */
     boolean hasNoTaskNow() {
         return cancelled || (claimer.reserved() == 0 && source.available() == 0);
     }
@@ -352,7 +352,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         return freeSlots() <= 0;
     }
 
-    /** Changes by how many threads the limit is exceeded. */
+    /** Adjusts the number of threads allowed beyond the concurrency limit. */
     void lendSlots(int more) {
         LENT.getAndAdd(this, more);
     }
@@ -417,7 +417,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         closeIfDone();
     }
 
-    /** Ends the calling thread's activity. */
+    /** Removes the calling thread from the active count. */
     private void deactivate() {
         if (active((long) STATE.getAndAdd(this, -ONE_ACTIVE)) == 1) {
             work.onIdle();

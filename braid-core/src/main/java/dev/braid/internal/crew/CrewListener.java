@@ -5,12 +5,12 @@ public interface CrewListener {
 
     CrewListener NONE = new CrewListener() {};
 
-    /** As many threads are active as the limit allows. Called each time one more would be started. */
+    /** Called each time the concurrency limit prevents another thread from starting. */
     default void onLimitReached() {}
 
-    /** No thread is active at the moment: all claimed tasks have ended. Called by the last thread that left. */
+    /** Called by the last thread to leave, when no thread is active and all claimed tasks have finished. */
     default void onIdle() {}
 
-    /** The crew has closed: no task runs and none will. Called once, by the last thread to leave. */
+    /** Called once, by the thread that closes the crew. No task is running, and none will start. */
     default void onClosed() {}
 }

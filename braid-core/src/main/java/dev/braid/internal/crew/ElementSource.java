@@ -6,6 +6,6 @@ public interface ElementSource extends Source {
     /** Bounds claims by the {@code room} for results. Called before the first claim, if at all. */
     void boundBy(ClaimBound room);
 
-    /** Returns whether a claim may give several tasks. Such a claim takes microseconds at most, because other threads wait for it. */
+    /** Returns whether a claim may return several tasks. Such a claim takes microseconds at most, because other threads wait for it. */
     boolean claimsBatches();
 }

@@ -13,36 +13,36 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue of tasks to which its owner and the running tasks add.
+ * A task queue that is fed by its owner and by the running tasks.
  *
- * <p>The source is <em>quiet</em> while all added tasks have ended. If only the owner and running tasks add, it stays quiet once it is and
- * the owner waits. Another thread of the user's may add at any time; such a task belongs to the next wait. Once the owner has {@linkplain
- * #seal() sealed} the source, it is exhausted when it is quiet.
+ * <p>The source is <em>quiet</em> while all added tasks have finished. If only the owner and running tasks add to it, a quiet source stays
+ * quiet while the owner waits. Another user thread may add a task at any time; such a task belongs to the next wait. Once the owner has
+ * {@linkplain #seal() sealed} the source, it is exhausted when it is quiet.
  *
  * <p>A task is counted first, then reported to observers, created and queued. So a thread that waits for quiet also waits for observers.
- * Once the source is closed and quiet, the owner ends it by one CAS on the count: each task counted before was announced, and a later one
- * is neither counted nor announced.
+ * Once the source is closed and quiet, the owner freezes the count with one CAS: each task counted before was announced, and a later one is
+ * neither counted nor announced.
  */
 public final class ForkSource implements Source, TaskEndListener, UninterruptibleWait.Awaitable {
 
     private static final int SPINS = 1 << 7;
 
-    /** In {@link #added}: no more tasks are counted. */
+    /** A flag in {@link #added}, set once no more tasks are counted. */
     private static final long OVER = Long.MIN_VALUE;
 
     private final Queue<Object> waiting = new ConcurrentLinkedQueue<>();
     private final Consumer<Object> dropped;
 
     /**
-     * How many tasks were added, and {@link #OVER}. Written by the adding thread before the task can be claimed, and by the owner at the
-     * end.
+     * The number of tasks added, plus the {@link #OVER} flag. Incremented by the adding thread before the task can be claimed; the owner
+     * sets the flag at the end.
      */
     private final AtomicLong added = new AtomicLong();
 
     /** How many tasks were claimed; written by the claiming thread after it took the task from the queue. */
     private final AtomicLong claimed = new AtomicLong();
 
-    /** How many tasks have ended or were dropped; written last by the thread that ended or dropped one. */
+    /** How many tasks have finished or were dropped; written last by the thread that finished or dropped one. */
     private final AtomicLong ended = new AtomicLong();
 
     /** The thread that waits for quiet, or null; written by that thread before it checks. */
@@ -82,7 +82,7 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
             task = factory.get();
             waiting.add(task);
         } catch (Throwable t) {
-            countEnded(); // there was no memory: or the source would never be quiet
+            countEnded(); // out of memory; without this, the source would never become quiet
             throw t;
         }
         VarHandle.fullFence();
@@ -104,9 +104,9 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
         return added.get() & ~OVER;
     }
 
-    /** Returns whether all added tasks have ended. */
+    /** Returns whether all added tasks have finished. */
     public boolean isQuiet() {
-        return ended.get() == added(); // in this order: a task that has ended was added before
+        return ended.get() == added(); // read in this order, because a task is added before it finishes
     }
 
     /** Waits until the source is quiet. Called by the owner. */
@@ -133,8 +133,8 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
     }
 
     /**
-     * Waits, despite interrupts and lack of memory, until tasks that other threads are adding and dropping now are dropped; after that none
-     * can be added. Called by the owner once no task runs and the source is closed.
+     * Waits, despite interrupts and lack of memory, until any tasks that other threads are concurrently adding or dropping have been
+     * dropped; after that, none can be added. Called by the owner once no task runs and the source is closed.
      */
     public void awaitDropped() {
         long all;
@@ -144,7 +144,10 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
         } while (!added.compareAndSet(all, all | OVER));
     }
 
-    /** Ends the owner's additions: the source is exhausted as soon as it is quiet. The caller then calls {@link Crew#closeIfDone()}. */
+    /**
+     * Declares that the owner will add no more tasks, so the source is exhausted as soon as it is quiet. The caller then calls
+     * {@link Crew#closeIfDone()}.
+     */
     public void seal() {
         sealed = true;
     }
@@ -153,7 +156,7 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
 
     @Override
     public Claim claim(Worker worker, int maxTasks) {
-        VarHandle.fullFence(); // as Source demands: a thread that closes after this sees the phase of this worker
+        VarHandle.fullFence(); // required by Source: a thread that closes the source after this sees this worker's phase
         Object task = poll();
         if (task == null) {
             return exhausted() ? Claim.NONE : Claim.NOT_NOW;
@@ -167,8 +170,8 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
     }
 
     /**
-     * Returns the next task, or null. While the owner is in its block it may be about to add one; this waits for it as long as starting a
-     * thread takes.
+     * Returns the next task, or null. While the owner is in its block it may be about to add one, so this method spins for about as long as
+     * it takes to start a thread.
      */
     private @Nullable Object poll() {
         Object task = null;
@@ -214,7 +217,7 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
 
     @Override
     public boolean onEnded(Object task) {
-        ended.incrementAndGet(); // the owner is woken when this thread has left, or it would have to wait for that next
+        ended.incrementAndGet(); // the owner is woken only after this thread leaves; otherwise it would have to wait a second time
         return false;
     }
 

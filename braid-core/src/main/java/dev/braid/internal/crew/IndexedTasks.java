@@ -8,6 +8,6 @@ interface IndexedTasks {
     /** Returns the task with this index; null if it is not here or was forgotten. */
     @Nullable Object get(long index);
 
-    /** Drops the reference to a task that has ended, because the task may be large. */
+    /** Drops the reference to a finished task, because the task may be large. */
     void forget(long index);
 }

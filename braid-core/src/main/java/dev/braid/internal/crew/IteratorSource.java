@@ -12,12 +12,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tasks from an iterator, pulled as threads become free. One thread at a time uses the iterator, and no other queues for it.
+ * Tasks from an iterator, pulled as threads become free. One thread at a time uses the iterator, and other threads do not queue for it.
  *
- * <p>A thread that may claim several tasks pulls them as a {@link TaskGroup}, if no element is lost when the run ends before its task. Each
- * is there for other threads at once, in case the iterator blocks before the group is full.
+ * <p>A thread that may claim several tasks pulls them as a {@link TaskGroup}, provided that no element is lost if the run stops before its
+ * task starts. Each task is published to other threads immediately, in case the iterator blocks before the group is full.
  *
- * <p>A thread that finds the iterator in use spins for the time of a fast {@code next()} and then gives up ({@link Claim#NOT_NOW}). The
+ * <p>A thread that finds the iterator in use spins for the duration of a fast {@code next()} and then gives up ({@link Claim#NOT_NOW}). The
  * thread that uses the iterator starts another one as soon as it has its task, so no task is missed.
  *
  * <p>An iterator that blocks is interrupted and joined like a task. One that cannot be interrupted, such as standard input, should be read
@@ -27,10 +27,10 @@ public final class IteratorSource implements ElementSource {
 
     private static final int SPINS = 1 << 7;
 
-    /** A group is not pulled any further after this time, because others may be waiting for its tasks. */
+    /** The maximum time spent pulling one group, because other threads may be waiting for its tasks. */
     private static final long GROUP_NANOS = 50_000;
 
-    /** How many tasks of a group are pulled between two readings of the clock. */
+    /** How many tasks of a group are pulled between clock readings. */
     private static final int TASKS_PER_READING = 16;
 
     private static final VarHandle INSIDE;
@@ -56,7 +56,7 @@ public final class IteratorSource implements ElementSource {
     /** The room for results, or null; written before the first claim. */
     private @Nullable ClaimBound room;
 
-    /** Whether a thread uses the iterator; set by CAS, cleared by a plain volatile write. */
+    /** Whether a thread is using the iterator; set by CAS, cleared by a plain volatile write. */
     private volatile boolean inside;
 
     /**
@@ -65,19 +65,19 @@ public final class IteratorSource implements ElementSource {
      */
     private boolean failed;
 
-    /** Whether the iterator has ended or thrown; written by the thread that uses it. */
+    /** Whether the iterator is exhausted or has thrown; written by the thread that uses it. */
     private volatile boolean ended;
 
     /** Whether claims fail from now on; written by the closing thread. */
     private volatile boolean closed;
 
-    /** How many tasks were claimed: by CAS while the group has tasks, otherwise by the thread that uses the iterator. */
+    /** How many tasks were claimed; updated by CAS while the group has tasks, otherwise by the thread that uses the iterator. */
     private volatile long claimed;
 
     /** The last group, null if there was none; replaced by the thread that uses the iterator, when all its tasks are claimed. */
     private volatile @Nullable TaskGroup group;
 
-    /** The task that the iterator returned after the close, if any; written by the thread that uses it. */
+    /** The task that the iterator returned after the source was closed, if any; written by the thread that uses the iterator. */
     private @Nullable Object late;
 
     public IteratorSource(Iterator<?> iterator) {
@@ -100,10 +100,11 @@ public final class IteratorSource implements ElementSource {
     }
 
     /**
-     * Creates a source of the tasks that {@code tasks} returns until it returns null. A task that it returns after the close is dropped.
+     * Creates a source of the tasks that {@code tasks} returns until it returns null. A task returned after the source is closed is
+     * dropped.
      *
-     * @param inGroups returns whether the next tasks may be pulled before others have begun, so that more of them are dropped when the run
-     *     ends early; null if they never may. Only for threads that compute
+     * @param inGroups returns whether the next tasks may be pulled before others have started, so that more of them are dropped when the
+     *     run stops early; null if they never may. Only for CPU-bound tasks
      */
     public IteratorSource(Supplier<?> tasks, @Nullable BooleanSupplier inGroups) {
         this(tasks, inGroups, false);
@@ -144,9 +145,9 @@ public final class IteratorSource implements ElementSource {
 
     @Override
     public Claim claim(Worker worker, int maxTasks) throws Throwable {
-        VarHandle.fullFence(); // as Source demands: a thread that closes after this sees the phase of this worker
+        VarHandle.fullFence(); // required by Source: a thread that closes the source after this sees this worker's phase
         if (room != null) {
-            room.awaitRoomAfter(claimed, maxTasks); // before this thread keeps others from the iterator
+            room.awaitRoomAfter(claimed, maxTasks); // wait before locking other threads out of the iterator
         }
         if (!enter()) {
             return claimPulled(worker, maxTasks) ? Claim.TASK : exhausted() ? Claim.NONE : Claim.NOT_NOW;
@@ -253,7 +254,7 @@ public final class IteratorSource implements ElementSource {
         }
     }
 
-    /** Returns whether a thread uses the iterator. A snapshot. */
+    /** Returns whether a thread is using the iterator. The result is a snapshot. */
     public boolean isInside() {
         return inside;
     }
@@ -265,7 +266,7 @@ public final class IteratorSource implements ElementSource {
         return last == null ? known : Math.max(known, last.end());
     }
 
-    /** Returns whether tasks of a group are not claimed yet. */
+    /** Returns whether the current group has unclaimed tasks. */
     public boolean hasUnclaimedTasks() {
         return !closed && pulled() > claimed;
     }

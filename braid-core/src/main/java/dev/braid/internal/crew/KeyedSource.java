@@ -13,17 +13,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits how many tasks with equal keys run at once. Takes tasks from another source; a task whose key has no free slot is
- * <em>deferred</em>, and later tasks pass it as long as more may be deferred.
+ * <em>deferred</em>, and later tasks overtake it as long as there is room to defer more.
  *
- * <p><b>Looking ahead.</b> One thread at a time claims from the other source, and no other queues for that, as in {@link IteratorSource}.
- * So the other source, the key function and the keys, which are user code and may block, are called without a lock, in the order of the
- * tasks. The thread counts the task that it is about to claim as deferred, so the source is never {@link #exhausted()} in between.
+ * <p><b>Looking ahead.</b> One thread at a time claims from the other source, and other threads do not queue for it, as in
+ * {@link IteratorSource}. So the other source, the key function and the keys, which are user code and may block, are called without a lock,
+ * in task order. The thread counts the task that it is about to claim as deferred, so the source is never {@link #exhausted()} in between.
  *
- * <p><b>Passing on a slot.</b> When a task ends, its slot goes to the first waiting task with the same key. That task is <em>ready</em>
- * from then on: any thread claims it before anything else, even while another thread blocks looking ahead. So no task overtakes another
- * with the same key, and a slot is free only if no task waits for it.
+ * <p><b>Handing off a slot.</b> When a task finishes, its slot goes to the first waiting task with the same key. That task is
+ * <em>ready</em> from then on: any thread claims it before anything else, even while another thread blocks looking ahead. So no task
+ * overtakes another with the same key, and a slot is free only if no task waits for it.
  *
- * <p>Claims return a {@link KeyedTask}; the thread that runs it reports {@linkplain #onEnded its end}.
+ * <p>Claims return a {@link KeyedTask}; the thread that runs it reports {@linkplain #onEnded its completion}.
  */
 public final class KeyedSource implements Source, TaskEndListener {
 
@@ -45,7 +45,7 @@ public final class KeyedSource implements Source, TaskEndListener {
             this.failure = failure;
         }
 
-        /** Returns the task itself, given {@code task} as a source gives it: with the slots of its key if the run has a limit per key. */
+        /** Returns the underlying task. If the run has a per-key limit, its source wraps each task together with its key's slots. */
         public static Object unwrap(Object task) {
             return task instanceof KeyedTask keyed ? keyed.task : task;
         }
@@ -63,7 +63,7 @@ public final class KeyedSource implements Source, TaskEndListener {
             return slots == null ? null : slots.key;
         }
 
-        /** Returns what its key function threw, or null. Such a task is not deferred; it fails with this. */
+        /** Returns what its key function threw, or null. Such a task is not deferred; it fails with this exception. */
         public @Nullable Throwable failure() {
             return failure;
         }
@@ -103,7 +103,7 @@ public final class KeyedSource implements Source, TaskEndListener {
     /** The slots of each key that is in use or was a moment ago; used by the thread that looks ahead. */
     private final Map<Object, KeySlots> slotsByKey = new HashMap<>();
 
-    /** Whether a thread looks ahead; set by CAS, cleared by a plain volatile write. */
+    /** Whether a thread is looking ahead; set by CAS, cleared by a plain volatile write. */
     private volatile boolean inside;
 
     /** Whether claims fail from now on; written by the closing thread. Never true if the other source {@linkplain #consumes consumes}. */
@@ -116,7 +116,7 @@ public final class KeyedSource implements Source, TaskEndListener {
     @GuardedBy("this")
     private final IntrusiveList<KeySlots> full = new IntrusiveList<>();
 
-    /** The keys that no task has, to be forgotten. */
+    /** The keys that no task is using, pending removal. */
     @GuardedBy("this")
     private final IntrusiveList<KeySlots> idle = new IntrusiveList<>();
 
@@ -149,7 +149,7 @@ public final class KeyedSource implements Source, TaskEndListener {
 
     @Override
     public Claim claim(Worker worker, int maxTasks) throws Throwable {
-        VarHandle.fullFence(); // as Source demands: a thread that closes after this sees the phase of this worker
+        VarHandle.fullFence(); // required by Source: a thread that closes the source after this sees this worker's phase
         for (int spins = SPINS; ; spins--) {
             if (assignReadyTask(worker)) {
                 return Claim.TASK;
@@ -245,7 +245,7 @@ public final class KeyedSource implements Source, TaskEndListener {
             return withKey(index, task);
         } catch (OutOfMemoryError full) {
             ends.onDropped(task);
-            releaseDeferred(); // or the task would count as deferred forever
+            releaseDeferred(); // otherwise the task would count as deferred forever
             throw full;
         }
     }
@@ -259,7 +259,7 @@ public final class KeyedSource implements Source, TaskEndListener {
         }
     }
 
-    /** Takes a slot for the task, or has it wait for one. */
+    /** Acquires a slot for the task, or queues the task until one is free. */
     private synchronized boolean admit(KeyedTask keyed) {
         KeySlots slots = keyed.slots;
         if (slots != null && slots.taken == limit) {
@@ -284,7 +284,7 @@ public final class KeyedSource implements Source, TaskEndListener {
 
     @Override
     public void drainTo(ObjLongConsumer<Object> rest) {
-        dropDeferred(); // the thread that closed this may still be at it
+        dropDeferred(); // the closing thread may still be dropping tasks
         for (KeyedTask keyed = pollDropped(); keyed != null; keyed = pollDropped()) {
             rest.accept(keyed.task, keyed.index);
         }
@@ -302,7 +302,7 @@ public final class KeyedSource implements Source, TaskEndListener {
         return ends.onEnded(keyed.task) || handedOver;
     }
 
-    /** Passes the slot of a task that has ended to the first task that waits for it; returns whether there was one. */
+    /** Passes the slot of a finished task to the first task that waits for it; returns whether there was one. */
     private synchronized boolean handOver(KeyedTask keyed) {
         KeySlots slots = keyed.slots;
         if (slots == null || closed) {
@@ -344,7 +344,7 @@ public final class KeyedSource implements Source, TaskEndListener {
             next = pollWaiting(slots);
         }
         if (next != null) {
-            keepDropped(next); // in this step, or another thread could find it nowhere
+            keepDropped(next); // under the same lock; otherwise another thread could miss the task in every list
         }
         return next;
     }
@@ -374,7 +374,7 @@ public final class KeyedSource implements Source, TaskEndListener {
         return idle.poll();
     }
 
-    /** Returns whether tasks are deferred until others have ended, or are ready and have no thread yet. */
+    /** Returns whether tasks are deferred until others have finished, or are ready and have no thread yet. */
     public boolean hasDeferredTasks() {
         return deferredCount > (inside ? 1 : 0);
     }
@@ -401,12 +401,12 @@ public final class KeyedSource implements Source, TaskEndListener {
 
     @Override
     public boolean exhausted() {
-        return closed || (tasks.exhausted() && deferredCount == 0); // in this order: the last task counts as deferred first
+        return closed || (tasks.exhausted() && deferredCount == 0); // read in this order: the last task counts as deferred first
     }
 
     @Override
     public void close() {
-        closed = !consumes(); // if it consumes, tasks that are deferred are still passed on
+        closed = !consumes(); // a consuming source still hands out its deferred tasks
         tasks.close();
         VarHandle.fullFence();
         if (closed) {

@@ -16,7 +16,7 @@ public final class ListSource implements ElementSource, IndexedTasks {
     private static final VarHandle NEXT = MethodHandles.arrayElementVarHandle(long[].class);
 
     // The counter has its cache lines to itself: all threads write it, which would slow down access to its neighbors. A few tasks do not
-    // write it often enough for the padding to pay.
+    // write it often enough for the padding to pay off.
     private static final int PADDING = 16;
     private static final int MAX_SIZE_WITHOUT_PADDING = 64;
 
@@ -64,7 +64,7 @@ public final class ListSource implements ElementSource, IndexedTasks {
         while (true) {
             long index = position();
             if (index >= size) {
-                VarHandle.fullFence(); // as a claim has
+                VarHandle.fullFence(); // Source requires a fence in every claim
                 return Claim.NONE;
             }
             int count = (int) Math.min(Math.min(maxTasks, size - index), room.awaitRoomAfter(index, maxTasks));

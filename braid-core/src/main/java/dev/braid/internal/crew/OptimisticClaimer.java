@@ -6,7 +6,7 @@ package dev.braid.internal.crew;
  */
 final class OptimisticClaimer extends Claimer {
 
-    /** How often a thread with short tasks pauses for more before it leaves. Pausing is cheaper than starting another thread. */
+    /** How many times a thread with short tasks waits for more tasks before it leaves. Pausing is cheaper than starting another thread. */
     private static final int MAX_PAUSES = 4;
 
     private final StallWatchdog watchdog;
@@ -42,7 +42,7 @@ final class OptimisticClaimer extends Claimer {
 
     /**
      * Claims the first task that has not started, while more threads run than the limit allows. Any later task could block one more thread,
-     * and then more would run than the {@link StallWatchdog} guarantees. So if another thread was faster, this one looks again.
+     * and then more would run than the {@link StallWatchdog} guarantees. So if another thread was faster, this one retries.
      */
     private Claim claimFirst(Worker worker) {
         for (int spins = 0; reserved() > 0; spins++) {

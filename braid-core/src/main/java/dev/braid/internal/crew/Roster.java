@@ -5,8 +5,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads of a crew: its workers, and those that wait for it to close. Workers are kept on stacks, not in {@code IntrusiveList}s, so
- * that a thread needs no lock to start or leave. There are as many as there were threads at once; a worker without a thread is reused.
+ * The threads of a crew: its workers, and the threads that wait for it to close. Workers are kept on stacks, not in {@code IntrusiveList}s,
+ * so that a thread needs no lock to start or leave. There are as many workers as the peak number of threads, because a worker without a
+ * thread is reused.
  */
 public final class Roster {
 
@@ -20,12 +21,12 @@ public final class Roster {
 
     private record FreeWorker(Worker worker, @Nullable FreeWorker next) {}
 
-    /** Returns the newest worker; the others follow by {@link Worker#next()}. */
+    /** Returns the newest worker; the others are reachable through {@link Worker#next()}. */
     public @Nullable Worker newest() {
         return newest.get();
     }
 
-    /** Returns the threads that wait for the crew, or have waited, followed by those of the workers. For reports. */
+    /** Returns the threads that wait for the crew, or have waited, followed by the worker threads. For reports. */
     public List<Thread> threads() {
         List<Thread> threads = joiners.threads();
         for (Worker worker = newest(); worker != null; worker = worker.next()) {

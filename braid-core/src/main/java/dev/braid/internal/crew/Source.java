@@ -9,21 +9,21 @@ import java.util.function.ObjLongConsumer;
  * <p>A full fence in each claim separates it from the earlier writes of its thread. So either the claim fails, or the thread that
  * {@linkplain #close() closed} the source sees all that the claiming thread had written before the claim.
  *
- * <p>A source that needs to know when its tasks end also implements {@link TaskEndListener}.
+ * <p>A source that needs to know when its tasks finish also implements {@link TaskEndListener}.
  */
 public interface Source {
 
     /**
      * Assigns the next task to {@code worker}, or several if the source can.
      *
-     * @param maxTasks how many at most, at least 1
+     * @param maxTasks the maximum number of tasks to assign; at least 1
      * @throws Throwable what the source threw; it is {@link #exhausted()} then
      */
     Claim claim(Worker worker, int maxTasks) throws Throwable;
 
     /**
-     * Returns whether a claimed task is gone from its origin, as with an iterator. Such a source hands out every task that it has taken,
-     * even after it was closed, so that the run can requeue the element or give it to its task.
+     * Returns whether claiming a task removes it from its origin, as with an iterator. Such a source hands out every task that it has
+     * taken, even after it was closed, so that the run can requeue the element or give it to its task.
      */
     default boolean consumes() {
         return false;
@@ -38,7 +38,7 @@ public interface Source {
     /** Returns whether no task will ever be claimed again. */
     boolean exhausted();
 
-    /** Lets all claims fail from now on. Idempotent, does not block. */
+    /** Makes all subsequent claims fail. Idempotent; does not block. */
     void close();
 
     /** Returns how many tasks have been claimed. */
@@ -49,6 +49,6 @@ public interface Source {
         return size();
     }
 
-    /** Returns how many tasks there are in all, if that is known. */
+    /** Returns the total number of tasks, if known. */
     OptionalLong size();
 }

@@ -3,20 +3,21 @@ package dev.braid.internal.crew;
 import dev.braid.internal.host.Watchdog;
 
 /**
- * Starts tasks that are stuck behind blocked threads. Threads that compute claim many short tasks at once, more than may run, because they
- * begin them soon. If such a thread waits after all, other threads take over the rest of its tasks. But all of them may wait, perhaps for
- * tasks that were claimed and have not begun; or a thread waits in the iterator, and holds tasks that it pulled before. Then more threads
- * run than the limit says, until tasks begin again.
+ * Starts tasks that are stuck behind blocked threads. CPU-bound threads claim many short tasks at once, more than may run concurrently,
+ * because they expect to start them soon. If such a thread blocks after all, other threads steal its remaining tasks. But all threads may
+ * block, perhaps on tasks that are claimed but not started; or a thread may block in the iterator while holding tasks that it pulled
+ * earlier. The watchdog then lets threads exceed the concurrency limit until tasks start again.
  *
- * <p>With limit n, tasks that are claimed one by one, in order, can rely on it that the first n that have not ended run. So the task that
- * comes first begins beyond the limit only if fewer than n run before it. That makes less than 2n tasks at once.
+ * <p>With a concurrency limit of n, claiming tasks one at a time, in order, guarantees that the first n unfinished tasks run. The earliest
+ * unstarted task therefore starts beyond the limit only if fewer than n earlier tasks are running. As a result, fewer than 2n tasks run at
+ * once.
  */
 final class StallWatchdog extends Watchdog {
 
     /** Long compared with the tasks of a batch. */
     private static final long PERIOD_NANOS = 1_000_000;
 
-    /** Tasks that run this long without any end may be spinning until another task begins. */
+    /** If no task finishes for this many periods, the running tasks may be spinning until another task starts. */
     private static final int MAX_COMPUTING_PERIODS = 1_000;
 
     private static final long UNKNOWN = -1;
@@ -26,10 +27,10 @@ final class StallWatchdog extends Watchdog {
     /** How many threads run beyond the limit; written by the timer. */
     private volatile int lent;
 
-    /** The sum of all epochs at the last check, which does not change while no task ends. */
+    /** The sum of all epochs at the last check, which stays the same until a task finishes. */
     private long lastEpochs = UNKNOWN;
 
-    /** How many checks in a row have found that no task has ended. */
+    /** How many checks in a row have found that no task has finished. */
     private int stalledPeriods;
 
     StallWatchdog(Crew crew) {
@@ -37,12 +38,12 @@ final class StallWatchdog extends Watchdog {
         this.crew = crew;
     }
 
-    /** The calling thread holds tasks that it does not begin at once. */
+    /** Called when the current thread holds tasks that it will not start immediately. */
     void begin() {
         begin(PERIOD_NANOS);
     }
 
-    /** Returns whether threads run beyond the limit, to begin the tasks that come first. */
+    /** Returns whether threads run beyond the limit, to start the earliest tasks. */
     boolean isLending() {
         return lent > 0;
     }
@@ -58,7 +59,7 @@ final class StallWatchdog extends Watchdog {
         return nextPause();
     }
 
-    /** Backs off exponentially, and stops after some weeks, once no slot can be lent and still no task ends. */
+    /** Backs off exponentially, and stops after a few weeks, once no slot can be lent and still no task finishes. */
     private long nextPause() {
         int futile = Math.max(0, stalledPeriods - 2 * MAX_COMPUTING_PERIODS);
         return futile < Integer.SIZE ? PERIOD_NANOS << futile : IDLE;
@@ -88,7 +89,7 @@ final class StallWatchdog extends Watchdog {
         return stalledPeriods > 0;
     }
 
-    /** Returns how many more threads must run beyond the limit, so that the first task that has not begun does. */
+    /** Returns how many more threads must run beyond the limit for the earliest unstarted task to start. */
     private int slotsToLend() {
         long first = firstHeldTask();
         int threads = crew.activeThreads() + crew.absentWorkers().count(); // a pausing thread also counts as claiming below
@@ -97,7 +98,7 @@ final class StallWatchdog extends Watchdog {
         for (Worker worker = crew.roster().newest(); worker != null; worker = worker.next()) {
             WorkerSnapshot task = worker.snapshot();
             if (task != null && task.claims()) {
-                threads -= hasUnclaimedTasks() ? 1 : 0; // it may be pulling for long
+                threads -= hasUnclaimedTasks() ? 1 : 0; // it may stay in the iterator for a long time
             } else if (task != null) {
                 before += task.index() < first ? 1 : 0;
                 waiting += task.thread().getState() == Thread.State.RUNNABLE ? 0 : 1;
@@ -108,7 +109,7 @@ final class StallWatchdog extends Watchdog {
         return threads < limit || (before < limit && allWait) ? Math.max(0, 1 - crew.freeSlots()) : 0;
     }
 
-    /** Returns the index of the first task that a thread holds and has not started. A snapshot. */
+    /** Returns the index of the first task that a thread holds and has not started. The result is a snapshot. */
     private long firstHeldTask() {
         long first = hasUnclaimedTasks() ? crew.source().claimed() : Long.MAX_VALUE;
         for (Worker worker = crew.roster().newest(); worker != null; worker = worker.next()) {

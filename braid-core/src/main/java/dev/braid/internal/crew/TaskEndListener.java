@@ -12,15 +12,16 @@ public interface TaskEndListener {
     }
 
     /**
-     * A claimed task has ended, or was claimed too late to run. Called once for each task, by its thread, after everything else.
+     * Signals that a claimed task has finished, or was claimed too late to run. Called once for each task, by its thread, after everything
+     * else.
      *
      * @return whether this made another task claimable, so that the caller must start threads
      */
     boolean onEnded(Object task);
 
-    /** A task that a wrapping source has claimed will never run. Called instead of {@link #onEnded}. */
+    /** Signals that a task that a wrapping source has claimed will never run. Called instead of {@link #onEnded}. */
     default void onDropped(Object task) {}
 
-    /** No claimed task is running at the moment. Called by the last thread that left. */
+    /** Called by the last thread to leave, when no claimed task is running. */
     default void onIdle() {}
 }

@@ -4,7 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
-/** Tasks with neighboring indices that one thread pulls at once, and that any threads claim and run. */
+/** Tasks with consecutive indices that one thread pulls at once, and that any thread may claim and run. */
 final class TaskGroup implements IndexedTasks {
 
     private static final VarHandle SIZE;
@@ -20,10 +20,10 @@ final class TaskGroup implements IndexedTasks {
     private final long first;
     private final @Nullable Object[] tasks;
 
-    /** How many tasks there are so far; released by the pulling thread after each task. */
+    /** How many tasks there are so far; written by the pulling thread, with release semantics, after each task. */
     private int size;
 
-    /** Creates an empty group that begins with the task of index {@code first}. */
+    /** Creates an empty group whose first task has index {@code first}. */
     TaskGroup(long first, int capacity) {
         this.first = first;
         this.tasks = new Object[capacity];

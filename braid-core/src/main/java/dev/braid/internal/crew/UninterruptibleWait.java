@@ -1,6 +1,6 @@
 package dev.braid.internal.crew;
 
-/** Waits until the end, and restores an interrupt afterward. */
+/** Waits uninterruptibly, and restores the interrupt status afterward. */
 public final class UninterruptibleWait {
 
     /** The object to wait for implements this itself, because there may be no memory for a new object. */
@@ -17,7 +17,7 @@ public final class UninterruptibleWait {
             try {
                 awaitable.await();
                 break;
-            } catch (InterruptedException | OutOfMemoryError e) { // the latter if there is no memory for the former
+            } catch (InterruptedException | OutOfMemoryError e) { // the error means that allocating the InterruptedException failed
                 interrupted = true;
             }
         }

@@ -4,12 +4,12 @@ package dev.braid.internal.crew;
 public interface Work extends CrewListener {
 
     /**
-     * Gives the worker the next task, or several, at most {@code maxTasks}, if the source can, and handles exceptions of the source. Does
-     * not block if {@code maxTasks} is above 1: the tasks are reserved meanwhile, and other threads wait for them.
+     * Assigns the next task to the worker, or up to {@code maxTasks} tasks if the source supports batches, and handles exceptions from the
+     * source. Does not block if {@code maxTasks} is above 1: the tasks are reserved meanwhile, and other threads wait for them.
      */
     Claim claim(Worker worker, int maxTasks);
 
-    /** Runs the claimed task and {@linkplain Worker#end() ends} it. */
+    /** Runs the claimed task and {@linkplain Worker#end() marks it finished}. */
     void perform(Worker worker);
 
     /** Returns the name of a thread between two tasks. */
@@ -22,7 +22,7 @@ public interface Work extends CrewListener {
         return "";
     }
 
-    /** Returns how long the code that {@code worker} runs now is left alone after it has taken an interrupt; any thread may ask. */
+    /** Returns how long the worker's current code may clean up after consuming an interrupt. May be called by any thread. */
     default long cleanupNanos(Worker worker, CrewSettings settings) {
         return settings.cleanUpNanos();
     }
@@ -33,11 +33,12 @@ public interface Work extends CrewListener {
     /** Runs {@code loop} in the calling thread, with the scoped values of its tasks bound. */
     void bind(WorkerLoop loop);
 
-    /** A thread could not be started. */
+    /** Called when a thread could not be started, or when a thread or the stall watchdog failed outside a task. */
     void onThreadFailed(Throwable thrown);
 
     /**
-     * The cancelled task with {@code epoch} has outlasted the grace period and {@linkplain Worker#isRunningCancelled still ran} just now.
+     * Called when the cancelled task with {@code epoch} has outlasted the grace period and {@linkplain Worker#isRunningCancelled was still
+     * running} a moment ago.
      */
     void onStuck(Worker worker, long epoch, Thread thread, long lateNanos);
 }

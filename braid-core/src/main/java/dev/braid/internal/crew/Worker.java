@@ -25,14 +25,15 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A thread that finds INTERRUPTING waits for INTERRUPTED, which takes as long as {@link Thread#interrupt()}. The epoch keeps a canceller
- * that meant one task from hitting the next. One volatile flag is not enough: the interrupt could come after the thread has read it. Each
- * attempt of a task has an epoch of its own, because the canceller of an attempt that timed out may still be at work when the next attempt
- * runs. The shield between the two keeps an interrupt for the new epoch from being cleared with that for the old one.
+ * that targeted one task from hitting the next. One volatile flag is not enough: the interrupt could come after the thread has read it.
+ * Each attempt of a task has an epoch of its own, because the canceller of an attempt that timed out may still be active when the next
+ * attempt runs. The shield between the two keeps an interrupt for the new epoch from being cleared along with the interrupt for the old
+ * one.
  *
- * <p><b>Batches.</b> A thread whose tasks are short claims several neighboring ones at once. The number of <em>remaining</em> ones is part
- * of the same state. So one CAS ends a task and begins the next ({@link #advance()}), and fails if a canceller came first; and any other
- * thread can steal tasks from the far end ({@link #stealFrom}), so no task waits behind one that blocks. The {@link Claimer} decides how
- * large a batch may be.
+ * <p><b>Batches.</b> A thread whose tasks are short claims several consecutive ones at once. The number of <em>remaining</em> ones is part
+ * of the same state. So one CAS finishes a task and starts the next ({@link #advance()}), and fails if a canceller came first; and any
+ * other thread can steal tasks from the far end ({@link #stealFrom}), so no task waits behind one that blocks. The {@link Claimer} decides
+ * how large a batch may be.
  */
 public abstract class Worker {
 
@@ -50,7 +51,7 @@ public abstract class Worker {
     private static final long ONE_EPOCH = 1L << EPOCH_SHIFT;
     private static final long REMAINING = ONE_EPOCH - ONE_REMAINING;
 
-    /** Stands in place of a time while the thread runs no task. */
+    /** The sentinel value of {@link #startClock} while the thread runs no task. */
     private static final long NO_TASK = Long.MIN_VALUE;
 
     private static final VarHandle STATE;
@@ -65,7 +66,7 @@ public abstract class Worker {
         }
     }
 
-    /** Epoch, remaining tasks (11 bits) and phase (3 bits); moved by CAS as described above. */
+    /** Epoch, remaining tasks (11 bits) and phase (3 bits); updated by CAS as described above. */
     private volatile long state; // starts as IDLE; writing the default would cost a fence
 
     /** The worker's thread; written by that thread when it arrives and leaves, read by cancellers while the phase is not IDLE. */
@@ -85,7 +86,7 @@ public abstract class Worker {
     /** How many tasks of its batch this worker has reserved in the crew; written and read like {@link #indexOffset}. */
     private int reserved;
 
-    /** The claimed task, if it was assigned by itself; written by the worker's thread, read by reports. */
+    /** The claimed task, if it was assigned individually; written by the worker's thread, read by reports. */
     private @Nullable Object task;
 
     /** Where to look up the tasks of the batch; null if {@link #task} was assigned. Written and read like {@link #indexOffset}. */
@@ -94,7 +95,7 @@ public abstract class Worker {
     /** Whether {@link #advance()} fails until the batch is resumed; used by the worker's thread only. */
     private boolean batchSuspended;
 
-    /** Whether the task had taken its interrupt when it entered its current shield; used by the worker's thread only. */
+    /** Whether the task had consumed its interrupt when it entered its current shield; used by the worker's thread only. */
     private boolean interruptTaken;
 
     /** The next worker in the crew's roster; written before this one is published there. */
@@ -104,9 +105,9 @@ public abstract class Worker {
     @Nullable Claimer claimer;
 
     /**
-     * The last reading of the clock before the current task; {@link #NO_TASK} while the thread claims. The thread writes {@code NO_TASK}
-     * before the state leaves IDLE for a claim, and a time after {@link #indexOffset}. So a reader that reads this after the state never
-     * takes one task for another.
+     * The last clock reading before the current task; {@link #NO_TASK} while the thread claims. The thread writes {@code NO_TASK} before
+     * the state leaves IDLE for a claim, and a time after {@link #indexOffset}. So a reader that reads this after the state never mistakes
+     * one task for another.
      */
     private long startClock = NO_TASK;
 
@@ -151,13 +152,16 @@ public abstract class Worker {
         return Objects.requireNonNull(task(index()));
     }
 
-    /** Returns the claimed task with this index. Any thread may ask, but once that task has ended it may get another one, or null. */
+    /**
+     * Returns the claimed task with this index. May be called by any thread, but once that task has finished, the result may be another
+     * one, or null.
+     */
     public final @Nullable Object task(long index) {
         IndexedTasks tasks = batch;
         return tasks == null ? task : tasks.get(index);
     }
 
-    /** Drops the reference to a task that has ended, because the task may be large. Called by the worker's own thread. */
+    /** Drops the reference to a finished task, because the task may be large. Called by the worker's own thread. */
     public final void forgetTask(long index) {
         IndexedTasks tasks = batch;
         if (tasks == null) {
@@ -178,12 +182,12 @@ public abstract class Worker {
         }
     }
 
-    /** Returns how many tasks the last claim gave. */
+    /** Returns how many tasks the last claim assigned. */
     final int claimed() {
         return reserved + 1;
     }
 
-    /** Returns the index of the current task or, once that has ended, of the next one in the batch. */
+    /** Returns the index of the current task or, once it has finished, of the next one in the batch. */
     public final long index() {
         return indexOffset + epochNumber(state);
     }
@@ -212,7 +216,7 @@ public abstract class Worker {
         STATE.setRelease(this, state + (RUNNING - IDLE));
     }
 
-    /** Records the last reading of the clock before a task begins. */
+    /** Records the last clock reading before a task starts. */
     final void setStartClock(long nanos) {
         START_CLOCK.setRelease(this, nanos);
     }
@@ -227,7 +231,7 @@ public abstract class Worker {
         batchSuspended = true;
     }
 
-    /** Begins the next task of the batch; returns false if none remains. */
+    /** Starts the next task of the batch; returns false if none remains. */
     final boolean beginNextOfBatch() {
         batchSuspended = false;
         while (true) {
@@ -243,7 +247,7 @@ public abstract class Worker {
     }
 
     /**
-     * Ends the current task and begins the next one of the batch, in one step.
+     * Finishes the current task and starts the next one of the batch, in one step.
      *
      * @return false, with nothing changed, if no task remains, the current one was cancelled, or the batch is suspended
      */
@@ -255,13 +259,13 @@ public abstract class Worker {
                 || !STATE.compareAndSet(this, now, now + ONE_EPOCH - ONE_REMAINING)) {
             return false;
         }
-        Thread.interrupted(); // left behind by the task, or from a cancellation that the next task will find without it
+        Thread.interrupted(); // clears an interrupt left by the task, or sent by a cancellation that the next task detects anyway
         releaseIfLast(now);
         return true;
     }
 
     /**
-     * Ends the current task. After this, no interrupt from Braid arrives, and the thread's interrupt flag is clear.
+     * Finishes the current task. After this, no interrupt from Braid arrives, and the thread's interrupt flag is clear.
      *
      * @return whether the task was cancelled while it ran
      */
@@ -271,14 +275,14 @@ public abstract class Worker {
             if ((now & PHASE) == INTERRUPTING) {
                 Spin.once(spins);
             } else if (STATE.compareAndSet(this, now, now - (now & PHASE) + IDLE + ONE_EPOCH)) { // the next index belongs to the next epoch
-                Thread.interrupted(); // from Braid, or left behind by the task: not for the next task
+                Thread.interrupted(); // an interrupt from Braid, or one left by the task, must not reach the next task
                 return (now & PHASE) != RUNNING;
             }
         }
     }
 
     /**
-     * Ends an attempt and begins the next one of the same task, which no interrupt for the first can reach. Called by the worker's own
+     * Finishes an attempt and starts the task's next one, which no interrupt for the previous attempt can reach. Called by the worker's own
      * thread, outside of shields. A cancellation of the whole run that used the old epoch has missed the task, so the caller must check for
      * that afterward.
      */
@@ -300,12 +304,12 @@ public abstract class Worker {
         unshield(interrupt);
     }
 
-    /** Steals half of the remaining tasks of {@code victim}, at least one, and begins the first of them; returns false if none remains. */
+    /** Steals half of the remaining tasks of {@code victim}, at least one, and starts the first of them; returns false if none remains. */
     final boolean stealFrom(Worker victim) {
         return stealFrom(victim, 2);
     }
 
-    /** Steals all remaining tasks of {@code victim}, which waits, and begins the first of them; returns false if none remains. */
+    /** Steals all remaining tasks of the blocked {@code victim} and starts the first of them; returns false if none remains. */
     final boolean takeOver(Worker victim) {
         return stealFrom(victim, 1);
     }
@@ -328,7 +332,7 @@ public abstract class Worker {
             long first = victim.firstRemaining(theirs) + remaining - stolen;
             int theirsReserved = victim.reserved;
             IndexedTasks theirTasks = victim.batch;
-            claimer().reserve(stolen - 1); // first, so that remaining tasks are reserved at any time
+            claimer().reserve(stolen - 1); // reserve first, so that the remaining tasks are never unreserved
             if (STATE.compareAndSet(victim, theirs, theirs - stolen * ONE_REMAINING)) {
                 if (stolen == remaining) {
                     claimer().release(theirsReserved);
@@ -341,7 +345,7 @@ public abstract class Worker {
         }
     }
 
-    /** Returns the index of the first remaining task; {@link Long#MAX_VALUE} if none remains. A snapshot. */
+    /** Returns the index of the first remaining task; {@link Long#MAX_VALUE} if none remains. The result is a snapshot. */
     final long firstRemaining() {
         long now = state;
         return remaining(now) == 0 ? Long.MAX_VALUE : firstRemaining(now);
@@ -372,12 +376,12 @@ public abstract class Worker {
         return epochNumber(state);
     }
 
-    /** Returns whether a task or the source runs in this worker. A snapshot. */
+    /** Returns whether this worker is running a task or calling the source. The result is a snapshot. */
     public final boolean isBusy() {
         return (state & PHASE) != IDLE;
     }
 
-    /** Returns whether the current task was cancelled. For the worker's own thread. */
+    /** Returns whether the current task was cancelled. Called by the worker's own thread. */
     public final boolean isCancelled() {
         return isCancelled(state);
     }
@@ -394,7 +398,7 @@ public abstract class Worker {
     }
 
     /**
-     * Cancels the task with the given epoch if it still runs.
+     * Cancels the task with the given epoch if it is still running.
      *
      * @param interrupt whether to interrupt the thread, or only to record the cancellation
      * @return whether this call cancelled it
@@ -428,7 +432,7 @@ public abstract class Worker {
         }
     }
 
-    /** Interrupts the task with the given epoch again, if it {@linkplain #hasTakenInterrupt has taken} the last interrupt. */
+    /** Interrupts the task with the given epoch again, if it {@linkplain #hasTakenInterrupt has consumed} the last interrupt. */
     final void interruptAgain(long epoch) {
         long now = state;
         if (hasTakenInterrupt(epoch) && lockState(now)) {
@@ -437,7 +441,7 @@ public abstract class Worker {
     }
 
     /**
-     * Returns whether the task with the given epoch was interrupted, is not shielded, and still runs although it has taken the interrupt.
+     * Returns whether the task with the given epoch was interrupted, is not shielded, and is still running after consuming the interrupt.
      */
     final boolean hasTakenInterrupt(long epoch) {
         Thread running = thread;
@@ -463,13 +467,13 @@ public abstract class Worker {
         }
     }
 
-    /** Returns whether the task with the given epoch was cancelled and still runs. */
+    /** Returns whether the task with the given epoch was cancelled and is still running. */
     public final boolean isRunningCancelled(long epoch) {
         long now = state;
         return epochNumber(now) == epoch && isCancelled(now);
     }
 
-    /** Returns the enforcer's record of the task with the given epoch, if there is one and the task still runs. */
+    /** Returns the enforcer's record of the task with the given epoch, if there is one and the task is still running. */
     final @Nullable CancelledTask cancelledTask(long epoch) {
         CancelledTask known = isRunningCancelled(epoch) ? cancelledTask : null;
         return known != null && known.epoch == epoch ? known : null;
@@ -491,7 +495,7 @@ public abstract class Worker {
         return known;
     }
 
-    /** Restarts the cleanup time of the current task, if that was cancelled. Called by the worker's own thread. */
+    /** Restarts the cleanup time of the current task, if it was cancelled. Called by the worker's own thread. */
     public final void restartCleanupTime() {
         CancelledTask known = cancelledTask(epoch());
         if (known != null) {
@@ -504,7 +508,7 @@ public abstract class Worker {
         return thread;
     }
 
-    /** Returns the current activity of the worker's thread; null if it is idle. For any thread. */
+    /** Returns the current activity of the worker's thread; null if it is idle. May be called by any thread. */
     public final @Nullable WorkerSnapshot snapshot() {
         while (true) {
             long now = state;
@@ -515,16 +519,16 @@ public abstract class Worker {
             long begun = (long) START_CLOCK.getAcquire(this);
             long index = indexOffset + epochNumber(now);
             VarHandle.acquireFence();
-            if (epochNumber(state) == epochNumber(now) && (long) START_CLOCK.getAcquire(this) == begun) { // else the offset may have changed
+            if (epochNumber(state) == epochNumber(now) && (long) START_CLOCK.getAcquire(this) == begun) { // else the offset may be stale
                 return new WorkerSnapshot(running, epochNumber(now), index, begun, begun == NO_TASK, isCancelled(now));
             }
         }
     }
 
     /**
-     * Keeps interrupts away from the current task until {@link #unshield}. Called by the worker's own thread.
+     * Defers interrupts for the current task until {@link #unshield}. Called by the worker's own thread.
      *
-     * @param interrupt whether a cancellation interrupts; if not, a pending interrupt is not from Braid, and stays
+     * @param interrupt whether a cancellation interrupts; if not, a pending interrupt is not from Braid and stays set
      * @return whether the task was not shielded before, so that the caller must unshield it
      */
     public final boolean shield(boolean interrupt) {
@@ -552,7 +556,10 @@ public abstract class Worker {
         }
     }
 
-    /** Ends a {@link #shield} that returned true. Delivers a cancellation that came during the shield, or before it and was not taken. */
+    /**
+     * Exits a {@link #shield} that returned true. Delivers a cancellation that arrived during the shield, or before it and was not
+     * consumed.
+     */
     public final void unshield(boolean interrupt) {
         restartCleanupTime();
         for (int spins = 0; ; spins++) {

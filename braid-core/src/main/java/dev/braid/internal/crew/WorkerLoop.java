@@ -7,14 +7,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one thread of a crew does: it claims tasks and performs them until none is left. Used by one thread at a time.
+ * The main loop of a crew thread, which claims tasks and runs them until none is left. Used by one thread at a time.
  *
  * <p><b>Pace.</b> The thread's {@link TimeSlice} decides how many tasks it claims at once, and when it yields its carrier.
  *
  * <p><b>Names.</b> The thread is named after its task as long as its tasks may be long. Renaming it for each short task would cost several
- * times as much as the task, so during short tasks it has the name of the run, never that of another task.
+ * times as much as the task, so during short tasks it has the run's name, never another task's.
  *
- * <p><b>Migration.</b> A long CPU-bound task keeps its carrier from other virtual threads. After such a task the loop continues on a
+ * <p><b>Migration.</b> A long CPU-bound task starves other virtual threads of its carrier. After such a task the loop continues on a
  * platform thread, if one is available, while the virtual thread waits without a carrier.
  */
 public final class WorkerLoop implements Runnable {
@@ -22,7 +22,7 @@ public final class WorkerLoop implements Runnable {
     /** After this many claims, checking whether all tasks have started costs more in total than one failed claim. */
     private static final int MAX_CLAIMS_TO_CHECK_END = 10;
 
-    /** A longer task delays other virtual threads more than a thread does that yields between its tasks. */
+    /** A task longer than this delays other virtual threads more than a thread that yields between tasks does. */
     private static final long LONG_TASK_NANOS = 1_000_000;
 
     private final Crew crew;
@@ -82,14 +82,14 @@ public final class WorkerLoop implements Runnable {
         }
     }
 
-    /** The current task has done nothing but wait, so there is no need to yield after it. */
+    /** Signals that the current task has done nothing but wait, so there is no need to yield after it. */
     public void onWaited() {
         if (slice != null) {
             slice.restart();
         }
     }
 
-    /** Starts the next task of an interrupted batch, or claims a new batch. Returns false if there is no task for this thread. */
+    /** Starts the next task of an unfinished batch, or claims a new batch. Returns false if there is no task for this thread. */
     private boolean claim() {
         boolean isSliceNew = false;
         if (!worker.beginNextOfBatch()) {

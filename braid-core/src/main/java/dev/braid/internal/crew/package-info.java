@@ -1,17 +1,18 @@
 /**
- * The kernel: virtual threads on demand over a source of tasks, with exact interrupts and a join. It knows nothing of results.
+ * The kernel: virtual threads on demand over a source of tasks, with precisely targeted interrupts and a join. It knows nothing about
+ * results.
  *
  * <ul>
- * <li>{@link dev.braid.internal.crew.Crew} starts threads as tasks need them, and joins them. It gets the tasks from a {@link
- *     dev.braid.internal.crew.Source} and has them performed by its {@link dev.braid.internal.crew.Work}.
+ * <li>{@link dev.braid.internal.crew.Crew} starts threads as tasks need them, and joins them. It gets the tasks from a
+ *     {@link dev.braid.internal.crew.Source} and runs them through its {@link dev.braid.internal.crew.Work}.
  * <li>{@link dev.braid.internal.crew.WorkerLoop} is what each thread does. {@link dev.braid.internal.crew.Worker} is the state that the
  *     thread shares with others, with the protocol by which a cancellation interrupts exactly one task.
  * <li>A {@code Claimer} decides how many tasks a thread claims at once: the {@code StrictClaimer} for tasks that may block, the {@code
  *     OptimisticClaimer} with its {@code StallWatchdog} for CPU-bound ones.
- * <li>{@code CancellationEnforcer} interrupts cancelled tasks again until they end, and has stuck ones reported.
+ * <li>{@code CancellationEnforcer} interrupts cancelled tasks again until they finish, and reports stuck ones.
  * <li>{@code ListSource}, {@code IteratorSource}, {@code ForkSource} and {@code KeyedSource} are the main sources.
- * <li>{@code Roster} keeps the workers, {@code AbsentWorkers} those that pause between tasks, and {@code Joiners} the threads that wait for
- *     the crew to close.
+ * <li>{@code Roster} tracks the workers, {@code AbsentWorkers} the workers that pause between tasks, and {@code Joiners} the threads that
+ *     wait for the crew to close.
  * </ul>
  */
 @NullMarked

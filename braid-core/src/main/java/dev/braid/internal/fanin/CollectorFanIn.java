@@ -6,10 +6,10 @@ import java.util.stream.Collector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fan-in of {@code collect}: passes results to a collector in the order of their tasks, fail-fast.
+ * The fail-fast fan-in for {@code collect}: passes results to a collector in task order.
  *
- * <p>The thread that brings the next result passes it to the collector, and then all results that follow without a gap; other threads only
- * store theirs. So one thread at a time uses the collector, and no thread waits for another.
+ * <p>The thread that produces the next result passes it to the collector, and then all results that follow without a gap; other threads
+ * only store theirs. So one thread at a time uses the collector, and no thread waits for another.
  */
 public final class CollectorFanIn<
                 V extends @Nullable Object, R extends @Nullable Object, S extends @Nullable Object, C extends @Nullable Object>
@@ -23,7 +23,7 @@ public final class CollectorFanIn<
     private final BiConsumer<S, ? super R> accumulator;
     private final S container;
 
-    /** Null without a limit: then no thread waits for a slot. Written before the first task. */
+    /** Null if there is no concurrency limit, because no thread then waits for a slot. Written before the first task. */
     private @Nullable CollectorWatchdog watchdog;
 
     public CollectorFanIn(Window window, ResultMapper<V, R> mapper, Collector<? super R, S, ? extends C> collector) {

@@ -6,12 +6,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Lends the slot of a thread that the collector holds up to another thread, because the collector's time does not count toward the limit.
+ * Lends a thread's slot to another thread while it is blocked in the collector, because time spent in the collector does not count toward
+ * the concurrency limit.
  *
- * <p>Nothing shows that a thread has blocked, and giving up its slot for each result would cost more than a short task. So while results
- * are delivered and the limit is reached, a timer checks whether the same result is still in the collector. The timer records that it lends
- * a slot, then checks whether a thread is still in the collector; the leaving thread does the opposite: it leaves its mark, then checks the
- * record. So either the slot is not lent, or it is taken back before the thread runs its next task.
+ * <p>There is no signal that a thread has blocked, and giving up its slot for each result would cost more than a short task. So while
+ * results are delivered and the limit is reached, a timer checks whether the same result is still in the collector. The timer records that
+ * it lends a slot, then checks whether a thread is still in the collector; the leaving thread does the opposite: it leaves its mark, then
+ * checks the record. So either the slot is not lent, or it is taken back before the thread runs its next task.
  */
 public final class CollectorWatchdog {
 
@@ -23,8 +24,8 @@ public final class CollectorWatchdog {
 
     /**
      * The timer checks once more and then stops. A delivering thread takes the mark without a fence, which would cost as much as a short
-     * task. So the thread may not see yet that the timer is about to stop, nor the timer that the thread delivers; by the next check they
-     * do.
+     * task. The thread may therefore not yet see that the timer is about to stop, and the timer may not yet see that the thread is
+     * delivering. Both writes are visible by the next check.
      */
     private static final int LAST_CHECK = 1;
 
@@ -43,7 +44,7 @@ public final class CollectorWatchdog {
     private final TimerChain timers = new TimerChain();
     private final Runnable periodicCheck = this::check;
 
-    /** The next result at the timer's last check; used by the timer only. */
+    /** The index of the next result at the timer's last check; used by the timer only. */
     private long lastNext = NONE;
 
     CollectorWatchdog(Window window, ResultRing results, CrewControl crew) {
@@ -67,14 +68,14 @@ public final class CollectorWatchdog {
         }
     }
 
-    /** Ends the checks. Called when the run is over. */
+    /** Stops the checks. Called when the run is over. */
     void close() {
         timers.close();
     }
 
     private void schedule() {
         if (!timers.trySchedule(crew.host(), PERIOD_NANOS, periodicCheck)) {
-            state.set(IDLE); // the next call of begin tries again
+            state.set(IDLE); // the next call to begin() retries
         }
     }
 

@@ -4,29 +4,29 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the results of one run together. Each form of {@link dev.braid.FanOut} has its own. Several threads call these methods at once,
- * except {@link #result()}, which is called after all tasks have ended.
+ * Combines the results of one run. Each form of {@link dev.braid.FanOut} has its own. Several threads call these methods at once, except
+ * {@link #result()}, which is called after all tasks have finished.
  *
  * <p>Two kinds of fan-in need more from their run: a {@link RacingFanIn} and a {@link StreamingFanIn}.
  *
  * @param <R> the type of a task's result
- * @param <A> the type of the run's answer
+ * @param <A> the type of the run's result
  */
 public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Object> {
 
-    /** How a fan-in ends its run. */
+    /** The operations through which a fan-in controls its run. */
     public interface Control {
 
-        /** Cancels the run with a failure, or keeps the failure for later if the run was cancelled before. */
+        /** Cancels the run with a failure, or keeps the failure for later if the run was already cancelled. */
         void fail(Throwable failure);
 
-        /** Keeps the real failures in what a cancelled task has thrown. */
+        /** Records the real failures in an exception thrown by a cancelled task. */
         void addThrownByCancelled(Throwable thrown);
 
         /** Counts a failure and keeps it, in case the run fails later; returns whether the run continues. */
         boolean tolerates(Throwable failure);
 
-        /** Cancels the remaining tasks because the answer is complete; returns false if the run was cancelled before. */
+        /** Cancels the remaining tasks because the result is complete; returns false if the run was already cancelled. */
         boolean cancelRest();
 
         /** Returns how many attempts the current task has taken. Called by its thread. */
@@ -46,7 +46,7 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
 
     public abstract void onSucceeded(Object task, long index, R value);
 
-    /** A task has failed: ends the run, unless that tolerates the failure. */
+    /** Called when a task has failed. Fails the run, unless the run tolerates the failure. */
     public void onFailed(Object task, long index, Throwable failure) {
         if (control().tolerates(failure)) {
             onTolerated(index);
@@ -55,17 +55,17 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         }
     }
 
-    /** A task has failed and has no result, and the run continues. */
+    /** Called when a task has failed and has no result, and the run continues. */
     protected void onTolerated(long index) {}
 
-    /** A task was cancelled and ended without a result; {@code thrown} is null if it had not started. */
+    /** Called when a task was cancelled and finished without a result; {@code thrown} is null if it had not started. */
     public void onCancelled(Object task, long index, Throwable cause, @Nullable Throwable thrown) {
         if (thrown != null) {
             control().addThrownByCancelled(thrown);
         }
     }
 
-    /** The number of tasks is known: from the start, or because the source has ended. May be called more than once. */
+    /** Called when the number of tasks is known, either at the start or once the source is exhausted. May be called more than once. */
     public void onTaskCountKnown(long tasks) {}
 
     /** Drops the results, because the run has failed and they may be what fills the heap. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Fan-in of {@code map}: all results, ordered, fail-fast. */
+/** The fail-fast fan-in for {@code map}: collects all results in task order. */
 public final class ListFanIn<V extends @Nullable Object, R extends @Nullable Object> extends FanIn<V, List<R>> {
 
     private final ResultArray results;

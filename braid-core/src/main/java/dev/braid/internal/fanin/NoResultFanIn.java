@@ -2,7 +2,7 @@ package dev.braid.internal.fanin;
 
 import org.jspecify.annotations.Nullable;
 
-/** Fan-in of {@code forEach}, and of tasks that pass on their own results: no results, fail-fast. */
+/** The fail-fast fan-in for {@code forEach} and for tasks that deliver their own results. It keeps no results. */
 public final class NoResultFanIn extends FanIn<@Nullable Object, @Nullable Object> {
 
     @Override

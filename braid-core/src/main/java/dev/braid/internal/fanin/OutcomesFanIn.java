@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Fan-in of {@code outcomes}: one outcome for each task, ordered, settling. */
+/** The fan-in for {@code outcomes}: lets tasks settle, and collects one outcome per task, in task order. */
 public final class OutcomesFanIn<R extends @Nullable Object> extends FanIn<R, List<Outcome<R>>> {
 
-    /** Stands for a cancelled task until it is known why the run has an answer nevertheless. */
+    /** A placeholder for a cancelled task, until {@link #partial} supplies the cancellation cause. */
     private record StoppedTask(Throwable thrown, int attempts) {}
 
     private final ResultArray outcomes;
@@ -56,7 +56,7 @@ public final class OutcomesFanIn<R extends @Nullable Object> extends FanIn<R, Li
         return outcomes.toList(size);
     }
 
-    /** Returns the answer of a run that the deadline has ended, in place of {@link #result()}. */
+    /** Returns the partial result of a run that exceeded its deadline. Called instead of {@link #result()}. */
     public List<Outcome<R>> partial(long tasks, DeadlineExceededException exceeded) {
         var notStarted = new Outcome.Cancelled<R>(exceeded, Optional.empty());
         outcomes.replaceAll(tasks, outcome -> switch (outcome) {

@@ -8,7 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fan-in of {@code quorum} and {@code firstSuccess}: the first successes, as completed. Fails as soon as too few tasks are left to succeed.
+ * The fan-in for {@code quorum} and {@code firstSuccess}: collects the first successes in completion order. Fails as soon as too few tasks
+ * are left to succeed.
  */
 public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable Object> extends RacingFanIn<V, List<R>> {
 
@@ -31,7 +32,7 @@ public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable O
     @GuardedBy("this")
     private boolean impossible;
 
-    /** Whether the run was cancelled because the answer was complete; written before the join by the thread with the last success. */
+    /** Whether the run was cancelled because the quorum was complete; written before the join by the thread with the last success. */
     private boolean satisfied;
 
     public QuorumFanIn(String form, int needed, ResultMapper<V, R> mapper) {
@@ -47,7 +48,7 @@ public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable O
         }
     }
 
-    /** Returns whether this success completes the answer. */
+    /** Returns whether this success completes the quorum. */
     private synchronized boolean addSuccess(R value) {
         if (successes.size() == needed) {
             return false;
@@ -56,7 +57,7 @@ public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable O
         return successes.size() == needed;
     }
 
-    /** A quorum decides itself how many tasks may fail. */
+    /** A quorum decides for itself how many tasks may fail. */
     @Override
     public void onFailed(Object task, long index, Throwable failure) {
         boolean mustFail;
@@ -82,7 +83,7 @@ public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable O
         }
     }
 
-    /** Records whether too few tasks are left for the needed successes; returns true when that is first so. */
+    /** Records whether too few tasks are left for the needed successes; returns true only the first time that this is the case. */
     @GuardedBy("this")
     private boolean markIfImpossible() {
         boolean changed = !impossible && successes.size() < needed && tasks != UNKNOWN && tasks - failed < needed;

@@ -3,12 +3,12 @@ package dev.braid.internal.fanin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A fan-in whose answer may be complete before all tasks have ended, so that a success can cancel the others. */
+/** A fan-in whose result may be complete before all tasks have finished, so that a success can cancel the others. */
 public abstract class RacingFanIn<R extends @Nullable Object, A extends @Nullable Object> extends FanIn<R, A> {
 
-    /** Returns whether the answer is complete although the run was cancelled. */
+    /** Returns whether the result is complete although the run was cancelled. */
     public abstract boolean isSatisfied();
 
-    /** Returns the failures that did not end the run, to be reported if there is no answer. */
+    /** Returns the failures that did not cancel the run, to be reported if there is no result. */
     public abstract List<Throwable> failures();
 }

@@ -14,14 +14,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Results by index, written by many threads, each index by one. They are read after the join, which publishes them.
+ * Results by index, written by many threads, with one writer per index. They are read after the join, which publishes them.
  *
- * <p>They are stored in blocks. So growing moves none of them, and no array is so large that a garbage collector treats each write to it as
- * a write to old memory, which with G1 doubles the cost of a trivial task.
+ * <p>They are stored in blocks, so growing moves none of them, and no array is so large that a garbage collector treats each write to it as
+ * a write to the old generation, which with G1 doubles the cost of a trivial task.
  */
 public final class ResultArray {
 
-    /** Stands for a missing result. */
+    /** The placeholder for a missing result. */
     static final Object ABSENT = new Object();
 
     private static final @Nullable Object[][] NONE = {};
@@ -68,7 +68,7 @@ public final class ResultArray {
         return new Results<>(blocksWith(size), Math.toIntExact(size));
     }
 
-    /** Moves those of the first {@code size} results that are not {@link #ABSENT} together, in their order; returns how many there are. */
+    /** Compacts the first {@code size} results by removing {@link #ABSENT} entries, preserving order; returns how many remain. */
     long closeGaps(long size) {
         @Nullable Object[][] all = blocksWith(size);
         long count = 0;

@@ -6,8 +6,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fan-in that passes results on while tasks are still running. A window bounds how many it holds back, so it has to start threads when
- * it makes room.
+ * A fan-in that delivers results while tasks are still running. A window bounds how many it buffers, so it has to start threads when it
+ * makes room.
  */
 public abstract class StreamingFanIn<R extends @Nullable Object, A extends @Nullable Object> extends FanIn<R, A> implements CrewListener {
 

@@ -1,12 +1,12 @@
 /**
- * Brings the results of a run together: one {@link dev.braid.internal.fanin.FanIn} for each form.
+ * Combines the results of a run: one {@link dev.braid.internal.fanin.FanIn} for each form.
  *
- * <p>{@link dev.braid.internal.fanin.Window} bounds how many results are held back, and {@link dev.braid.internal.fanin.ResultRing} holds
+ * <p>{@link dev.braid.internal.fanin.Window} bounds how many results are buffered, and {@link dev.braid.internal.fanin.ResultRing} holds
  * them.
  *
  * <p>{@code ListFanIn}, {@code NoResultFanIn}, {@code OutcomesFanIn}, {@code QuorumFanIn} and {@code CollectorFanIn} serve the forms.
- * {@code ResultArray} holds results by index; {@code CollectorWatchdog} keeps a slow collector from taking a slot; {@code
- * SpinBudget} decides how long threads spin; {@code Tolerance} says how many tasks may fail.
+ * {@code ResultArray} holds results by index; {@code CollectorWatchdog} keeps a slow collector from taking a slot; {@code SpinBudget}
+ * decides how long threads spin; {@code Tolerance} specifies how many tasks may fail.
  */
 @NullMarked
 package dev.braid.internal.fanin;

@@ -3,8 +3,8 @@ package dev.braid.internal.host;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cancellation of the calling code, for packages that know nothing of contexts. Their waits check it where a cancellation does not
- * interrupt the thread.
+ * The cancellation state of the calling code, for packages that do not depend on contexts. Their blocking operations check it when
+ * cancellation does not interrupt the thread.
  */
 public interface Cancellation {
 
@@ -20,8 +20,8 @@ public interface Cancellation {
         }
 
         /**
-         * If the calling code is in a shield, clears the interrupt of its thread, for the shield to set again when it ends, and returns
-         * true.
+         * If the calling code is in a shield, clears its thread's interrupt status and returns true. The shield restores the status on
+         * exit.
          */
         default boolean takeInterrupt() {
             return false;
@@ -36,7 +36,7 @@ public interface Cancellation {
         return CALLER.isBound() ? CALLER.get().cancellation() : null;
     }
 
-    /** Has the calling thread unparked when this is cancelled, unless that happens anyway. Called before a wait. Idempotent. */
+    /** Arranges for the calling thread to be unparked on cancellation, unless that happens anyway. Called before a wait. Idempotent. */
     default void registerWakeUp() {}
 
     /** Returns whether the calling code must stop waiting. */

@@ -6,15 +6,15 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has virtual threads that compute take turns, so that other virtual threads soon get a carrier (ADR 010).
+ * Makes CPU-bound virtual threads take turns, so that other virtual threads soon get a carrier (ADR 010).
  *
- * <p>A thread yields by a timed park. From there all threads return through one queue of the scheduler, and a carrier looks for other
- * threads only when it finds that empty. So only the first thread in line parks that way, and the others wait here. Once the first has a
- * carrier again, it wakes the next.
+ * <p>A thread yields with a timed park. All such threads resume through one scheduler queue, and a carrier looks for other threads only
+ * when that queue is empty. So only the first thread in line parks that way, and the others wait here. Once the first has a carrier again,
+ * it wakes the next.
  */
 final class CarrierTurns {
 
-    /** Few enough that no carrier waits for a thread to return, enough that the scheduler's queue is often empty. */
+    /** Low enough that no carrier waits for a thread to resume, but high enough that the scheduler's queue is often empty. */
     private static final int CARRIERS_PER_LINE = 4;
 
     private static final long PATIENCE_NANOS = 20_000_000;
@@ -36,14 +36,14 @@ final class CarrierTurns {
     @GuardedBy("this")
     private final IntrusiveList<Turn> line = new IntrusiveList<>();
 
-    /** If the line stands still for this long, and a slice more for each thread in it, threads no longer wait for their turn. */
+    /** If the line does not advance for this long, plus one time slice per queued thread, threads stop waiting for their turn. */
     private final long patienceNanos;
 
     CarrierTurns(long patienceNanos) {
         this.patienceNanos = patienceNanos;
     }
 
-    /** Lets other threads run, and returns when it is the calling thread's turn, or when that is interrupted or unparked. */
+    /** Lets other threads run, and returns when it is the calling thread's turn, or when the thread is interrupted or unparked. */
     static void await() {
         Turn turn;
         try {
@@ -66,7 +66,7 @@ final class CarrierTurns {
                 first = first();
                 boolean woken = System.nanoTime() - start < patience;
                 if (first != turn && (woken || first == previous)) {
-                    return; // or the first may wait for the carrier of this thread, if that is pinned
+                    return; // otherwise, if this thread is pinned, the first in line could be waiting for its carrier
                 }
             }
             TimedPark.park(1);
@@ -82,14 +82,14 @@ final class CarrierTurns {
     }
 
     private synchronized Turn first() {
-        return Objects.requireNonNull(line.first()); // the line has the calling thread
+        return Objects.requireNonNull(line.first()); // the line contains the calling thread
     }
 
     private synchronized long patience() {
         return patienceNanos + line.size() * TimeSlice.NANOS;
     }
 
-    /** Removes a turn, and wakes the thread that comes first because of that. */
+    /** Removes a turn, and wakes the thread that becomes first in line as a result. */
     void leave(Turn turn) {
         @Nullable Turn next;
         synchronized (this) {

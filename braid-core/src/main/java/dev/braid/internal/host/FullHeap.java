@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * results first, because they may be what fills the heap. The error is caught only at the boundaries that the failed run still has to get
  * through, or P1 and P4 would not hold:
  * <ul>
- * <li><b>Cancel.</b> A context is cancelled even if there is no memory to describe why.
+ * <li><b>Cancellation.</b> A context is cancelled even if there is no memory to describe why.
  * <li><b>Join.</b> Nobody waits forever: a thread that cannot register to be woken, set a timer or start a thread does without.
- * <li><b>Release.</b> What a task or a stage holds is given back.
+ * <li><b>Release.</b> Resources held by a task or a stage are released.
  * <li><b>Reports.</b> Thread names, notes and suppressed exceptions are left out.
  * </ul>
  *

@@ -8,21 +8,21 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 
 /**
- * The machine that a run uses: its clocks, timers and threads. Every wait with a time and every start of a thread goes through a host.
- * Whatever the core leaves to chance must ask the host, too; otherwise a test's seed does not decide it.
+ * The machine that a run uses: its clocks, timers and threads. Every timed wait and every thread start goes through a host. Every
+ * nondeterministic choice in the core must go through the host too; otherwise a test's seed does not control it.
  */
 public interface Host extends Executor {
 
-    /** The machine for code outside of any context, if a test replaces the real one. Only tests bind it. */
+    /** The host for code outside of any context, if a test replaces the real one. Only tests bind it. */
     ScopedValue<Host> CURRENT = ScopedValue.newInstance();
 
-    /** The name of a run that was given none. */
+    /** The name of an unnamed run. */
     String DEFAULT_NAME = "fan-out";
 
-    /** What a thread of a run does. */
+    /** The body of a run's thread. */
     interface TaskThread extends Runnable {
 
-        /** Returns whether there is a task that the thread could begin now. */
+        /** Returns whether there is a task that the thread could start now. */
         boolean hasTask();
     }
 
@@ -34,19 +34,19 @@ public interface Host extends Executor {
     /** Returns the time by which durations are measured, in nanoseconds from an arbitrary origin. */
     long nanoTime();
 
-    /** Returns the time of day, for deadlines that are given as an instant. */
+    /** Returns the wall-clock time, for deadlines that are given as an instant. */
     Instant now();
 
     /**
-     * Runs {@code action}, which must not block, after {@code delayNanos}. These are real time, unless the host runs only one thread at a
-     * time. Does not block.
+     * Runs {@code action}, which must not block, after {@code delayNanos}. The delay is in real time, unless the host runs only one thread
+     * at a time. Does not block.
      */
     Timer schedule(long delayNanos, Runnable action);
 
     /**
      * Returns a thread-safe factory of unstarted threads that inherit no thread-locals.
      *
-     * @param name the threads' first name, or the beginning of it; empty for threads that belong to no run in particular
+     * @param name the threads' initial name, or its prefix; empty for threads that belong to no run in particular
      */
     ThreadFactory threads(String name);
 
@@ -55,19 +55,20 @@ public interface Host extends Executor {
         return ThreadLocalRandom.current();
     }
 
-    /** Runs {@code action}, which is a user's and may block, soon, on a thread that is neither a timer's nor virtual. Does not block. */
+    /** Runs {@code action}, which is user code and may block, promptly on a platform thread other than the timer thread. Does not block. */
     @Override
     void execute(Runnable action);
 
     /**
-     * Runs {@code part}, which may compute for long, and returns when it has ended. It runs in the calling thread or, if that would leave
-     * too few carriers for other threads, on a platform thread. In virtual time all threads are alike, and it runs in the calling one.
+     * Runs {@code part}, which may be a long computation, and returns when it has finished. It runs in the calling thread or, if that would
+     * leave too few carriers for other threads, on a platform thread. In virtual time all threads are alike, and it runs in the calling
+     * one.
      */
     default void compute(String name, Runnable part) {
         part.run();
     }
 
-    /** Runs {@code part} in a thread without a carrier and returns when it has ended; returns false if no such thread can be had. */
+    /** Runs {@code part} on a thread that needs no carrier and waits for it to finish; returns false if no such thread is available. */
     default boolean computeElsewhere(String name, Runnable part) {
         return false;
     }
@@ -82,36 +83,36 @@ public interface Host extends Executor {
         return nanoTime();
     }
 
-    /** Leaves the calling thread's carrier to other threads for {@code nanos}, or until the thread is interrupted or unparked. */
+    /** Yields the calling thread's carrier to other threads for {@code nanos}, or until the thread is interrupted or unparked. */
     default void giveWay(long nanos) {
         TimedPark.park(nanos);
     }
 
     /**
-     * Ends the time slice of the calling thread, which computes: other threads get its carrier first, however many compute. Returns at once
-     * if the thread is interrupted or unparked.
+     * Ends the time slice of the calling CPU-bound thread: other threads get its carrier first, however many threads are CPU-bound. Returns
+     * at once if the thread is interrupted or unparked.
      */
     default void yieldCarrier() {
         giveWay(1);
     }
 
     /**
-     * Parks the calling thread, which waits for tasks of a run. May return at any time, as {@link LockSupport#park(Object)} may. In tests
-     * whose tasks run in the thread of their caller, they run here.
+     * Parks the calling thread, which waits for tasks of a run. May return spuriously, as {@link LockSupport#park(Object)} may. Tests that
+     * run tasks on the caller's thread run them here.
      */
     default void parkForTasks(Object blocker) {
         LockSupport.park(blocker);
     }
 
     /**
-     * As {@link #parkForTasks(Object)}, for at most {@code nanos}, while results gather. Returns at once in tests that run one thread at a
-     * time.
+     * As {@link #parkForTasks(Object)}, for at most {@code nanos}, while results accumulate. Returns at once in tests that run one thread
+     * at a time.
      */
     default void parkForTasks(Object blocker, long nanos) {}
 
     /**
-     * The calling thread has submitted a task that it may wait for outside of Braid. In tests whose tasks run in the thread of their
-     * caller, it runs here.
+     * Signals that the calling thread has submitted a task that it may wait for outside of Braid. Tests that run tasks on the caller's
+     * thread run it here.
      */
     default void onTaskSubmitted() {}
 

@@ -79,7 +79,7 @@ public final class SystemHost implements Host {
     }
 
     /**
-     * Returns an executor for timers. Its single thread ends when no timer has been set for {@code idle}; the next timer starts a new one.
+     * Returns an executor for timers. Its single thread exits when no timer has been set for {@code idle}; the next timer starts a new one.
      */
     static ScheduledThreadPoolExecutor timers(Duration idle) {
         var timers = new ScheduledThreadPoolExecutor(1, daemon("braid-timer").factory());
@@ -99,7 +99,7 @@ public final class SystemHost implements Host {
         return ComputingThreads.runOnPlatform(name, part);
     }
 
-    /** Only yields on a platform thread if the time is short: the operating system shares out the processors. */
+    /** A platform thread yields instead of parking if the time is short, because the operating system schedules it. */
     @Override
     public void giveWay(long nanos) {
         if (Thread.currentThread().isVirtual() || nanos >= MIN_PLATFORM_PARK_NANOS) {
@@ -114,7 +114,7 @@ public final class SystemHost implements Host {
         TimedPark.park(blocker, nanos);
     }
 
-    /** Only yields on a platform thread, too. */
+    /** A platform thread simply yields, as in {@link #giveWay}. */
     @Override
     public void yieldCarrier() {
         if (Thread.currentThread().isVirtual()) {

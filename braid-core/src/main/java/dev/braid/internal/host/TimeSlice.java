@@ -1,8 +1,8 @@
 package dev.braid.internal.host;
 
 /**
- * The time slice of a thread that runs a loop: of tasks, of a pipeline's elements, or of cancellation checks. It tells the thread when to
- * yield its carrier (ADR 010), and how many steps of the loop make a short batch. Used by one thread.
+ * The time slice of a thread that loops over tasks, pipeline elements or cancellation checks. It tells the thread when to yield its carrier
+ * (ADR 010), and how many steps of the loop make a short batch. Used by one thread.
  *
  * <p>Reading the clock costs more than a trivial step, so the thread reads it only once per <em>stride</em> of steps. Strides grow while
  * steps are short, but only up to {@link #MAX_STRIDE}, so that a few long steps are noticed soon.
@@ -20,7 +20,7 @@ public final class TimeSlice {
     private static final int MAX_STRIDE = 64;
     private static final int MAX_BATCH = 1024;
 
-    /** In {@link #start}: the slice starts with the next reading of the clock. */
+    /** The value of {@link #start} when the slice starts at the next clock reading. */
     private static final long NOT_STARTED = 0;
 
     private int stride = 1;
@@ -29,7 +29,7 @@ public final class TimeSlice {
     private long start = NOT_STARTED;
     private long lastReading;
 
-    /** Counts a step, and returns whether it is time to read the clock. It stays time until {@link #recordReading} is called. */
+    /** Counts a step, and returns whether it is time to read the clock. Keeps returning true until {@link #recordReading} is called. */
     public boolean countStep() {
         return --stepsUntilReading <= 0;
     }
@@ -51,7 +51,7 @@ public final class TimeSlice {
         return now - lastReading > NANOS;
     }
 
-    /** Records the duration of a step that ran before this object existed. Ignores 0, which means that the clock stands still. */
+    /** Records the duration of a step that ran before this object existed. Ignores 0, which means that the clock has not advanced. */
     public void recordFirstStep(long nanos) {
         if (nanos > 0) {
             adapt(nanos);

@@ -4,10 +4,10 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks something at intervals, by one timer, as long as there is anything to check.
+ * Runs a periodic check on a single timer, for as long as there is anything to check.
  *
- * <p>The timer stops when it finds nothing. Code that makes something to check does so before it calls {@link #begin}, and a thread that
- * stops the timer says so before it looks once more. So one of the two always sees the other.
+ * <p>The timer stops when it finds nothing to check. Code that creates work publishes it before calling {@link #begin}, and a thread that
+ * stops the timer clears {@link #watching} before checking once more. So at least one of the two sees the other.
  */
 public abstract class Watchdog {
 
@@ -22,11 +22,11 @@ public abstract class Watchdog {
     @GuardedBy("this")
     private @Nullable Timer timer;
 
-    /** Whether the timer is going to go off. */
+    /** Whether the timer is going to fire. */
     @GuardedBy("this")
     private boolean pending;
 
-    /** Tells the current timer from a cancelled one that goes off all the same. */
+    /** Distinguishes the current timer from a cancelled one that fires anyway. */
     @GuardedBy("this")
     private int timersSet;
 
@@ -37,7 +37,7 @@ public abstract class Watchdog {
         this.host = host;
     }
 
-    /** Sets the timer unless it is set: there is something to check after {@code delayNanos}. Returns whether this call has set it. */
+    /** Schedules a check after {@code delayNanos}, unless the timer is already set. Returns whether this call set it. */
     protected final boolean begin(long delayNanos) {
         return !watching && start(delayNanos);
     }
@@ -64,13 +64,13 @@ public abstract class Watchdog {
         }
     }
 
-    /** The timer has gone off. Called before the check. */
+    /** Called when the timer fires, before the check. */
     protected void onTimer() {}
 
-    /** Checks all there is. Returns the time until the next check, or {@link #IDLE}. */
+    /** Performs the check. Returns the time until the next check, or {@link #IDLE}. */
     protected abstract long check();
 
-    /** A check or timer has failed, for lack of memory. The next call of {@link #begin} sets the timer again. */
+    /** Called when a check or timer has failed for lack of memory. The next call to {@link #begin} sets the timer again. */
     protected abstract void onFailed(Throwable thrown);
 
     /** Stops the timer if there is nothing to check. */
@@ -80,7 +80,7 @@ public abstract class Watchdog {
         }
     }
 
-    /** Returns false if the timer's own check is running, which stops it if there is nothing. */
+    /** Returns false if the timer's own check is running; that check stops the timer if it finds nothing. */
     private synchronized boolean cancelTimer() {
         if (!pending || timer == null) {
             return false;
@@ -98,7 +98,7 @@ public abstract class Watchdog {
         }
     }
 
-    /** Stops for good. */
+    /** Stops this watchdog permanently. */
     public final synchronized void stop() {
         stopped = true;
         if (timer != null) {
@@ -109,7 +109,7 @@ public abstract class Watchdog {
     private void run(int number) {
         synchronized (this) {
             if (!pending || number != timersSet) {
-                return; // it was cancelled as it went off
+                return; // the timer was cancelled just as it fired
             }
             pending = false;
         }

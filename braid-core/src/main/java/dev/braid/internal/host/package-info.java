@@ -1,16 +1,16 @@
 /**
- * The machine that runs use: clocks, timers and threads ({@link dev.braid.internal.host.Host}). Tests replace it by their own.
+ * The machine that runs use: clocks, timers and threads ({@link dev.braid.internal.host.Host}). Tests replace it with their own.
  *
  * <p>On the real machine, timers run on one daemon platform thread, because a virtual one would wait for a carrier that CPU-bound tasks may
  * hold; the thread exits when no timer has been set for a while. A timer's action must not block, so whoever needs to call user code from
- * there passes it to {@link dev.braid.internal.host.Host#execute}. Both kinds of thread inherit nothing from the thread that starts them;
+ * there passes it to {@link dev.braid.internal.host.Host#execute}. Neither kind of thread inherits anything from the thread that starts it;
  * the caller of user code sets the context class loader itself.
  *
  * <p>{@code SystemHost} is the real machine. {@code ComputingThreads} runs long CPU-bound tasks; a {@code TimeSlice} tells a busy thread
  * when to yield, and {@code CarrierTurns} lets it do so fairly. A {@code Watchdog} runs a periodic check as long as there is anything to
  * check, and a {@code TimerChain} is a sequence of timers that can be closed. {@link dev.braid.internal.host.FullHeap} describes what
- * happens when memory runs out. {@code Cancellation} and {@code Interrupts} end waits; {@code ContextClassLoader} and {@code BraidLog} call
- * user code and the log.
+ * happens when memory runs out. {@code Cancellation} and {@code Interrupts} abort waits; {@code ContextClassLoader} sets the class loader
+ * for user code, and {@code BraidLog} writes to the log.
  */
 @NullMarked
 package dev.braid.internal.host;

@@ -8,9 +8,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task, or an attempt, that can be cancelled without its run: by its future, its timeout, a remote caller, or the block of {@code parts}.
- * It has a context of its own, and cancelling that context interrupts the worker that runs it. The context is created only when someone
- * needs it, because creating it can take longer than the task.
+ * A task, or an attempt, that can be cancelled independently of its run: by its future, its timeout, a remote caller, or the block of
+ * {@code parts}. It has a context of its own, and cancelling that context interrupts the worker that runs it. The context is created only
+ * when someone needs it, because creating it can take longer than the task.
  *
  * <p>A canceller sets the cause and then reads {@link #worker}. The worker's thread writes that field and then checks for a cause, so at
  * least one of them sees the other. The canceller reads the worker's epoch before it checks that the task is still there, so it can never
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class CancellableTask implements ContextSupplier {
 
-    /** Stands in for the context of a task that has ended without one. Nothing can cancel such a task anymore. */
+    /** Stands in for the context of a task that has finished without one. Nothing can cancel such a task anymore. */
     private static final Object ENDED = new Object();
 
     private static final VarHandle CONTEXT;
@@ -34,7 +34,7 @@ public abstract class CancellableTask implements ContextSupplier {
         }
     }
 
-    /** The context, {@link #ENDED} or null. Set once, by CAS: by code that needs the context, or when the task ends. */
+    /** The context, {@link #ENDED} or null. Set once, by CAS: by code that needs the context, or when the task finishes. */
     private volatile @Nullable Object context;
 
     /** The worker while it runs the task; written by that worker's thread. */
@@ -51,12 +51,12 @@ public abstract class CancellableTask implements ContextSupplier {
         return parent().deadlineNanos();
     }
 
-    /** Returns the cause of the cancellation when a deadline passes that is sooner than the parent's. */
+    /** Returns the cancellation cause to use when the task's own deadline, which is earlier than the parent's, passes. */
     protected Throwable deadlineCause() {
         throw new UnsupportedOperationException("the task has no deadline of its own");
     }
 
-    /** The task was cancelled before it started. Called by the cancelling thread. */
+    /** Called by the cancelling thread if the task is cancelled before it starts. */
     protected void onCancelledBeforeStart(Throwable cause) {}
 
     /** Returns the task's run, if its context is not inside the context of that run. */
@@ -64,7 +64,7 @@ public abstract class CancellableTask implements ContextSupplier {
         return null;
     }
 
-    /** Makes this task the innermost context of the calling thread, which is {@code runner}'s. To be followed by {@link #leave}. */
+    /** Makes this task the innermost context of the calling thread, which is {@code runner}'s. Must be followed by {@link #leave}. */
     public final void enter(TaskWorker runner) {
         started = true;
         runner.enter(this);
@@ -74,28 +74,28 @@ public abstract class CancellableTask implements ContextSupplier {
         }
     }
 
-    /** Makes {@code outer} the innermost context of {@code runner} again, and {@linkplain #end ends} the task. */
+    /** Makes {@code outer} the innermost context of {@code runner} again, and {@linkplain #end completes} the task. */
     public final void leave(TaskWorker runner, @Nullable ContextSupplier outer) {
         WORKER.setRelease(this, null);
         runner.leave(outer);
         end();
     }
 
-    /** Ends the task's context. If that has not been cancelled by now, it never will be. */
+    /** Completes the task's context. If it has not been cancelled by now, it never will be. */
     public final void end() {
         if (!CONTEXT.compareAndSet(this, null, ENDED) && context instanceof OwnContext own) {
             own.complete();
         }
     }
 
-    /** Returns the task's own context, or the parent if the task has ended without one. */
+    /** Returns the task's own context, or the parent if the task has finished without one. */
     @Override
     public final ContextNode context() {
         ContextNode own = ownContext();
         return own == null ? parent() : own;
     }
 
-    /** Returns the context whose cancellation cancels this task alone; null if the task has ended without one. */
+    /** Returns the context whose cancellation cancels this task alone; null if the task has finished without one. */
     public final @Nullable ContextNode ownContext() {
         if (context == null) {
             CONTEXT.compareAndSet(this, null, new OwnContext());
@@ -108,7 +108,7 @@ public abstract class CancellableTask implements ContextSupplier {
         return context instanceof OwnContext own ? own : null;
     }
 
-    /** Cancels this task, unless it has ended. */
+    /** Cancels this task, unless it has finished. */
     public final void cancel(Throwable cause) {
         ContextNode own = ownContext();
         if (own != null) {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The real failures that the cancelled tasks of one run have thrown. A thousand tasks may throw the same thing when a shared resource
- * closes, so failures of a new kind come before repetitions and are never crowded out by them. Messages that differ only in numbers,
- * such as the ids of connections, count as repetitions.
+ * closes, so failures of a new kind come before repetitions and are never crowded out by them. Messages that differ only in numbers, such
+ * as the connection IDs, count as repetitions.
  */
 final class CleanupFailures {
 

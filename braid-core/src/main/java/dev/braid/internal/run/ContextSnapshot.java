@@ -19,8 +19,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scoped values and thread-locals that a policy passes to its tasks, as they were when captured. Immutable, and used by many threads at
- * once. Scoped values are bound first, so that propagators see them.
+ * The scoped values and thread-locals that a policy propagates to its tasks, as they were when captured. Immutable, and used by many
+ * threads at once. Scoped values are bound first, so that propagators see them.
  */
 public final class ContextSnapshot {
 
@@ -34,7 +34,7 @@ public final class ContextSnapshot {
 
     private final List<Captured> parts;
 
-    /** Whether observers may set something as well, inside of all that. */
+    /** Whether observers may also set state, nested inside the scoped values and propagators. */
     private final boolean observed;
 
     /** The state that observers captured on the calling thread, for a pipeline, whose stages start on other threads. */
@@ -48,7 +48,7 @@ public final class ContextSnapshot {
     }
 
     /**
-     * Captures from the calling thread the values that the policy passes to its tasks.
+     * Captures from the calling thread the values that the policy propagates to its tasks.
      *
      * @throws dev.braid.FanOutException if a propagator throws
      */
@@ -109,7 +109,7 @@ public final class ContextSnapshot {
                         bound, snapshots.stream().map(snapshot -> new Captured(snapshot, snapshot)).toList(), false, ObserverSnapshot.NONE);
     }
 
-    /** Returns what each propagator has captured, in their order, with the propagator. Leaves out those that have captured nothing. */
+    /** Returns each propagator's snapshot, keyed by propagator and in order. Omits propagators that captured nothing. */
     public Map<Object, Propagator.Snapshot> snapshots() {
         Map<Object, Propagator.Snapshot> all = new LinkedHashMap<>();
         parts.stream().filter(part -> part.snapshot != Propagator.Snapshot.NOTHING).forEach(part -> all.put(part.source, part.snapshot));
@@ -122,8 +122,8 @@ public final class ContextSnapshot {
     }
 
     /**
-     * Returns the same for code that is not part of a task, though a task's thread may run it; with the state that observers capture on the
-     * calling thread.
+     * Returns this snapshot adapted for code that is not part of a task, although a task's thread may run it. The result includes the state
+     * that observers capture on the calling thread.
      */
     public ContextSnapshot betweenTasks(RunPlan plan) {
         return isEmpty() ? this : new ContextSnapshot(bound, parts, false, plan.captureObservers());
@@ -139,7 +139,7 @@ public final class ContextSnapshot {
         return this == NOTHING;
     }
 
-    /** Wraps a function so that it finds the captured values in each task; returns the function itself if nothing was captured. */
+    /** Wraps a function so that it sees the captured values in each task; returns the function itself if nothing was captured. */
     public <T, R extends @Nullable Object, X extends Exception> TaskFunction<T, R, X> wrap(TaskFunction<T, R, X> function) {
         return this == NOTHING ? function : task -> call(() -> function.apply(task));
     }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** Describes the progress of a run, for its {@link DeadlineExceededException}. */
 final class DeadlineReport {
 
-    /** How many running tasks are named in all; {@link #MAX_DETAILED} of them with age and stack in the message. */
+    /** The maximum number of running tasks to list. The message shows the age and location of {@link #MAX_DETAILED} of them. */
     static final int MAX_NAMES = 16;
 
     private static final int MAX_DETAILED = 2;
@@ -22,7 +22,7 @@ final class DeadlineReport {
 
     private record LateTask(long index, long startedAt, Thread thread, String text) {}
 
-    /** Describes a run at the time {@code now}; {@code deadline} says which deadline has passed. */
+    /** Describes a run at the time {@code now}; {@code deadline} describes the deadline that has passed. */
     static DeadlineProgress of(RunProgress run, String deadline, long now) {
         TaskCounts counts = run.counts();
         long done = counts.done();

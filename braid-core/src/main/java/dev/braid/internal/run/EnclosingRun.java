@@ -14,10 +14,10 @@ public interface EnclosingRun {
 
     Source source();
 
-    /** Returns whether no more tasks may start, because the run or a context around it was cancelled. */
+    /** Returns whether no more tasks may start, because the run or an enclosing context was cancelled. */
     boolean isOver();
 
-    /** Returns whether a success of one task may cancel the others. */
+    /** Returns whether one task's success may cancel the others. */
     boolean isRace();
 
     /** Returns whether this claimed task has to start even if the run is over, because its element would be lost otherwise. */
@@ -35,6 +35,6 @@ public interface EnclosingRun {
     /** Enforces the timeout of an attempt, which the calling task has made its innermost context. */
     void watch(Expiring attempt, long timeoutNanos);
 
-    /** The calling task waits between two attempts. */
+    /** Called when the current task backs off between attempts. */
     void onBackoff();
 }

@@ -6,6 +6,6 @@ public interface Expiring {
     /** Returns how long the attempt may still take at {@code now}; not positive once the timeout has passed. */
     long nanosLeft(long now);
 
-    /** Cancels the attempt, unless it has ended. Does not block. */
+    /** Cancels the attempt, unless it has finished. Does not block. */
     void expire();
 }

@@ -12,7 +12,7 @@ final class FailureCounter {
 
     private final Tolerance tolerance;
 
-    /** The tolerated failures, for the case that the run fails in the end. */
+    /** The tolerated failures, kept in case the run eventually fails. */
     private final Failures toleratedFailures = new Failures();
 
     @GuardedBy("this")

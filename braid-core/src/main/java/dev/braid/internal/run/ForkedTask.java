@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /** A task that was forked into a scope or submitted to an executor, as its run sees it. */
 public interface ForkedTask extends Wrapper {
 
-    /** Returns when the task was forked, by the host's clock; 0 if no observer receives events of tasks. */
+    /** Returns when the task was forked, by the host's clock; 0 if no observer receives task events. */
     long forkedAt();
 
-    /** Returns the argument of the fork, while that has not ended. */
+    /** Returns the fork's argument, which is available until the fork finishes. */
     Object argument();
 
     @Override
@@ -19,8 +19,8 @@ public interface ForkedTask extends Wrapper {
     }
 
     /**
-     * The key function of a limit has thrown. Returns whether the task runs all the same; otherwise it fails with {@code thrown}. Called in
-     * the task's thread.
+     * Called on the task's thread when the key function of a per-key limit has thrown. Returns whether the task runs anyway; otherwise it
+     * fails with {@code thrown}.
      */
     default boolean runsWithoutKey(Throwable thrown) {
         return false;

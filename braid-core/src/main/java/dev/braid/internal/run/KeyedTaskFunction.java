@@ -21,7 +21,7 @@ final class KeyedTaskFunction<T, R extends @Nullable Object> implements TaskFunc
         this.function = function;
     }
 
-    /** Returns {@code function} as the run needs it, whose source gives a {@link KeyedTask} for each task. */
+    /** Adapts {@code function} to a run whose source wraps each task in a {@link KeyedTask}. */
     @SuppressWarnings("unchecked")
     static <T, R extends @Nullable Object> TaskFunction<T, R, ?> of(
             RunPlan plan, TaskFunction<? super T, ? extends R, ?> function) {

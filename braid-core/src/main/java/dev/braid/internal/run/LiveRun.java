@@ -19,17 +19,17 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The entry of a run in {@link LiveRuns}. It costs little more than a place in a list until someone asks for its details. */
+/** The entry of a run in {@link LiveRuns}. It costs little more than a list node until someone asks for its details. */
 public final class LiveRun extends IntrusiveList.Node<LiveRun> {
 
     /** A context whose code belongs to a run. */
     interface Member {
 
-        /** Returns the run; null if it has ended. */
+        /** Returns the run; null if it has finished. */
         @Nullable LiveRun liveRun();
     }
 
-    /** How many times a thread's stack is taken at most: again if the thread has started another task meanwhile. */
+    /** The maximum number of tries to capture a thread's stack. A capture is retried if the thread has started another task meanwhile. */
     private static final int MAX_TRIES = 3;
 
     private final ContextNode context;
@@ -37,7 +37,7 @@ public final class LiveRun extends IntrusiveList.Node<LiveRun> {
     private final String form;
     private final @Nullable RunObservation observation;
 
-    /** Chooses the list that has this entry, so that threads rarely contend for the same one. */
+    /** Chooses the list that holds this entry, so that threads rarely contend for the same one. */
     final int stripe = (int) Thread.currentThread().threadId();
 
     /** 0 until the first request. */
@@ -51,7 +51,7 @@ public final class LiveRun extends IntrusiveList.Node<LiveRun> {
         this.observation = observation;
     }
 
-    /** Returns a number that no other run has: the one that observers received, or a new one. */
+    /** Returns the run's unique ID: the one that observers received, or a new one. */
     synchronized long id() {
         if (id == 0) {
             id = observation == null ? RunObservation.nextId() : observation.id();
@@ -59,7 +59,7 @@ public final class LiveRun extends IntrusiveList.Node<LiveRun> {
         return id;
     }
 
-    /** Returns whether the run was called in {@code other}, or in a context inside of it. */
+    /** Returns whether the run was called in {@code other}, or in a context nested in it. */
     boolean isCalledIn(Context other) {
         return context != other && context.isWithin(other);
     }
@@ -104,7 +104,7 @@ public final class LiveRun extends IntrusiveList.Node<LiveRun> {
                 Optional.ofNullable(pull));
     }
 
-    /** Returns the nearest enclosing run that has not ended, or null. */
+    /** Returns the nearest enclosing run that has not finished, or null. */
     private @Nullable LiveRun outer() {
         for (ContextNode node = context.around(); node != null; node = node.around()) {
             LiveRun run = node instanceof Member member ? member.liveRun() : null;
@@ -127,7 +127,7 @@ public final class LiveRun extends IntrusiveList.Node<LiveRun> {
             if (after != null && after.epoch() == before.epoch() && after.claims() == before.claims()) {
                 return new StackSnapshot(after, stack);
             }
-            if (tries == MAX_TRIES) { // it goes from one short task to the next: the stack of one of these is better than none
+            if (tries == MAX_TRIES) { // the thread is running many short tasks, and the stack of any of them is better than none
                 return before.claims() || after == null ? null : new StackSnapshot(before, stack);
             }
             before = after;

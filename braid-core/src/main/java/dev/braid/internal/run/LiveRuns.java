@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The runs in this JVM that have not ended. They are kept in several lists, chosen by thread, so that threads rarely contend. Nested runs
- * are listed too, because a context that nothing can cancel does not know the runs below it.
+ * The runs in this JVM that have not finished. They are kept in several lists, chosen by thread, so that threads rarely contend. Nested
+ * runs are listed too, because a context that nothing can cancel does not track the runs nested in it.
  */
 public final class LiveRuns {
 
-    // How often a thread that waits for several runs looks for them.
+    // The polling interval of a thread that waits for several runs.
     private static final long FIRST_PAUSE_NANOS = 1_000_000;
     private static final long LONGEST_PAUSE_NANOS = 50_000_000;
 
@@ -80,12 +80,12 @@ public final class LiveRuns {
             if (live.isEmpty() || left <= 0) {
                 return describe(live);
             }
-            new Waiter().awaitNanos(Math.min(pause, left)); // the end of a run signals nothing, so that it costs nothing
+            new Waiter().awaitNanos(Math.min(pause, left)); // polls, so that a finishing run does not pay for signaling
             pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS);
         }
     }
 
-    /** Cancels the run with this id; returns false if it is not live or was cancelled before. */
+    /** Cancels the run with this id; returns false if it is not live or was already cancelled. */
     public static boolean cancel(long id, Throwable cause) {
         return all().stream().filter(run -> run.id() == id).anyMatch(run -> run.cancel(cause));
     }

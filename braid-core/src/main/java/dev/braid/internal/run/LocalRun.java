@@ -28,17 +28,17 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run in this JVM: a plan applied to the tasks of a source. It connects the crew, which brings threads, with the fan-in, which makes
- * the answer. Its parts do not know this class; each gets only what it needs.
+ * One run in this JVM: a plan applied to the tasks of a source. It connects the crew, which supplies threads, with the fan-in, which
+ * produces the result. Its parts do not depend on this class; each gets only what it needs.
  *
  * <p>Every run is {@linkplain #start() started}, joined and concluded once. Its owner chooses who does the last two steps:
  * <ul>
  * <li>{@link #finish()} waits for the tasks, and is followed by {@link #answer()}. {@link #call()} does all of this at once.
- * <li>{@link #abort} cancels the tasks first, because nobody needs the answer. It may race with {@code finish}.
+ * <li>{@link #abort} cancels the tasks first, because nobody needs the result. It may race with {@code finish}.
  * <li>With {@link #finishWhenTasksEnd}, nobody waits: the last thread concludes the run.
  * </ul>
  *
- * @param <A> the type of the answer
+ * @param <A> the type of the result
  */
 public final class LocalRun<A extends @Nullable Object> {
 
@@ -64,16 +64,16 @@ public final class LocalRun<A extends @Nullable Object> {
     private final UnstartedTasks unstarted;
     private final Crew crew;
 
-    /** Ends attempts that take too long; null until the first attempt with a timeout. Written under the lock of this run. */
+    /** Cancels attempts that take too long; null until the first attempt with a timeout. Written under the lock of this run. */
     private volatile @Nullable TimeoutWatchdog timeouts;
 
-    /** Runs when no task runs and none will; null if the owner is waiting for that anyway. Written before the run is shared. */
+    /** Runs when no task is running and none will start; null if the owner is waiting for that anyway. Written before the run is shared. */
     private @Nullable Runnable afterTasks;
 
     /** The caller's interrupt, if there was one while it waited; used by the caller only. */
     private @Nullable InterruptedException interrupt;
 
-    /** Whether a thread has begun to conclude the run; set by CAS. */
+    /** Whether a thread has started to conclude the run; set by CAS. */
     private volatile boolean concluded;
 
     /**
@@ -91,7 +91,7 @@ public final class LocalRun<A extends @Nullable Object> {
         return new LocalRun<>(plan, form, parent, tasks, function, fanIn, plan.observation(tasks.size(), ObserverSnapshot.NONE));
     }
 
-    /** As {@link #of}, for a run that observers see in another way than its plan says; not at all if {@code observation} is null. */
+    /** As {@link #of}, but uses {@code observation} instead of the plan's. If it is null, the run is not observed. */
     public static <T, R extends @Nullable Object, A extends @Nullable Object> LocalRun<A> observedAs(
             RunPlan plan,
             String form,
@@ -115,7 +115,7 @@ public final class LocalRun<A extends @Nullable Object> {
         this.form = form;
         this.fanIn = fanIn;
         this.observation = observation;
-        // The limit per key goes around the window: a deferred task keeps its place there, so the first missing result always has one.
+        // The per-key limit wraps the window: a deferred task keeps its place in the window, so the first missing result always has room.
         this.source = plan.elements().limit(tasks, plan.limits().windowSize());
         this.unstarted = UnstartedTasks.of(plan.elements());
         this.progress = new RunProgress(plan, source, roster);
@@ -157,10 +157,10 @@ public final class LocalRun<A extends @Nullable Object> {
     // Starting
 
     /**
-     * Prepares a run that its owner finishes only some time after the tasks have ended. The run leaves the list of live runs as soon as
+     * Prepares a run that its owner finishes only some time after the tasks have finished. The run leaves the list of live runs as soon as
      * they have.
      *
-     * @param action then called by the last thread; must not block
+     * @param action called by the last thread at that point; must not block
      */
     public LocalRun<A> whenTasksEnd(Runnable action) {
         afterTasks = action;
@@ -168,7 +168,7 @@ public final class LocalRun<A extends @Nullable Object> {
     }
 
     /**
-     * Prepares a run that nobody waits for. The thread that finds its tasks ended concludes it, and logs their errors.
+     * Prepares a run that nobody waits for. The thread that finds all tasks finished concludes the run, and logs their errors.
      *
      * @param action called by that thread afterward; must not block
      */
@@ -183,11 +183,13 @@ public final class LocalRun<A extends @Nullable Object> {
         });
     }
 
-    /** Starts the run. Does not throw: a run that cannot start has failed, and is joined like any other; returns false then. */
+    /**
+     * Starts the run. Never throws: if the run cannot start, it fails and this method returns false. It is then joined like any other run.
+     */
     public boolean start() {
         try {
             progress.setStartedAt(context.host().nanoTime());
-            LiveRuns.add(context.live()); // before it can end
+            LiveRuns.add(context.live()); // register the run before it can finish
             if (observation != null) {
                 observation.begin(progress::observedTasks);
             }
@@ -213,7 +215,7 @@ public final class LocalRun<A extends @Nullable Object> {
     /**
      * Runs all tasks, and returns when none is running.
      *
-     * @throws InterruptedException if the caller was interrupted before; nothing has started then
+     * @throws InterruptedException if the caller was already interrupted, in which case no task starts
      */
     public void startAndFinish() throws InterruptedException {
         if (Interrupts.interrupted()) {
@@ -225,7 +227,7 @@ public final class LocalRun<A extends @Nullable Object> {
         finish();
     }
 
-    // While it lasts
+    // While running
 
     /** Returns the context of the run's tasks. Cancelling it cancels the run. */
     public ContextNode context() {
@@ -249,7 +251,7 @@ public final class LocalRun<A extends @Nullable Object> {
         crew.ensureWorkers();
     }
 
-    /** Lets the run end if its source has just become exhausted and no thread is left to notice. Does not block. */
+    /** Lets the run finish if its source has just become exhausted and no thread is left to notice. Does not block. */
     public void closeIfDone() {
         crew.closeIfDone();
     }
@@ -265,12 +267,12 @@ public final class LocalRun<A extends @Nullable Object> {
         return context.host().nanoTime();
     }
 
-    /** A fork was dropped before it was claimed. */
+    /** Called when a fork is dropped before it is claimed. */
     public void onForkDropped(ForkedTask fork) {
-        unstarted.add(fork, Long.MAX_VALUE); // after those that were claimed
+        unstarted.add(fork, Long.MAX_VALUE); // sorts after the claimed tasks
     }
 
-    // Ending
+    // Finishing
 
     /** Cancels the run because the caller was interrupted while it waited for results. {@link #answer()} will throw the interrupt. */
     public void onCallerInterrupted(InterruptedException e) {
@@ -278,7 +280,7 @@ public final class LocalRun<A extends @Nullable Object> {
         termination.cancelForInterrupt(e);
     }
 
-    /** Waits until no task runs and none will. An interrupt of the caller cancels the tasks. */
+    /** Waits until no task is running and none will start. Interrupting the caller cancels the tasks. */
     public void join() {
         while (true) {
             try {
@@ -300,8 +302,8 @@ public final class LocalRun<A extends @Nullable Object> {
     }
 
     /**
-     * Cancels, joins and concludes the run. An interrupt of the caller is restored afterward. The caller then reports the {@linkplain
-     * RunTermination#failures() failures}, or has the errors {@linkplain RunTermination#logErrors() logged}.
+     * Cancels, joins and concludes the run. The caller's interrupt status is restored afterward. The caller then reports the
+     * {@linkplain RunTermination#failures() failures}, or has the errors {@linkplain RunTermination#logErrors() logged}.
      *
      * @param cause why the run is cancelled
      * @return false if another call has concluded the run
@@ -317,7 +319,7 @@ public final class LocalRun<A extends @Nullable Object> {
         return concluded;
     }
 
-    /** Passes on the tasks that never started, unlinks the context, and tells observers. */
+    /** Passes on the tasks that never started, unlinks the context, and notifies observers. */
     private boolean conclude() {
         if (!CONCLUDED.compareAndSet(this, false, true)) {
             return false;
@@ -343,7 +345,7 @@ public final class LocalRun<A extends @Nullable Object> {
         return interrupt;
     }
 
-    /** Returns the answer, or throws what ended the run. Called after {@link #finish()}. */
+    /** Returns the run's result, or throws the exception that terminated it. Called after {@link #finish()}. */
     public A answer() throws InterruptedException {
         return answer(form);
     }

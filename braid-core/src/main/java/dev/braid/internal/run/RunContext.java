@@ -17,13 +17,13 @@ final class RunContext extends ContextNode implements LiveRun.Member {
     private final LiveRun live;
     private final Runnable cancelTasks;
 
-    /** Whether the deadline, if there is one, is the enclosing one less a margin. */
+    /** Whether the deadline, if there is one, is the enclosing one minus a margin. */
     private final boolean hasEnclosingDeadline;
 
     /**
      * Creates the context of a run that starts now.
      *
-     * @param enclosingDeadline the parent's deadline, less the margin
+     * @param enclosingDeadline the parent's deadline minus the margin
      * @param cancelTasks called once, by the thread that cancels this context, before any listener
      */
     RunContext(
@@ -41,7 +41,7 @@ final class RunContext extends ContextNode implements LiveRun.Member {
     }
 
     /**
-     * Returns whether no more tasks may start. A cancellation from above counts as soon as it has a cause, before it has reached this run:
+     * Returns whether no more tasks may start. An ancestor's cancellation counts as soon as it has a cause, before it has reached this run:
      * the canceller goes from run to run, and may find one that another thread is cancelling.
      */
     boolean isOver() {

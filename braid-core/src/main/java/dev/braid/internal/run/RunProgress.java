@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 
-/** A view of how far a run has come, for reports. Any thread may ask at any time; the answers are exact once the run has been joined. */
+/** A view of a run's progress, for reports. Any thread may query it at any time; the values are exact once the run has been joined. */
 public final class RunProgress {
 
     private final RunPlan plan;
     private final Source source;
     private final Roster roster;
 
-    /** When the run started, by the host's clock; written before that. */
+    /** When the run started, by the host's clock; written before the first task starts. */
     private long startedAt;
 
     RunProgress(RunPlan plan, Source source, Roster roster) {
@@ -42,17 +42,17 @@ public final class RunProgress {
         return startedAt;
     }
 
-    /** Returns how many tasks there are in all, if that is known. */
+    /** Returns the total number of tasks, if known. */
     OptionalLong size() {
         return source.size();
     }
 
-    /** Returns how many tasks there are, or how many were claimed if the source has not ended. */
+    /** Returns how many tasks there are, or how many were claimed if the total is not known. */
     public long knownTasks() {
         return source.size().orElse(source.claimed());
     }
 
-    /** Returns how many tasks have not started if {@code started} have, as far as that is known. */
+    /** Returns the number of unstarted tasks, if known, given that {@code started} tasks have started. */
     OptionalLong waiting(long started) {
         OptionalLong known = source.sizeSoFar();
         return known.isPresent() ? OptionalLong.of(Math.max(0, known.getAsLong() - started)) : known;
@@ -74,7 +74,7 @@ public final class RunProgress {
         return (int) workers().stream().filter(TaskWorker::isAtWork).count();
     }
 
-    /** Returns whether tasks wait for a slot of their key. */
+    /** Returns whether any tasks are waiting for a per-key slot. */
     public boolean hasDeferredTasks() {
         return source instanceof KeyedSource keyed && keyed.hasDeferredTasks();
     }
@@ -101,15 +101,15 @@ public final class RunProgress {
         return plan.taskName(index) + ElementText.inParentheses(taskText(worker, epoch, index));
     }
 
-    /** Returns the text of the task that {@code worker} runs in an epoch; empty if it has none or has ended. */
+    /** Returns the text of the task that {@code worker} runs in an epoch; empty if it has none or has finished. */
     String taskText(Worker worker, long epoch, long index) {
         Object task = worker.task(index);
         Object element = task == null ? null : Wrapper.unwrap(KeyedTask.unwrap(task));
-        VarHandle.acquireFence(); // the epoch is read after the element, so that this is no later one
+        VarHandle.acquireFence(); // read the epoch after the element, to be sure that the element is not a later task's
         return element != null && worker.epoch() == epoch ? plan.taskNames().brief(element) : "";
     }
 
-    /** Returns where a task of this run is, given its thread and the stack of that thread: see {@link StackFrames#place}. */
+    /** Describes where a task of this run is executing, given its thread and stack trace; see {@link StackFrames#place}. */
     String placeOf(Thread thread, StackTraceElement[] stack) {
         return StackFrames.place(thread, stack, roster.threads());
     }

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Decides how a run ends: which failures it tolerates, which failure cancels it, and what the caller receives.
  *
  * <p>One CAS decides why a run ends early. It sets the cause of the run's context: a task's failure, the deadline, the caller's interrupt,
- * the parent's cancellation, or a complete answer. Only the thread whose CAS succeeds cancels the tasks, so no consequence of the
- * cancellation can be taken for its cause.
+ * the parent's cancellation, or a complete result. Only the thread whose CAS succeeds cancels the tasks, so no consequence of the
+ * cancellation can be mistaken for its cause.
  */
 public final class RunTermination implements FanIn.Control {
 
@@ -53,7 +53,7 @@ public final class RunTermination implements FanIn.Control {
     /** The failure that cancelled the run; written by the thread that won, read after the join. */
     private @Nullable Throwable failure;
 
-    // Used by the caller's thread only: whether the failure shows where the caller was, and whether an exception shows the later failures.
+    // Used by the caller's thread only: whether the failure shows the call site, and whether an exception shows the later failures.
     private boolean showsCallSite;
     private boolean reported;
 
@@ -66,7 +66,7 @@ public final class RunTermination implements FanIn.Control {
         this.failureCounter = tolerance == null ? null : new FailureCounter(tolerance, progress.size());
     }
 
-    // While the run lasts
+    // While running
 
     @Override
     public boolean tolerates(Throwable thrown) {
@@ -74,9 +74,9 @@ public final class RunTermination implements FanIn.Control {
     }
 
     /**
-     * Cancels the run with a failure, or keeps the failure for later if the run was cancelled before. Everything thrown in a run ends up
-     * here, so this does not throw. The heap may be full of the run's results, so they are dropped first: even code that runs for the
-     * first time needs memory.
+     * Cancels the run with a failure, or keeps the failure for later if the run was already cancelled. Everything thrown in a run ends up
+     * here, so this does not throw. The heap may be full of the run's results, so they are dropped first: even code that runs for the first
+     * time needs memory.
      */
     @Override
     public void fail(Throwable thrown) {
@@ -93,15 +93,15 @@ public final class RunTermination implements FanIn.Control {
                 laterFailures.add(thrown);
             }
         } catch (OutOfMemoryError full) {
-            // the caller still gets what cancelled the run
+            // The caller still receives the cause of the cancellation.
         }
     }
 
-    /** Keeps the real failures in what cancelled code has thrown. They may come from its cleanup, and nobody else learns of them. */
+    /** Records the real failures in an exception thrown by cancelled code. They may come from its cleanup and would otherwise be lost. */
     @Override
     public void addThrownByCancelled(Throwable thrown) {
         if (CancellationReports.isPlainInterrupt(thrown)) {
-            return; // the full search would take as long as everything else that the end of a task needs
+            return; // the full search would double the cost of finishing a task
         }
         try {
             for (Throwable real : CancellationReports.failuresIn(thrown, context.ownCause())) {
@@ -110,7 +110,7 @@ public final class RunTermination implements FanIn.Control {
                 }
             }
         } catch (OutOfMemoryError full) {
-            // the caller still gets what cancelled the run
+            // The caller still receives the cause of the cancellation.
         }
     }
 
@@ -138,7 +138,7 @@ public final class RunTermination implements FanIn.Control {
         return plan.attempts().retry() == null ? 1 : TaskWorker.requireCurrent().attempts();
     }
 
-    /** The number of tasks is known now: earlier failures may be too many for it. */
+    /** Called once the number of tasks is known. Fails the run if the earlier failures exceed the tolerance for that number. */
     public void onTaskCountKnown(long tasks) {
         Throwable last = failureCounter == null ? null : failureCounter.setTaskCount(tasks);
         if (last != null) {
@@ -146,7 +146,7 @@ public final class RunTermination implements FanIn.Control {
         }
     }
 
-    /** All {@code tasks} tasks so far have ended, and more may follow: the failures may be too many for these. */
+    /** Fails the run if too many of the {@code tasks} tasks so far have failed. All of them have finished, but more may follow. */
     public void checkFailuresSoFar(long tasks) {
         Throwable last = failureCounter == null || context.ownCause() != null ? null : failureCounter.checkFailuresSoFar(tasks);
         if (last != null) {
@@ -163,7 +163,7 @@ public final class RunTermination implements FanIn.Control {
         }
     }
 
-    /** Names a task in the exception that it threw. Called by its thread. */
+    /** Identifies a task in the exception that it threw. Called by its thread. */
     void nameTask(Throwable thrown, @Nullable ContextNode call, long index, @Nullable Object element) {
         if (plan.taskNames().addsNotes()) {
             FailureNote.addTo(thrown, call, () -> describe(index, element));
@@ -182,7 +182,7 @@ public final class RunTermination implements FanIn.Control {
         }
     }
 
-    /** Returns {@code fetch: task 129 (https://shop.example/129) failed}; no note for a call that is its run's only task. */
+    /** Returns text such as {@code fetch: task 129 (https://shop.example/129) failed}, or null for a call that is its run's only task. */
     private FailureNote.@Nullable Text describe(long index, @Nullable Object element) {
         boolean isCall = element instanceof TaskCallable || element instanceof Callable; // the latter is a whole pipeline
         if (isCall && progress.size().equals(OptionalLong.of(1))) {
@@ -198,7 +198,7 @@ public final class RunTermination implements FanIn.Control {
         return failure;
     }
 
-    /** Returns whether the fan-in has the answer: nothing cancelled the run, or the answer itself did. */
+    /** Returns whether the fan-in has a result: the run was not cancelled, or was cancelled only because its result was complete. */
     boolean hasAnswer() {
         return context.ownCause() == null || isSatisfied();
     }
@@ -260,10 +260,11 @@ public final class RunTermination implements FanIn.Control {
      * Returns the exception for the caller, after the run was cancelled or the caller interrupted.
      *
      * @param method the public method that the caller called; empty if the exception should not show the call
-     * @param interrupt the caller's, if it was interrupted meanwhile
+     * @param interrupt the caller's interrupt, if it was interrupted meanwhile
      */
     public Throwable exception(String method, @Nullable InterruptedException interrupt) {
-        boolean interruptedSince = Interrupts.interrupted(); // while the last task left; one exception stands for any number of interrupts
+        // An interrupt may have arrived while the last task was finishing; one exception covers any number of interrupts.
+        boolean interruptedSince = Interrupts.interrupted();
         if (interrupt != null || interruptedSince) {
             return withFailures(interrupt != null ? interrupt : new InterruptedException(), "");
         }
@@ -303,14 +304,14 @@ public final class RunTermination implements FanIn.Control {
         return Exceptions.cancelledBy(plan.label() + " was cancelled with " + done + " tasks done: " + SafeText.of(cause), cause);
     }
 
-    /** Returns the exception of the deadline if that ended the run and the plan wants partial results; null if not. */
+    /** Returns the deadline exception if the deadline cancelled the run and the plan allows partial results; otherwise null. */
     public @Nullable DeadlineExceededException deadlineOfPartialAnswer(@Nullable InterruptedException interrupt) {
         Throwable cause = context.ownCause();
         if (!plan.failures().partialOnDeadline() || cause == null || !context.isCancelledByDeadline()) {
             return null;
         }
         if (interrupt != null) {
-            // Braid interrupts a caller that is itself a task when the enclosing deadline passes. The caller gets its answer, and stays
+            // Braid interrupts a caller that is itself a task when the enclosing deadline passes. The caller gets its result, and stays
             // interrupted.
             TaskWorker caller = TaskWorker.current();
             if (caller == null || !caller.isCancelled() || !context.isParentPastDeadline()) {

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Finds the frame of a stack that a reader recognizes. */
+/** Finds the stack frames that are meaningful to a user. */
 public final class StackFrames {
 
-    // The beginnings of JDK frames above the method that waits.
+    // Name prefixes of the JDK-internal frames above the blocking method.
     private static final List<String> JDK_INTERNALS = List.of(
             "java.lang.VirtualThread",
             "java.lang.Thread.sleepNanos",
@@ -20,7 +20,7 @@ public final class StackFrames {
 
     private static final String BRAID = "dev.braid.";
 
-    /** How many other threads of a run are searched for the initializer of a class. */
+    /** How many other threads of a run are searched for a class initializer. */
     private static final int MAX_OTHERS = 16;
 
     private StackFrames() {}
@@ -40,11 +40,11 @@ public final class StackFrames {
     }
 
     /**
-     * Returns the same, given the stacks of the run's other threads, the caller's first.
+     * Describes a task's location, given the stacks of the run's other threads, the caller's first.
      *
-     * <p>If the function belongs to a class that another thread is initializing, the task waits for that without a frame of its own:
-     * Braid's frame that calls the function is on top. If the initializer itself has called the run, it waits forever. So the initializer
-     * is named.
+     * <p>If the function belongs to a class that another thread is initializing, the task waits for the initialization without a frame of
+     * its own: Braid's frame that calls the function is on top. If the initializer itself has called the run, it waits forever. The
+     * description therefore identifies the initializer.
      */
     static String place(StackTraceElement[] stack, Stream<StackTraceElement[]> others) {
         if (stack.length == 0) {
@@ -89,7 +89,7 @@ public final class StackFrames {
         return !module.startsWith("java.") && !module.startsWith("jdk.") && !isBraidInternal(frame) && !isOfThisJar(frame);
     }
 
-    /** The name of a class is not enough: Braid's examples, for one, are users. */
+    /** The class name is not enough: Braid's examples, for instance, share its package prefix but are user code. */
     private static boolean isOfThisJar(StackTraceElement frame) {
         if (!frame.getClassName().startsWith(BRAID)) {
             return false;

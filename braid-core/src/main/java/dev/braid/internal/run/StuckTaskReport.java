@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reports a task that was cancelled and still runs: to the log, the Flight Recorder and observers. */
+/** Reports a cancelled task that is still running to the log, Flight Recorder and observers. */
 final class StuckTaskReport {
 
     private StuckTaskReport() {}
@@ -22,7 +22,7 @@ final class StuckTaskReport {
         String name = progress.plan().taskName(worker.index());
         String described = progress.describeTask(worker, epoch, worker.index());
         if (!worker.isRunningCancelled(epoch)) {
-            return; // it has ended, and the stack may belong to the next task
+            return; // the task has finished, and the stack may belong to the next task
         }
         Observer.Run run = observation == null ? null : observation.run();
         String runName = run == null ? progress.plan().label() : run.name();

@@ -8,7 +8,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
-/** The part of a worker's state that only some runs need: when its task began, its innermost context, and the number of its attempt. */
+/** The part of a worker's state that only some runs need: its task's start time, its innermost context, and its attempt number. */
 final class TaskDetails {
 
     private static final VarHandle CONTEXT;
@@ -22,7 +22,7 @@ final class TaskDetails {
     }
 
     /**
-     * The innermost context that the task or a policy has put around the function; null for that of the run. Written by the worker's
+     * The innermost context that the task or a policy has put around the function; null for the run's context. Written by the worker's
      * thread, read by {@link TimeoutWatchdog}.
      */
     private volatile @Nullable ContextSupplier context;
@@ -30,38 +30,38 @@ final class TaskDetails {
     /** The task's events; written by the worker's thread before {@link #running}, read by reports and the observers' watchdog. */
     private @Nullable TaskObservation observation;
 
-    /** The task's event for the Flight Recorder, if that records tasks; used by the worker's thread only. */
+    /** The task's Flight Recorder event, if tasks are being recorded; used by the worker's thread only. */
     private @Nullable Object flightEvent;
 
     /** What the last attempt holds until its outcome is recorded; used by the worker's thread only. */
     private @Nullable HoldingContext held;
 
-    /** Whether the task waits for permits or a rate limit before its function; used by the worker's thread only. */
+    /** Whether the task waits for permits or a rate limit before its function is called; used by the worker's thread only. */
     private boolean queued;
 
-    /** How many attempts have begun; used by the worker's thread only. */
+    /** How many attempts have started; used by the worker's thread only. */
     private int attempts = 1;
 
     /** Paces a task's cancellation checks. Created at the first one; used by the worker's thread only. */
     private @Nullable TimeSlice slice;
 
-    /** When the task began; written by the worker's thread before {@link #running}. */
+    /** When the task started; written by the worker's thread before {@link #running}. */
     private long startedAt;
 
-    /** When the last task ended; used by the worker's thread only. */
+    /** When the last task finished; used by the worker's thread only. */
     private long endedAt;
 
     /** The index of the running task plus one, 0 if none runs; written by the worker's thread, read by reports. */
     private volatile long running;
 
-    /** A task begins. */
+    /** Records that a task has started. */
     void start(long index, long nowNanos) {
         startedAt = nowNanos;
         observation = null;
         running = index + 1;
     }
 
-    /** The task has ended. */
+    /** Records that the task has finished. */
     void stop(long nowNanos) {
         endedAt = nowNanos;
         running = 0;

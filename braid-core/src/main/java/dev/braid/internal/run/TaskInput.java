@@ -95,7 +95,7 @@ public record TaskInput<T>(ElementSource source, Runnable closing) {
         }
     }
 
-    /** Closes the stream while {@code thrown} is on its way to the caller: an exception of the close must not mask it. */
+    /** Closes the stream while {@code thrown} propagates to the caller. A failure to close must not mask it, and is suppressed. */
     public void closeAfter(Throwable thrown) {
         try {
             closing.run();

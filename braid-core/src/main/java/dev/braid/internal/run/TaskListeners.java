@@ -26,7 +26,7 @@ final class TaskListeners {
         return recorder == null ? observers : new ForFlightRecorder(recorder, clock, observers);
     }
 
-    /** Tells how long a task has waited for its thread. The element of an iterator has not waited, since it is taken on demand. */
+    /** Measures how long a task has waited for its thread. An iterator's element has not waited, since it is taken on demand. */
     private record QueueClock(RunProgress run, boolean isSized, Host host) {
 
         long waitedNanos(Object task, long now) {

@@ -23,15 +23,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the tasks of one run for its crew: claims each from the source, applies the function, and reports the end to the fan-in and the
- * listener. Throws nothing to the crew: any exception of its own, even for lack of memory, fails the run.
+ * Runs the tasks of one run for its crew: claims each from the source, applies the function, and reports the outcome to the fan-in and the
+ * listener. Never throws to the crew: any exception of its own, even for lack of memory, fails the run.
  *
  * @param <T> the type of the tasks
  * @param <R> the type of the results
  */
 final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
-    /** What a runner needs from its run, besides what tasks do. */
+    /** What a runner needs from its run, in addition to what tasks need. */
     interface Owner extends EnclosingRun, CrewListener {
 
         @Override
@@ -78,7 +78,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     @Override
     public Claim claim(Worker worker, int maxTasks) {
         if ((source.consumes() || unstarted != UnstartedTasks.NONE) && context.isOver()) {
-            source.close(); // the cancelling thread is about to, and no more elements may be taken until then
+            source.close(); // the cancelling thread is about to close it, but no more elements may be taken in the meantime
         }
         Claim claim = Claim.NONE;
         try {
@@ -144,7 +144,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
                 skip(worker, task, index);
                 return;
             }
-            worker.cancelTask(); // the claim may have come too late for the cancellation of all workers
+            worker.cancelTask(); // the canceller's pass over the workers may have missed this claim
         }
         listener.taskStarted(worker, task, index);
         R value;
@@ -210,7 +210,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
     private void onFailed(TaskWorker worker, Object task, long index, Throwable failure) {
         worker.counts().addFailure();
-        Object element = Wrapper.unwrap(task); // before the task ends, because a fork forgets it then
+        Object element = Wrapper.unwrap(task); // unwrap now, because a fork drops its element when it finishes
         ContextNode call = task instanceof ForkedTask fork ? fork.callContext(context) : context;
         termination.adoptNotes(failure, call); // before the fan-in, which may hand the exception to another thread
         fanIn.onFailed(task, index, failure);

@@ -23,8 +23,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A worker that runs the tasks of a run: their context, their times, and counts of how they ended. Each waiting task has one, so it holds
- * no more than it must; what only some runs need is created on demand.
+ * A worker that runs a run's tasks and tracks their context, timing and outcome counts. Every blocked task has a worker, so it is kept
+ * small: state that only some runs need is created on demand.
  */
 public final class TaskWorker extends Worker implements ThreadContext, RunningTask {
 
@@ -36,23 +36,23 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
     private byte priority;
 
     /**
-     * The plan of the pipeline while the thread is in {@link #callUpstream}. Written by that thread; the enforcer reads it long after, for a
+     * The pipeline's plan while the thread is in {@link #callUpstream}. Written by that thread; the enforcer reads it long after, for a
      * thread that is still cleaning up.
      */
     private @Nullable RunPlan upstreamPlan;
 
-    /** Created by the worker's thread when its first task ends; other threads read it at any time. */
+    /** Created by the worker's thread when its first task finishes; other threads read it at any time. */
     private @Nullable TaskCounts counts;
 
     /**
-     * Created by the worker's thread when its first task begins, if the run records times or has policies for attempts; other threads read
+     * Created by the worker's thread when its first task starts, if the run records times or has per-attempt policies; other threads read
      * it at any time.
      */
     private @Nullable TaskDetails details;
 
     /**
-     * Whether the task has thrown and its end is not recorded yet; written by the worker's thread, read by code that asks whether anything
-     * runs.
+     * Whether the task has thrown and its outcome is not recorded yet; written by the worker's thread, read by code that checks whether
+     * anything is running.
      */
     private volatile boolean failing;
 
@@ -64,22 +64,22 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         failing = now;
     }
 
-    /** Returns whether a task runs, or has failed and that is not recorded yet. */
+    /** Returns whether a task is running, or has a failure that is not yet recorded. */
     public boolean isAtWork() {
         return isBusy() || failing;
     }
 
-    /** Returns the worker whose task is the calling code, or null. */
+    /** Returns the worker of the calling task, or null if the caller is not a task. */
     public static @Nullable TaskWorker current() {
         return (TaskWorker) CurrentContext.task(); // its only implementation
     }
 
-    /** Returns the worker whose task is the calling code, which must be one. */
+    /** Returns the worker of the calling task. The caller must be a task. */
     public static TaskWorker requireCurrent() {
         return Objects.requireNonNull(current());
     }
 
-    /** Restarts the cleanup time of the calling code if that is a cancelled task, because it had to wait for a nested run until now. */
+    /** Restarts the cleanup time of the calling code if it is a cancelled task, because it had to wait for a nested run until now. */
     public static void restartCleanupTimeOfCaller() {
         TaskWorker worker = current();
         if (worker != null) {
@@ -97,7 +97,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
 
     // The thread
 
-    /** The calling thread starts to run tasks in {@code loop}. */
+    /** Called when the current thread starts to run tasks in {@code loop}. */
     void begin(WorkerLoop loop) {
         Thread thread = Thread.currentThread();
         this.loop = loop;
@@ -105,7 +105,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         this.priority = (byte) thread.getPriority();
     }
 
-    /** Gives the calling thread back the properties that user code may have changed, or the next task would find them so. */
+    /** Restores the thread properties that user code may have changed, so that the changes do not leak into the next task. */
     void restoreThread() {
         Thread thread = Thread.currentThread();
         ContextClassLoader.set(thread, loader);
@@ -114,7 +114,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         }
     }
 
-    /** The task has done nothing but wait, so its thread need not yield after it. */
+    /** Signals that the task has done nothing but wait, so its thread need not yield after it. */
     public void onWaited() {
         Objects.requireNonNull(loop).onWaited();
     }
@@ -141,7 +141,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         return innermost == null ? run.context() : innermost.context();
     }
 
-    /** Returns the innermost context that the task or a policy has put around the function; null for that of the run. */
+    /** Returns the innermost context that the task or a policy has put around the function; null for the run's context. */
     public @Nullable ContextSupplier innermostContext() {
         TaskDetails known = details;
         return known == null ? null : known.context();
@@ -154,7 +154,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
 
     // Cancellation
 
-    /** Returns a value only if cancellation does not interrupt the thread, but unparks it. */
+    /** Returns non-null only if cancellation unparks the thread instead of interrupting it. */
     @Override
     public @Nullable Cancellation cancellation() {
         return isCurrentThread() && !isInterruptible() ? context() : null;
@@ -182,8 +182,9 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
     }
 
     /**
-     * Calls the stages upstream of a parallel one under the plan of their pipeline. If that {@linkplain dev.braid.FanOut#withoutInterrupts()
-     * forbids interrupts}, a cancellation ends Braid's own waits in them, and the interrupt follows when they have returned.
+     * Calls the stages upstream of a parallel one under the plan of their pipeline. If the plan
+     * {@linkplain dev.braid.FanOut#withoutInterrupts() forbids interrupts}, a cancellation aborts Braid's own waits in them, and the
+     * interrupt follows when they have returned.
      */
     public static <R extends @Nullable Object> R callUpstream(RunPlan pipeline, Callable<R> upstream) throws Exception {
         TaskWorker worker = requireCurrent();
@@ -204,12 +205,12 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         return plan().interruptsTasks() && (upstreamPlan == null || upstreamPlan.interruptsTasks());
     }
 
-    /** Returns how long the current code is left alone after it has taken an interrupt. For any thread. */
+    /** Returns how long the current code may clean up after consuming an interrupt. May be called by any thread. */
     Duration cleanupTime() {
         return Objects.requireNonNullElse(upstreamPlan, plan()).threads().interruption().cleanupTime();
     }
 
-    /** Returns the names for the elements of a fused stage: the pipeline's if it has any, or else those of the run that lends its thread. */
+    /** Returns the element names for a fused stage: the pipeline's if it has any, or else the names from the run that lends its thread. */
     public TaskNames elementNames() {
         return upstreamPlan != null && upstreamPlan.taskNames().function() != null ? upstreamPlan.taskNames() : plan().taskNames();
     }
@@ -246,14 +247,14 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         return known;
     }
 
-    // For the policies around attempts, in the worker's own thread
+    // For per-attempt policies, on the worker's own thread
 
     /** Discards a result of the task's function that does not become the result of the task. */
     public void discard(@Nullable Object result) {
         plan().discardHandler().discard(result);
     }
 
-    /** Makes {@code inner}, a child of the current context, the current one. To be followed by {@link #leave}. */
+    /** Makes {@code inner}, a child of the current context, the current one. Must be followed by {@link #leave}. */
     public void enter(ContextSupplier inner) {
         details().setContext(inner);
     }
@@ -268,21 +269,21 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         details().setQueued(now);
     }
 
-    /** Returns whether the function of the task was never called, because it still waited for something. */
+    /** Returns whether the task's function was never called because the task was still queued. */
     public boolean isQueued() {
         TaskDetails known = details;
         return known != null && known.isQueued() && known.attempts() == 1;
     }
 
     /**
-     * An attempt has ended that holds something for which other tasks wait. They get it when the outcome of the attempt is recorded and any
-     * cancellation that it causes has begun, or they could begin after the first failure.
+     * Defers releasing a finished attempt's resource, which other tasks are waiting for, until the attempt's outcome is recorded and any
+     * resulting cancellation has started. Otherwise those tasks could start after the first failure.
      */
     public void releaseWhenRecorded(HoldingContext held) {
         details().hold(held);
     }
 
-    /** The outcome of the last attempt is recorded: releases what it holds, and then lets observers know, who may need that. */
+    /** Called once the last attempt's outcome is recorded. Releases its resources before notifying observers, which may need them. */
     public void endRecordedAttempt() {
         releaseHeld();
         TaskObservation observed = observation();
@@ -291,7 +292,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         }
     }
 
-    /** Releases what the calling thread's last attempt holds, if that has ended, because the user code that follows may need it. */
+    /** Releases what the calling thread's last attempt holds, if it has finished, because the user code that follows may need it. */
     public static void releaseHeldByCaller() {
         TaskWorker worker = current();
         if (worker != null) {
@@ -299,7 +300,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         }
     }
 
-    /** Releases what the last attempt holds, if it has ended. */
+    /** Releases what the last attempt holds, if it has finished. */
     void releaseHeld() {
         HoldingContext held = takeHeld();
         if (held != null) {
@@ -312,12 +313,12 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         return details == null ? null : details.takeHeld();
     }
 
-    /** Records that attempt {@code number} of the task begins, counted from 1. */
+    /** Records that attempt {@code number} of the task is starting, counting from 1. */
     public void beginAttempt(int number) {
         details().setAttempts(number);
     }
 
-    /** Returns how many attempts of the task have begun. */
+    /** Returns how many attempts of the task have started. */
     public int attempts() {
         return details == null ? 1 : details.attempts();
     }
@@ -328,8 +329,8 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
     }
 
     /**
-     * Ends an attempt, so that a cancellation that was meant for it does not reach the next one. If the context around the attempt is
-     * cancelled, the cancellation is meant for the whole task and stays.
+     * Finishes an attempt, so that a cancellation that was meant for it does not reach the next one. If the enclosing context is cancelled,
+     * the cancellation is meant for the whole task and stays in effect.
      */
     public void endAttempt() {
         if (isContextCancelled()) {
@@ -346,7 +347,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         return run.isOver() || (innermost != null && innermost.context().isCancelled());
     }
 
-    /** Ends an attempt even if the run is over, because no other attempt follows. */
+    /** Finishes an attempt even if the run is over, because no other attempt follows. */
     public void forgetAttempt() {
         beginNextAttempt(isInterruptible());
         restoreThread();
@@ -354,7 +355,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
 
     // For reports
 
-    /** A task begins. */
+    /** Records that a task has started. */
     void recordStart(long index, long nowNanos) {
         details().start(index, nowNanos);
     }
@@ -371,7 +372,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         return worker == null ? null : worker.observation();
     }
 
-    /** Sets the event of the task that begins, for the Flight Recorder. */
+    /** Sets the Flight Recorder event for the task that is starting. */
     void setFlightEvent(Object event) {
         details().setFlightEvent(event);
     }
@@ -384,7 +385,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         details().setObservation(now);
     }
 
-    /** The function of the current task has returned or thrown. */
+    /** Records that the current task's function has returned or thrown. */
     void recordEnd(long nowNanos) {
         if (details != null) {
             details.stop(nowNanos);
@@ -396,7 +397,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         return details == null ? Duration.ZERO : Duration.ofNanos(details.endedAt() - details.startedAt());
     }
 
-    /** Returns when the task of {@code snapshot} began: exactly if it is observed. */
+    /** Returns the start time of the task in {@code snapshot}. The time is exact only if the task is observed. */
     long startOf(WorkerSnapshot snapshot) {
         TaskDetails known = details;
         return known != null && known.runningIndex() == snapshot.index() ? known.startedAt() : snapshot.since();

@@ -9,22 +9,22 @@ import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the attempts of one run that exceed their timeouts. It looks at the attempts of all workers, as often as the timeouts need; a timer
- * for each attempt would cost ten times as much as a short task.
+ * Cancels the attempts of one run that exceed their timeouts. It scans the attempts of all workers, as often as the timeouts require; a
+ * timer for each attempt would cost ten times as much as a short task.
  */
 final class TimeoutWatchdog extends Watchdog {
 
-    /** How much longer the timer pauses than it takes to look at all workers, of which a run may have very many. */
+    /** The minimum ratio of the timer's pause to the time it takes to scan all workers. A run may have a very large number of workers. */
     private static final int PAUSE_FACTOR = 8;
 
-    /** The most that a look at one worker costs. If a check takes longer, its thread was held up, which is no reason to pause. */
+    /** The maximum cost of checking one worker. If a check takes longer, its thread was stalled, which is no reason to pause longer. */
     private static final long MAX_NANOS_PER_WORKER = 1_000;
 
     private final Host host;
     private final Roster roster;
     private final FanIn.Control run;
 
-    /** The attempt that set the timer, until that goes off; written by the attempt's thread and by the timer. */
+    /** The attempt that set the timer, until the timer fires; written by the attempt's thread and by the timer. */
     private volatile @Nullable Expiring first;
 
     TimeoutWatchdog(Host host, Roster roster, FanIn.Control run) {
@@ -34,7 +34,7 @@ final class TimeoutWatchdog extends Watchdog {
         this.run = run;
     }
 
-    /** An attempt begins, which its worker has as its innermost context. */
+    /** Starts watching an attempt, which must be its worker's innermost context. */
     void begin(Expiring attempt, long timeoutNanos) {
         VarHandle.fullFence(); // so that the timer sees the attempt if this thread sees the timer
         if (begin(timeoutNanos)) {
@@ -70,12 +70,12 @@ final class TimeoutWatchdog extends Watchdog {
         return next == null ? IDLE : Math.max(next.nanosLeft(end), PAUSE_FACTOR * Math.min(end - start, maxCost));
     }
 
-    /** The calling task waits between two attempts. If no other attempt runs, there is no timer meanwhile. */
+    /** Called when the current task backs off between attempts. Stops the timer if no other attempt is running. */
     void onBackoff() {
         long now = host.nanoTime();
         for (Worker worker = roster.newest(); worker != null; worker = worker.next()) {
             if (((TaskWorker) worker).innermostContext() instanceof Expiring attempt && attempt.nanosLeft(now) > 0) {
-                return; // mostly found soon, however many workers there are
+                return; // a running attempt is usually found early, however many workers there are
             }
         }
         rest();

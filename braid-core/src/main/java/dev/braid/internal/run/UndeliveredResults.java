@@ -23,10 +23,10 @@ public final class UndeliveredResults {
 
     // A result is added when its task returns, and removed by whichever comes first: the caller gets it, or it is discarded. Both remove it
     // under the lock, so it is never closed in the caller's hands, nor twice, even if a stream is closed while another thread reads it. The
-    // fan-ins do not know of this: they may drop results as they like.
+    // fan-ins are unaware of this and may drop results freely.
     //
-    // Results that are lost before their task returns never come here, and are discarded at once: by RetryLayer an unwanted result, by
-    // HedgeLayer that of the slower attempt, and by ContextSnapshot one after which a propagator failed.
+    // Results that are lost before their task returns never get here and are discarded immediately: RetryLayer discards an unwanted result,
+    // HedgeLayer discards the slower attempt's result, and ContextSnapshot discards a result if a propagator fails afterward.
 
     /** For policies that handle no discarded results: does nothing. */
     public static final UndeliveredResults NONE = new UndeliveredResults(DiscardHandler.NONE);
@@ -34,8 +34,8 @@ public final class UndeliveredResults {
     private final DiscardHandler handler;
 
     /**
-     * How often each result is on its way, by identity: tasks may return the same object, and a pipeline passes an element to several
-     * branches. The result is discarded when the last one is left out.
+     * The reference count of each in-flight result, by identity: tasks may return the same object, and a pipeline passes an element to
+     * several branches. The result is discarded when the last reference is dropped.
      */
     @GuardedBy("this")
     private IdentityHashMap<Object, Integer> undelivered = new IdentityHashMap<>();
@@ -43,7 +43,7 @@ public final class UndeliveredResults {
     @GuardedBy("this")
     private Set<Object> discarded = Collections.emptySet();
 
-    /** The lists that a pipeline has made of results, and that nobody has received. */
+    /** The lists that a pipeline has built from results, and that nobody has received. */
     @GuardedBy("this")
     private final Set<Object> lists = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -51,7 +51,7 @@ public final class UndeliveredResults {
         this.handler = handler;
     }
 
-    /** Creates this for one run. */
+    /** Returns an instance for one run. */
     public static UndeliveredResults of(DiscardHandler handler) {
         return handler == DiscardHandler.NONE ? NONE : new UndeliveredResults(handler);
     }
@@ -60,7 +60,7 @@ public final class UndeliveredResults {
         return handler;
     }
 
-    /** Wraps the function of a run's tasks, with all policies for attempts, so that their results are known here. */
+    /** Wraps a run's task function, including all per-attempt policies, so that its results are tracked. */
     public <T, R extends @Nullable Object> TaskFunction<? super T, ? extends R, ?> track(TaskFunction<? super T, ? extends R, ?> function) {
         if (this == NONE) {
             return function;
@@ -88,7 +88,7 @@ public final class UndeliveredResults {
         }
     }
 
-    /** The caller gets this result, or the value of this outcome, now; returns false if it must not, because the result was discarded. */
+    /** Marks a result, or an outcome's value, as delivered. Returns false if it was already discarded and must not reach the caller. */
     public boolean deliver(@Nullable Object value) {
         if (this == NONE) {
             return true;
@@ -102,7 +102,7 @@ public final class UndeliveredResults {
         }
     }
 
-    /** Whoever gets this list gets the results in it. */
+    /** Registers a list of results, so that delivering the list delivers its elements. */
     public void addList(List<?> list) {
         if (this != NONE) {
             synchronized (this) {
@@ -111,7 +111,7 @@ public final class UndeliveredResults {
         }
     }
 
-    /** The result is passed on {@code times} more often than it was added. */
+    /** Adds {@code times} references to a result that is passed on more than once. */
     public void repeat(Object result, int times) {
         if (this != NONE) {
             synchronized (this) {
@@ -120,7 +120,7 @@ public final class UndeliveredResults {
         }
     }
 
-    /** A result is left out once: discards it now, unless the caller has received it, or may still get it. */
+    /** Drops one reference to a result, and discards the result unless the caller has received it or may still receive it. */
     public void discard(Object value) {
         if (this == NONE) {
             return;
@@ -138,14 +138,14 @@ public final class UndeliveredResults {
         handler.discard(value);
     }
 
-    /** The caller gets these results, or the values of these outcomes. */
+    /** Marks these results, or the values of these outcomes, as delivered. */
     public void deliverAll(Collection<?> results) {
         if (this != NONE) {
             results.forEach(this::deliver);
         }
     }
 
-    /** Returns a collector that gets results as {@code collector} does, and delivers the values in them. */
+    /** Returns a collector that collects results as {@code collector} does, and delivers the values in them. */
     public <R extends @Nullable Object, S extends @Nullable Object, C extends @Nullable Object> Collector<R, S, C> deliverTo(
             Collector<R, S, C> collector, Function<? super R, ? extends @Nullable Object> toValue) {
         if (this == NONE) {
@@ -178,7 +178,7 @@ public final class UndeliveredResults {
         rest.forEach(handler::discard);
     }
 
-    /** Forgets all results, which others hold and can still deliver. */
+    /** Stops tracking all results, because other code holds them and can still deliver them. */
     public void release() {
         if (this != NONE) {
             synchronized (this) {

@@ -10,7 +10,7 @@ import java.util.Objects;
 
 /**
  * The tasks that a cancelled run had taken and never started, for a policy that {@linkplain dev.braid.FanOut#handlingUnstarted handles}
- * them. They are passed on in their order when the run has ended.
+ * them. They are passed on in order when the run has finished.
  */
 final class UnstartedTasks {
 
@@ -48,7 +48,7 @@ final class UnstartedTasks {
         }
     }
 
-    /** Passes on these tasks, and those that {@code source} still has. Called when the run has ended. */
+    /** Passes on these tasks, and those that {@code source} still has. Called when the run has finished. */
     void handOver(Source source) {
         if (this == NONE) {
             return;

@@ -2,7 +2,7 @@ package dev.braid.internal.run;
 
 import org.jspecify.annotations.Nullable;
 
-/** An object of Braid's that stands for one of the user's as a task or a value. Observers and name functions receive the latter. */
+/** An internal object that wraps a user's task or value. Observers and name functions receive the wrapped object. */
 public interface Wrapper {
 
     @Nullable Object wrapped();

@@ -1,10 +1,10 @@
 /**
- * One run, from its start to its answer. The classes form no cycle; from the top down:
+ * One run, from its start to its result. The classes form no dependency cycle; from the top down:
  *
  * <ul>
  * <li>{@link dev.braid.internal.run.LocalRun} assembles the parts, and is the one place that starts, finishes and aborts a run.
- * <li>{@code TaskRunner} performs the tasks and tells a {@code TaskListener} about them. {@code UnstartedTasks} keeps those that never
- *     start, and {@code TimeoutWatchdog} cancels attempts that take too long.
+ * <li>{@code TaskRunner} performs the tasks and notifies a {@code TaskListener}. {@code UnstartedTasks} keeps those that never start, and
+ *     {@code TimeoutWatchdog} cancels attempts that take too long.
  * <li>{@link dev.braid.internal.run.RunTermination} decides how the run ends and what the caller receives.
  * <li>{@code RunContext} is the context of the tasks. A {@link dev.braid.internal.run.CancellableTask} has one of its own.
  * <li>{@link dev.braid.internal.run.RunProgress} is a read-only view of the run, from which {@code DeadlineReport}, {@code StuckTaskReport}
@@ -13,9 +13,9 @@
  *     dev.braid.internal.run.EnclosingRun}.
  * </ul>
  *
- * <p>Forms also use {@link dev.braid.internal.run.TaskInput} to make a source of a call's tasks, {@link
- * dev.braid.internal.run.ContextSnapshot} to propagate the caller's state, and {@link dev.braid.internal.run.UndeliveredResults} to find
- * the results that the caller does not get.
+ * <p>Forms also use {@link dev.braid.internal.run.TaskInput} to create a source from a call's tasks,
+ * {@link dev.braid.internal.run.ContextSnapshot} to propagate the caller's state, and {@link dev.braid.internal.run.UndeliveredResults} to
+ * find the results that the caller does not get.
  */
 @NullMarked
 package dev.braid.internal.run;
