@@ -1,9 +1,9 @@
-/** Fan-out and fan-in. Has no dependency at run time. */
+/** Fan-out and fan-in. Has no runtime dependencies. */
 @SuppressWarnings("module") // dev.braid.test is built later
 module dev.braid {
     requires static com.google.errorprone.annotations;
-    requires static java.management; // for dev.braid.observe.Diagnosis alone
-    requires static jdk.jfr; // for events of the Flight Recorder, where this module is present
+    requires static java.management; // only for dev.braid.observe.Diagnosis
+    requires static jdk.jfr; // for Flight Recorder events, if this module is present
     requires static org.jspecify;
 
     exports dev.braid;

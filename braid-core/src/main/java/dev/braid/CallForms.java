@@ -14,10 +14,10 @@ public sealed interface CallForms extends TaskForms permits FanOut {
 
     /**
      * Runs {@code block} as a single task, with the retries, timeouts, permits and other options of this policy, and returns its result.
-     * Blocking. Options that concern several tasks have no effect: limits, also {@linkplain FanOut#withLimitPer per key}, and tolerated
-     * failures.
+     * Blocking. Options that concern several tasks have no effect: concurrency limits, including those {@linkplain FanOut#withLimitPer per
+     * key}, and tolerated failures.
      *
-     * @throws X the exception of the block, after its last attempt
+     * @throws X the exception that the block threw on its last attempt
      */
     default <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> block)
             throws X, InterruptedException {
@@ -34,10 +34,11 @@ public sealed interface CallForms extends TaskForms permits FanOut {
     }
 
     /**
-     * Runs {@code block} in the caller, with a {@link Scope} that forks tasks, and returns its result when all of them have ended, joined
-     * by the block or not. Blocking, fail-fast. If the block throws, the tasks are cancelled and joined before its exception is thrown.
+     * Runs {@code block} on the calling thread, with a {@link Scope} that forks tasks, and returns its result when all of them have
+     * finished, whether or not the block joined them. Blocking, fail-fast. If the block throws, the tasks are cancelled and joined before
+     * its exception is thrown.
      *
-     * @throws X the exception of the block; or the first failure of a fork, unless the block caught it from a join
+     * @throws X the exception that the block threw, or the first failure of a fork, unless the block caught it from a join
      */
     default <R extends @Nullable Object, X extends Exception> R scope(ScopeFunction<? extends R, X> block)
             throws X, InterruptedException {
@@ -54,24 +55,24 @@ public sealed interface CallForms extends TaskForms permits FanOut {
     }
 
     /**
-     * Runs {@code block} in the caller, which names the {@link Parts} of an answer and puts them together. The parts run in parallel; some
-     * of them may be missing at the {@linkplain FanOut#withTimeout deadline}. Blocking. Tolerated failures have no effect, because each
-     * part is required or optional. Parts are not elements either, so {@link FanOut#withLimitPer} and {@link FanOut#handlingUnstarted} do
-     * not apply.
+     * Runs {@code block} on the calling thread. The block declares the {@link Parts} of an answer and assembles them. The parts run in
+     * parallel; some of them may be missing at the {@linkplain FanOut#withTimeout deadline}. Blocking. Tolerated failures have no effect,
+     * because each part is required or optional. Parts are not elements either, so {@link FanOut#withLimitPer} and
+     * {@link FanOut#handlingUnstarted} do not apply.
      *
-     * @throws X the first failure of a required part, or the exception of the block
-     * @throws DeadlineExceededException if a required part was late
+     * @throws X the first failure of a required part, or the exception that the block threw
+     * @throws DeadlineExceededException if a required part missed the deadline
      */
     default <R extends @Nullable Object, X extends Exception> R parts(PartsFunction<? extends R, X> block) throws X, InterruptedException {
         return PartsRun.<R>call(Policy.planOf(this), Objects.requireNonNull(block, "block"));
     }
 
     /**
-     * Runs both calls and combines their results. Blocking, fail-fast. The caller runs the combiner when both have ended.
+     * Runs both calls and combines their results. Blocking, fail-fast. The caller runs the combiner when both have finished.
      *
      * @throws X1 if the first call was the first to fail
      * @throws X2 if the second call was the first to fail
-     * @throws Y the exception of the combiner
+     * @throws Y the exception that the combiner threw
      */
     default <A extends @Nullable Object, B extends @Nullable Object, R extends @Nullable Object, X1 extends Exception, X2 extends Exception, Y extends Exception> R all(
             TaskCallable<? extends A, ? extends X1> a,

@@ -4,8 +4,8 @@ import dev.braid.internal.form.ForkQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forks of a {@link Scope} whose results its block takes as completed, in a loop that may fork more. The loop ends when all forks of the
- * queue have ended.
+ * A queue of {@link Scope} forks. The scope's block takes their results in completion order, in a loop that may fork more tasks. The loop
+ * ends when all of the queue's forks have finished.
  *
  * <pre>{@code
  * List<Page> pages = new ArrayList<>();
@@ -29,27 +29,27 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface CompletionQueue<R extends @Nullable Object, X extends Exception> permits ForkQueue {
 
-    /** Forks a task, like {@link Scope#fork(TaskCallable)}. The block and all tasks of the scope may do that. */
+    /** Forks a task, like {@link Scope#fork(TaskCallable)}. The block and all tasks of the scope may call this method. */
     void fork(TaskCallable<? extends R, ? extends X> call);
 
     /** Forks a task, like {@link Scope#fork(Object, TaskFunction)}. */
     <T> void fork(T task, TaskFunction<? super T, ? extends R, ? extends X> function);
 
     /**
-     * Waits until a further result is there, or all forks of this queue have ended. Returns whether there is one. Only the scope's block
-     * may call this.
+     * Waits until another result is available or all forks of this queue have finished. Returns whether a result is available. Only the
+     * scope's block may call this.
      *
-     * @throws X the first failure of a fork, of this queue or not; the others have been cancelled and have ended
-     * @throws CancelledException if the scope was cancelled, or a surrounding context
+     * @throws X the first failure of any fork, in this queue or not; the other forks have been cancelled and have finished by then
+     * @throws CancelledException if the scope or an enclosing context was cancelled
      * @throws DeadlineExceededException if the deadline passed, unless the policy returns partial results
-     * @throws InterruptedException if the caller was interrupted: the forks have been cancelled and have ended
+     * @throws InterruptedException if the caller was interrupted; the forks have been cancelled and have finished by then
      */
     boolean hasNext() throws X, InterruptedException;
 
     /**
-     * Returns the next result. Waits like {@link #hasNext()}, and throws what that does.
+     * Returns the next result. Waits like {@link #hasNext()}, and throws the same exceptions.
      *
-     * @throws java.util.NoSuchElementException if all forks have ended, and their results were returned
+     * @throws java.util.NoSuchElementException if all forks have finished and all their results have been returned
      */
     R next() throws X, InterruptedException;
 }

@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks in parallel. A {@code FanOut} is a policy: it says how many tasks run at once, until when, and what happens when one fails. It
- * is immutable and thread-safe, so keep it as a constant, like an HTTP client. Five methods do most of the work:
+ * Runs tasks in parallel. A {@code FanOut} is a policy: it specifies how many tasks run at once, how long they may take, and what happens
+ * when one fails. It is immutable and thread-safe, so keep it as a constant, like an HTTP client. Five methods do most of the work:
  *
  * <pre>{@code
  * static final FanOut CRAWL = FanOut.limit(64).withName("crawl").withTimeout(ofSeconds(30));
@@ -60,47 +60,47 @@ import org.jspecify.annotations.Nullable;
  * </tbody>
  * </table>
  *
- * <p>{@link TaskForms} has the first seven, each for a collection, an iterator, a stream and a map; {@link CallForms} has the others. Apart
- * from {@link #running()}, {@link #joinRuns} and {@link #executor()}, the methods below return a policy.
+ * <p>{@link TaskForms} declares the first seven, each for a collection, an iterator, a stream and a map; {@link CallForms} declares the
+ * others. Apart from {@link #running()}, {@link #joinRuns} and {@link #executor()}, the methods below return a policy.
  *
- * <p><b>Tasks</b> come from a collection or a map, which is copied at the call, or from an iterator or a stream, which may be long, lazy or
- * endless: its elements are taken one by one as threads become free. The run's threads take them, one thread at a time; each thread sees
- * the writes of the one before. If the run is cancelled, an element that has already been taken still reaches its task, in a cancelled
- * context, so that the task can put it back. This does not hold for a task that still waits for {@linkplain #withPermits permits} or a
- * {@linkplain #withRate rate}. {@link #handlingUnstarted} gives such elements to an action instead. A stream is closed at the end. A null
- * task is rejected with a {@link NullPointerException} that names its index or key. Functions may return null.
+ * <p><b>Tasks</b> come from a collection or a map, which is copied when the call starts, or from an iterator or a stream, which may be
+ * long, lazy or infinite: its elements are taken one by one as threads become free. The run's threads take them, one thread at a time; each
+ * thread sees the writes of the previous one. If the run is cancelled, an element that has already been taken still reaches its task, in a
+ * cancelled context, so that the task can put it back. This does not hold for a task that is still waiting for {@linkplain #withPermits
+ * permits} or a {@linkplain #withRate rate limit}. {@link #handlingUnstarted} passes such elements to an action instead. A stream is closed
+ * at the end. A null task is rejected with a {@link NullPointerException} that names its index or key. Functions may return null.
  *
- * <p><b>Threads</b> are virtual, except for some that run tasks {@linkplain #forComputing() for computing}. They are started on demand, and
- * each runs one task after another. They inherit no thread-locals, and each task finds the caller's context class loader. After the call
- * the caller sees everything its tasks wrote.
+ * <p><b>Threads</b> are virtual, except for some that run {@linkplain #forComputing() CPU-bound} tasks. They are started on demand, and
+ * each runs one task after another. They inherit no thread-locals, and each task runs with the caller's context class loader. After the
+ * call the caller sees everything its tasks wrote.
  *
- * <p><b>Ends.</b> When a call returns or throws, none of its tasks is running. A fail-fast form throws the first failure unchanged, with
- * the type that the function declares; only {@code stream} throws a checked exception as the cause of a {@link FanOutException}. Later
- * failures, those of cancelled tasks' cleanup and the place of the call are {@linkplain Throwable#getSuppressed() suppressed} in it; these
- * name the {@linkplain #withTaskNames tasks} that failed.
- * {@link #tolerating} allows some failures before that. All blocking forms also throw
+ * <p><b>Termination.</b> When a call returns or throws, none of its tasks is running. A fail-fast form throws the first failure unchanged,
+ * with the type that the function declares; only {@code stream} throws a checked exception as the cause of a {@link FanOutException}. Later
+ * failures, cleanup failures of cancelled tasks and the call site are {@linkplain Throwable#getSuppressed() suppressed} in it; the
+ * suppressed exceptions identify the {@linkplain #withTaskNames tasks} that failed. {@link #tolerating} allows some failures before that.
+ * All blocking forms also throw
  * <ul>
- * <li>{@link DeadlineExceededException} if the deadline of this policy or of the surrounding {@link Context} passed first,
- * <li>{@link CancelledException} if the surrounding context was cancelled, even if there are no tasks,
- * <li>{@link InterruptedException} if the caller was interrupted before or during the call; a failure at the same time is suppressed in it.
+ * <li>{@link DeadlineExceededException} if the deadline of this policy or of the enclosing {@link Context} passed first,
+ * <li>{@link CancelledException} if the enclosing context was cancelled, even if there are no tasks,
+ * <li>{@link InterruptedException} if the caller was interrupted before or during the call; a concurrent failure is suppressed in it.
  * </ul>
- * A task that ignores its interrupts delays the end of the call; {@linkplain #withObserver observers} and the log name it.
+ * A task that ignores its interrupts keeps the call from returning; it is logged and reported to {@linkplain #withObserver observers}.
  *
  * <p>A function that throws an {@link InterruptedException} although Braid did not interrupt it fails with a {@link FanOutException}.
  *
- * @see dev.braid the words used here
+ * @see dev.braid the terms used here
  */
 public sealed interface FanOut extends CallForms permits Policy {
 
-    // The limit
+    // Concurrency limit
 
-    /** Returns a policy without a limit. Tasks may wait for one another. */
+    /** Returns a policy without a concurrency limit. Tasks may wait for one another. */
     static FanOut unlimited() {
         return Policy.unlimited();
     }
 
     /**
-     * Returns a policy with a limit for each call.
+     * Returns a policy with a concurrency limit that applies to each call.
      *
      * @throws IllegalArgumentException if {@code limit} is less than 1
      */
@@ -108,13 +108,13 @@ public sealed interface FanOut extends CallForms permits Policy {
         return Policy.ofLimit("FanOut.limit", limit);
     }
 
-    /** Returns a policy {@linkplain #forComputing() for tasks that compute}, with the number of processors as its limit. */
+    /** Returns a policy {@linkplain #forComputing() for CPU-bound tasks}, with the number of processors as its concurrency limit. */
     static FanOut perCore() {
         return Policy.ofLimit("FanOut.perCore", Runtime.getRuntime().availableProcessors()).forComputing();
     }
 
     /**
-     * Returns this policy with another limit.
+     * Returns this policy with a different concurrency limit.
      *
      * @throws IllegalArgumentException if {@code limit} is less than 1
      */
@@ -123,26 +123,26 @@ public sealed interface FanOut extends CallForms permits Policy {
     // Runs in progress
 
     /**
-     * Returns all runs in progress in this JVM, oldest first, each with its running tasks, their ages and their stacks. Shows why something
-     * hangs: {@code FanOut.running().forEach(System.out::println)}.
+     * Returns all runs in progress in this JVM, oldest first, each with its running tasks, their ages and their stacks. Use it to find out
+     * why something hangs: {@code FanOut.running().forEach(System.out::println)}.
      *
-     * <p>The list contains calls of a {@code FanOut}, scopes, streams from their first read until their tasks have ended, pipelines and
+     * <p>The list contains calls of a {@code FanOut}, scopes, streams from their first read until their tasks have finished, pipelines and
      * their parallel stages, and the attempts of a hedged task. {@link RunInfo#around()} identifies the run in which a nested one was
      * started.
      *
-     * <p>Not an atomic snapshot: each run and task is read at a different moment. Ages are exact with an observer.
-     * Otherwise a thread that runs short tasks reads the clock once in up to 64 tasks. The age of a task then includes the tasks since that
-     * reading, and the time spent in an iterator. The stack may be that of the task before.
+     * <p>The list is not an atomic snapshot: each run and task is read at a different moment. Ages are exact with an observer. Otherwise a
+     * thread that runs short tasks reads the clock as rarely as once every 64 tasks. The age of a task then includes the tasks since that
+     * reading, and the time spent in an iterator. The stack may belong to the previous task.
      *
-     * <p>Does not block. Each running task costs a few microseconds, in which its thread is stopped to take its stack.
+     * <p>Does not block. Each running task costs a few microseconds, during which its thread is paused to capture the stack trace.
      */
     static List<RunInfo> running() {
         return LiveRuns.describeAll();
     }
 
     /**
-     * Waits until all runs have ended that were called in {@code context} or in one derived from it, also a shielded or a detached one, but
-     * at most for {@code timeout}. Cancels nothing. An application can close its connections then:
+     * Waits at most {@code timeout} for all runs that were started in {@code context} or in a context derived from it, including shielded
+     * and detached ones, to finish. Cancels nothing. An application can then close its connections:
      *
      * <pre>{@code
      * APPLICATION.cancel();
@@ -150,14 +150,14 @@ public sealed interface FanOut extends CallForms permits Policy {
      * connections.close();
      * }</pre>
      *
-     * @return the runs that are still in progress, as {@link #running()} shows them; empty if all have ended
+     * @return the runs that are still in progress, as {@link #running()} shows them; empty if all have finished
      * @throws InterruptedException if the calling thread is interrupted
      */
     static List<RunInfo> joinRuns(Context context, Duration timeout) throws InterruptedException {
         return LiveRuns.join(context, timeout);
     }
 
-    // Other machines
+    // Clustering
 
     /**
      * Returns this policy for tasks that run on the members of a cluster.
@@ -171,7 +171,7 @@ public sealed interface FanOut extends CallForms permits Policy {
         return RemoteAccess.FAN_OUT.get().apply(this, Objects.requireNonNull(engine, "engine"));
     }
 
-    // An executor
+    // Executor
 
     /**
      * Returns a new executor whose tasks run under this policy, for code that takes one, such as a {@link
@@ -184,29 +184,29 @@ public sealed interface FanOut extends CallForms permits Policy {
      * }</pre>
      *
      * <ul>
-     * <li><b>Limits.</b> The {@linkplain #limit limit} and the {@linkplain #withLimitPer limit for each key} hold for all tasks of this
-     *     executor together; the key function receives the submitted object.
-     * <li><b>Other options</b> apply to each task by itself, which is a run of its own for observers. Its {@linkplain #withTimeout
-     *     timeout} begins when it is submitted. Tolerance, partial results and {@link #interruptingBlock()} have no effect.
+     * <li><b>Limits.</b> The {@linkplain #limit concurrency limit} and the {@linkplain #withLimitPer per-key limit} apply to all tasks of
+     *     this executor together; the key function receives the submitted object.
+     * <li><b>Other options</b> apply to each task individually, and observers see each task as a separate run. Its {@linkplain #withTimeout
+     *     timeout} starts when it is submitted. Tolerance, partial results and {@link #interruptingBlock()} have no effect.
      * <li><b>Context.</b> A task gets the scoped values and the propagated state of the thread that submits it, but not its cancellation
-     *     and deadline, because the task may outlast that thread's work. See {@link Propagator#captureDetached()}.
-     * <li><b>Cancelling.</b> {@code Future.cancel(true)} and {@code shutdownNow()} cancel running tasks. A future that is cancelled before
-     *     its task begins gives up its place in the queue. {@code shutdownNow()} also cancels the futures of {@code invokeAll} and {@code
-     *     invokeAny}, whose callers wait for them; other tasks that it returns complete their futures when they are run.
+     *     and deadline, because the task may outlive that thread's work. See {@link Propagator#captureDetached()}.
+     * <li><b>Cancellation.</b> {@code Future.cancel(true)} and {@code shutdownNow()} cancel running tasks. A future that is cancelled
+     *     before its task starts gives up its place in the queue. {@code shutdownNow()} also cancels the futures of {@code invokeAll} and
+     *     {@code invokeAny}, whose callers wait for them; other tasks that it returns complete their futures when they are run.
      * <li><b>Failures</b> of {@code execute} go to the uncaught exception handler of the task's thread. Only failures that reach this
-     *     executor are {@linkplain #withRetry retried}: those of {@code submit}, {@code invokeAll} and {@code invokeAny}, but not
-     *     those that a {@code CompletableFuture} catches. Commands of {@code execute} are not {@linkplain #withHedge hedged}.
-     * <li><b>Deadlines.</b> A submitted task whose deadline passes before it begins fails and never runs. A command of {@code execute}
-     *     still runs, in a cancelled context, so that a {@code CompletableFuture} that waits for it is completed; also if its key function
-     *     throws. The same holds for tasks that wait when the {@linkplain #withBaseContext base context} is cancelled; later ones are
-     *     rejected, until all these have ended and the policy has another one.
+     *     executor are {@linkplain #withRetry retried}: failures from {@code submit}, {@code invokeAll} and {@code invokeAny}, but not
+     *     those that a {@code CompletableFuture} catches. Commands passed to {@code execute} are not {@linkplain #withHedge hedged}.
+     * <li><b>Deadlines.</b> A submitted task whose deadline passes before it starts fails and never runs. A command passed to
+     *     {@code execute} still runs, in a cancelled context, so that a {@code CompletableFuture} that waits for it is completed; it even
+     *     runs if its key function throws. The same holds for tasks that are queued when the {@linkplain #withBaseContext base context} is
+     *     cancelled; later submissions are rejected until all those tasks have finished and the policy supplies a new base context.
      * <li><b>The queue</b> is unbounded unless this policy has a {@linkplain #withWindow window}. Then {@code submit} and {@code execute}
      *     wait while the queue is full, except in tasks of this executor. An interrupt, a cancellation or a shutdown ends that wait with a
      *     {@link java.util.concurrent.RejectedExecutionException}; an interrupt leaves the flag set. {@code invokeAll} and {@code
      *     invokeAny} wait for their tasks only.
-     * <li><b>Closing.</b> {@code close()} joins all tasks. If it is interrupted, it cancels them first, and those that wait never run. An
+     * <li><b>Closing.</b> {@code close()} joins all tasks. If it is interrupted, it cancels them first, and queued tasks never run. An
      *     executor without tasks has no threads and need not be closed. Its threads do not keep the JVM running: without {@code close()},
-     *     tasks that have not ended when {@code main} returns are lost.
+     *     tasks that have not finished when {@code main} returns are lost.
      * </ul>
      */
     default ExecutorService executor() {
@@ -225,10 +225,10 @@ public sealed interface FanOut extends CallForms permits Policy {
 
     /**
      * Returns this policy with a deadline for each call, {@code timeout} after its start. When it passes, the call is cancelled, and throws
-     * a {@link DeadlineExceededException} once its tasks have ended. The call also waits for the block of a {@link Scope}; {@link
-     * #interruptingBlock()} ends that in time.
+     * a {@link DeadlineExceededException} once its tasks have finished. The call also waits for the block of a {@link Scope};
+     * {@link #interruptingBlock()} interrupts the block so that it finishes in time.
      *
-     * @throws IllegalArgumentException if the timeout is not longer than zero
+     * @throws IllegalArgumentException if the timeout is not positive
      */
     FanOut withTimeout(Duration timeout);
 
@@ -239,17 +239,17 @@ public sealed interface FanOut extends CallForms permits Policy {
     FanOut withDeadline(Instant deadline);
 
     /**
-     * Returns this policy with a margin: a call ends that long before the deadline of the context around it, such as that of a request, so
-     * that its caller has time to answer. At least half of the time that remains when the call begins is left to it. Without a deadline
-     * around the call, a margin has no effect.
+     * Returns this policy with a margin: a call times out that long before the deadline of the enclosing context, such as a request
+     * deadline, so that its caller has time to respond. The call always gets at least half of the time that remains when it starts. Without
+     * an enclosing deadline, a margin has no effect.
      *
-     * @throws IllegalArgumentException if the margin is not longer than zero
+     * @throws IllegalArgumentException if the margin is not positive
      */
     FanOut withMargin(Duration margin);
 
     /**
-     * Returns this policy with a context for calls from code that is in none: for an application, say, whose shutdown cancels its runs. The
-     * supplier is asked at each such call, so it can return a cancelled context to refuse new ones.
+     * Returns this policy with a base context for calls made outside any context, such as an application-wide context that cancels its runs
+     * on shutdown. The supplier is invoked for each such call, so it can return a cancelled context to reject new calls.
      */
     FanOut withBaseContext(Supplier<? extends Context> context);
 
@@ -257,7 +257,7 @@ public sealed interface FanOut extends CallForms permits Policy {
      * Returns this policy with a timeout for each attempt of a task. An attempt that exceeds it is cancelled, and fails with a {@link
      * TaskTimeoutException} unless it still returns a result.
      *
-     * @throws IllegalArgumentException if the timeout is not longer than zero
+     * @throws IllegalArgumentException if the timeout is not positive
      */
     FanOut withTaskTimeout(Duration timeout);
 
@@ -265,31 +265,36 @@ public sealed interface FanOut extends CallForms permits Policy {
     FanOut withRetry(Retry retry);
 
     /**
-     * Returns this policy with a second attempt beside each one that takes longer than {@code delay}; the first answer wins.
+     * Returns this policy with hedging: if an attempt takes longer than {@code delay}, a second one runs in parallel, and the first result
+     * wins.
      *
-     * @throws IllegalArgumentException if the delay is not longer than zero
+     * @throws IllegalArgumentException if the delay is not positive
      * @see Hedge
      */
     FanOut withHedge(Duration delay);
 
-    /** Returns this policy with a second attempt beside each slow one; the first answer wins. Replaces any earlier hedge. */
+    /**
+     * Returns this policy with hedging: if an attempt is slow, a second one runs in parallel, and the first result wins. Replaces any
+     * earlier hedge.
+     */
     FanOut withHedge(Hedge hedge);
 
     /**
-     * Returns this policy with permits, which replace any earlier ones: each attempt of a task waits for its permits and returns them when
-     * it ends. A call within a task that already holds permits of the same pool is rejected with an {@link IllegalStateException}.
+     * Returns this policy with permits (a shared semaphore, or bulkhead), which replace any earlier ones: each attempt of a task waits for
+     * its permits and releases them when it finishes. A call within a task that already holds permits of the same pool is rejected with an
+     * {@link IllegalStateException}.
      */
     FanOut withPermits(Permits permits);
 
-    /** Returns this policy with a rate, which replaces any earlier one: each attempt of a task waits for its turn. */
+    /** Returns this policy with a rate limit, which replaces any earlier one: each attempt of a task waits for a token. */
     FanOut withRate(Rate rate);
 
     /**
-     * Returns this policy with a window: how many results {@code collect} and {@code stream} may hold back for order or for a slow reader,
-     * and how many tasks {@link #withLimitPer} may defer. No task starts while the window is full of results. Under a limit,
-     * running tasks count too: with a window of 2, these two forms run at most two tasks at once. The default is twice the limit, 256 if
-     * unlimited; for the forks of a scope it is unbounded. For tasks {@linkplain #forComputing() that compute} it is up to 8,192, as long
-     * as each takes microseconds. It also bounds the queue of an {@linkplain #executor() executor}, which is unbounded by default.
+     * Returns this policy with a window: how many results {@code collect} and {@code stream} may buffer to preserve order or for a slow
+     * reader, and how many tasks {@link #withLimitPer} may defer. No task starts while the window is full of results. Under a concurrency
+     * limit, running tasks count too: with a window of 2, these two forms run at most two tasks at once. The default is twice the limit,
+     * 256 if unlimited; for the forks of a scope it is unbounded. For {@linkplain #forComputing() CPU-bound} tasks it is up to 8,192, as
+     * long as each takes microseconds. It also bounds the queue of an {@linkplain #executor() executor}, which is unbounded by default.
      *
      * @throws IllegalArgumentException if {@code window} is less than 1
      */
@@ -299,16 +304,16 @@ public sealed interface FanOut extends CallForms permits Policy {
      * Returns this policy with a grace period: how long a cancelled task may keep running before it is reported as stuck, to {@link
      * Observer#taskStuck} and as a warning in the log. The default is five seconds.
      *
-     * @throws IllegalArgumentException if the period is not longer than zero
+     * @throws IllegalArgumentException if the period is not positive
      */
     FanOut withGrace(Duration grace);
 
     /**
-     * Returns this policy with a time for cancelled tasks to clean up, as in a {@code finally}: after a task has consumed its interrupt,
-     * the next interrupt comes when this time has passed, or up to a second later. The default is one second. Use a {@linkplain
-     * Context#shielded() shield} for cleanup that may take longer.
+     * Returns this policy with a time for cancelled tasks to clean up, for example in a {@code finally} block: after a task has consumed
+     * its interrupt, the next interrupt comes when this time has passed, or up to a second later. The default is one second. Use a
+     * {@linkplain Context#shielded() shield} for cleanup that may take longer.
      *
-     * @throws IllegalArgumentException if the time is not longer than zero
+     * @throws IllegalArgumentException if the time is not positive
      */
     FanOut withCleanUpTime(Duration time);
 
@@ -316,25 +321,25 @@ public sealed interface FanOut extends CallForms permits Policy {
     FanOut threadPerTask();
 
     /**
-     * Returns this policy for tasks that may compute for long beside other work, such as a server's requests. They run on platform threads,
-     * which the operating system schedules, so that other virtual threads do not wait for them; short tasks also run on a few virtual
-     * threads. Beyond 256 platform threads in this JVM, further tasks run on virtual threads. Starting platform threads costs time: where
-     * many concurrent calls compute for less than a millisecond each, a {@linkplain #limit limit} alone is faster.
+     * Returns this policy for CPU-bound tasks that may run for a long time alongside other work, such as a server's requests. They run on
+     * platform threads, which the operating system schedules, so that they do not starve virtual threads; short tasks also run on a few
+     * virtual threads. Beyond 256 platform threads in this JVM, further tasks run on virtual threads. Starting platform threads costs time:
+     * where many concurrent calls compute for less than a millisecond each, a {@linkplain #limit concurrency limit} alone is faster.
      *
-     * <p>Short tasks are taken many at a time. If such tasks wait after all, and all running ones do, tasks that were taken before them
-     * begin beyond a limit of n, so that none waits forever: at most 2n - 1 run then.
+     * <p>Short tasks are claimed in batches. If they turn out to block, and all running tasks are blocked, tasks that were claimed before
+     * them start in excess of the concurrency limit n, so that none waits forever. At most 2n - 1 tasks run in that case.
      */
     FanOut forComputing();
 
     /**
-     * Returns this policy without interrupts: only its {@link Context} tells a task that it is cancelled. For tasks that share something
-     * that an interrupt would close, such as a {@link java.nio.channels.FileChannel}.
+     * Returns this policy without interrupts: only its {@link Context} tells a task that it is cancelled. Use it for tasks that share
+     * something that an interrupt would close, such as a {@link java.nio.channels.FileChannel}.
      */
     FanOut withoutInterrupts();
 
     /**
-     * Returns this policy with an interrupt for the block of a {@link Scope}: when a fork has failed or the deadline has passed, any wait
-     * of the block ends, as in a task. Without this, only its waits in Braid's own calls end.
+     * Returns this policy with an interrupt for the block of a {@link Scope}: when a fork has failed or the deadline has passed, the block
+     * is interrupted wherever it waits, as a task would be. Without this option, only Braid's own blocking calls are aborted.
      *
      * <pre>{@code
      * Page page = CALLS.withTimeout(ofSeconds(1)).interruptingBlock().scope((Scope<IOException> scope) -> get(url));
@@ -346,21 +351,19 @@ public sealed interface FanOut extends CallForms permits Policy {
      * such as reading from a {@link java.net.Socket} on a platform thread.
      *
      * <p>A thread cannot tell two interrupts apart: one from elsewhere that arrives between this one and the next join may be lost. Do not
-     * set the interrupt flag again in the block before you throw its {@link InterruptedException}: the call would end as if its caller had
-     * been interrupted.
+     * set the interrupt flag again in the block before you throw its {@link InterruptedException}: the call would behave as if its caller
+     * had been interrupted.
      */
     FanOut interruptingBlock();
 
     /**
-     * Returns this policy with further scoped values to pass on: each task finds them as they were bound, or not bound, in the caller at
-     * the call. The caller's other scoped values are not bound in tasks. A fork of a {@link Scope} finds them as they were where it was
-     * forked: in the block, in a task, or in a thread of your own, where none is bound unless you bind it.
+     * Returns this policy with additional scoped values to propagate: each task sees them as they were bound, or unbound, in the caller at
+     * the time of the call. The caller's other scoped values are not bound in tasks. A fork of a {@link Scope} sees the bindings of the
+     * code that forked it: the block, a task, or a thread of your own, where none is bound unless you bind it.
      */
     FanOut withScopedValues(ScopedValue<?>... scopedValues);
 
-    /**
-     * Returns this policy with a further propagator, for other state that belongs to a thread: thread-locals, a logging or a trace context.
-     */
+    /** Returns this policy with an additional propagator, for other thread-bound state: thread-locals, a logging or a trace context. */
     FanOut withPropagator(Propagator propagator);
 
     /**
@@ -373,58 +376,59 @@ public sealed interface FanOut extends CallForms permits Policy {
      *
      * <p>{@code outcomes}, which tolerates all failures by default, throws once there are more than this number. In a {@link Scope} the
      * fork holds its tolerated failure and a join does not throw it; a fraction refers to the forks made before that join. {@code quorum},
-     * {@code firstSuccess} and {@code race} have rules of their own, and {@code call}, {@code run} and {@code all} need each result: they
-     * ignore this one. Only failures of tasks are tolerated, not those of an iterator, a stream or a collector.
+     * {@code firstSuccess} and {@code race} have rules of their own, and {@code call}, {@code run} and {@code all} need every result: they
+     * ignore this option. Only task failures are tolerated, not failures of an iterator, a stream or a collector.
      *
-     * <p>This, {@link #toleratingFraction} and {@link #toleratingAll} replace one another.
+     * <p>This method, {@link #toleratingFraction} and {@link #toleratingAll} replace one another.
      *
      * @throws IllegalArgumentException if {@code failures} is negative
      */
     FanOut tolerating(int failures);
 
     /**
-     * Returns this policy with a fraction of all tasks, rounded down, that may fail: 0.1 of 25 tasks are 2. Otherwise like {@link
-     * #tolerating}. The number of tasks of an iterator or a stream is known only at its end: until then any number of failures is
-     * tolerated, and if there were too many, the last one is thrown.
+     * Returns this policy with a fraction of all tasks, rounded down, that may fail: 0.1 of 25 tasks is 2. Otherwise like
+     * {@link #tolerating}. The number of tasks in an iterator or a stream is known only once it is exhausted: until then any number of
+     * failures is tolerated, and if there were too many, the last one is thrown.
      *
-     * @throws IllegalArgumentException if {@code fraction} is not from 0 to 1
+     * @throws IllegalArgumentException if {@code fraction} is not between 0 and 1, inclusive
      */
     FanOut toleratingFraction(double fraction);
 
-    /** Returns this policy with any number of failures tolerated, even of all tasks. Otherwise like {@link #tolerating}. */
+    /** Returns this policy with any number of failures tolerated, even if all tasks fail. Otherwise like {@link #tolerating}. */
     FanOut toleratingAll();
 
     /**
-     * Returns this policy with partial results at the deadline, its own or a surrounding one: {@code outcomes} and scopes then return
-     * instead of throwing. Tasks that have ended keep their outcomes; each other task is an {@link Outcome.Cancelled} with the {@link
-     * DeadlineExceededException} as its cause, which {@link Fork#get} throws. Running tasks are still joined, and one that returns a result
-     * nevertheless is an {@link Outcome.Success}. Tasks not yet taken from an iterator or a stream have no outcome. A scope that starts
-     * after the deadline throws without running its block.
+     * Returns this policy with partial results at the deadline, its own or an enclosing one: {@code outcomes} and scopes then return
+     * instead of throwing. Tasks that have finished keep their outcomes; every other task is an {@link Outcome.Cancelled} with the
+     * {@link DeadlineExceededException} as its cause, which {@link Fork#get} throws. Running tasks are still joined, and one that returns a
+     * result nevertheless is an {@link Outcome.Success}. Tasks not yet taken from an iterator or a stream have no outcome. A scope that
+     * starts after the deadline throws without running its block.
      *
-     * <p>An interrupt of the caller and any other cancellation are still thrown. A caller that is itself a task, interrupted because a
-     * surrounding deadline passed, gets the partial results and stays interrupted. Other forms throw as without this.
+     * <p>An interrupt of the caller and any other cancellation are still thrown. A caller that is itself a task, interrupted because an
+     * enclosing deadline passed, gets the partial results and stays interrupted. Other forms throw as they do without this option.
      */
     FanOut withPartialOnDeadline();
 
     /**
-     * Returns this policy with a limit for tasks that have equal keys: per host, per tenant. A task whose key is at its limit is deferred,
-     * and later tasks pass it. At most a {@linkplain #withWindow window} of tasks is deferred at a time; while it is full, no more tasks
-     * are taken. A task that was deferred runs as soon as its key has a free slot, before tasks that were not, and in order among those of
-     * its key. Ordered results stay ordered. There is one such limit: it replaces an earlier one.
+     * Returns this policy with a concurrency limit for tasks that have equal keys: per host or per tenant, for example. A task whose key is
+     * at its limit is deferred, and later tasks overtake it. At most a {@linkplain #withWindow window} of tasks is deferred at a time;
+     * while it is full, no more tasks are taken. A task that was deferred runs as soon as its key has a free slot, before tasks that were
+     * not, and in order among the tasks with the same key. Ordered results stay ordered. A policy has only one such limit, so this replaces
+     * any earlier one.
      *
      * <p>When a run is cancelled, elements of an iterator, a stream or a channel that were deferred still reach their tasks, one at a time
-     * for each key. Tasks that do not check for cancellation delay the end of the run by that, and do work that nobody needs. So if tasks
-     * cost something, such as paid calls, add {@link #handlingUnstarted}: then none of them begins after a failure.
+     * for each key. Tasks that do not check for cancellation therefore prolong the run and do work that nobody needs. So if tasks are
+     * costly, such as paid calls, add {@link #handlingUnstarted}: then none of them starts after a failure.
      *
-     * <p>In {@code collect} and {@code stream} with a limit, tasks that are deferred share the window with the results that are held back,
-     * because these results may be waiting for those tasks.
+     * <p>In {@code collect} and {@code stream} with a concurrency limit, tasks that are deferred share the window with the buffered
+     * results, because these results may be waiting for those tasks.
      *
      * <p>The key function receives the task; for tasks in a map, the value; for a {@linkplain Scope#fork(Object, TaskFunction) fork}, its
-     * argument. It is called once for each task, in order, by one of the run's threads at a time; so are {@code equals} and {@code
-     * hashCode} of the keys. A task whose key is null has no such limit. If the function throws, the task fails with that exception; if it
-     * does not accept the task's type, with a {@link ClassCastException} that says so. Calls without a task, those of {@code all}, {@code
-     * race} and {@link Scope#fork(TaskCallable)}, fail in the same way. The limit does not apply to {@code call}, {@code run} and {@code
-     * parts}.
+     * argument. It is called once for each task, in order, by one of the run's threads at a time; so are {@code equals} and
+     * {@code hashCode} of the keys. A task whose key is null has no such limit. If the function throws, the task fails with that exception;
+     * if it does not accept the task's type, the task fails with a descriptive {@link ClassCastException}. Calls without a task, namely the
+     * calls passed to {@code all}, {@code race} and {@link Scope#fork(TaskCallable)}, fail in the same way. The limit does not apply to
+     * {@code call}, {@code run} and {@code parts}.
      *
      * @param key the key function; it must be quick, since other tasks wait for it
      * @throws IllegalArgumentException if {@code limit} is less than 1
@@ -432,46 +436,46 @@ public sealed interface FanOut extends CallForms permits Policy {
     <T> FanOut withLimitPer(Function<? super T, ? extends @Nullable Object> key, int limit);
 
     /**
-     * Returns this policy with a function for the text by which people recognize a task: {@code withTaskNames(Order::id)}. It stands beside
-     * the task's index where a failure, a timeout, a deadline or a stuck task is reported, and names the task in reports.
+     * Returns this policy with a function that gives each task a human-readable name: {@code withTaskNames(Order::id)}. The name appears
+     * next to the task's index wherever a failure, a timeout, a deadline or a stuck task is reported, and identifies the task in reports.
      *
      * <p>Without such a function, the key of a task in a map is shown, and otherwise the task itself, if it is a string, a number, a date,
-     * a path, a URI or a constant of an enum. Other objects are not shown, because their text may hold secrets.
+     * a path, a URI or an enum constant. Other objects are not shown, because their text may hold secrets.
      *
      * <p>As a best effort, strings and URIs are shown with {@code ***} in place of what looks like a secret: a value whose name suggests
      * one, such as {@code password=…}; 13 to 19 digits that pass the Luhn check for card numbers; and an unbroken run of 24 or more letters
      * and digits that is not plain hex. What {@code name} returns is not masked. A URI always loses its user information and query.
      *
-     * <p>This option does not reach nested calls. To turn the text of elements off in the whole process, set the system property {@code
-     * braid.element-text} to {@code false}. If unrelated calls throw the same exception instance, its notes lose their text too.
+     * <p>This option does not propagate to nested calls. To turn element text off for the whole process, set the system property
+     * {@code braid.element-text} to {@code false}. If unrelated calls throw the same exception instance, its notes lose their text too.
      *
-     * <p>Messages have the first 80 characters, with escaped control characters. Names of threads and spans, and tags of metrics, have no
-     * such text.
+     * <p>Messages show the first 80 characters, with control characters escaped. Thread names, span names and metric tags never contain
+     * this text.
      *
-     * @param name receives what the function of {@link #withLimitPer} does; returns an object whose text is shown, or null for none. It is
-     *     called only when a task is reported. Tasks of another type are shown as without it
+     * @param name receives the same argument as the key function of {@link #withLimitPer}; returns an object whose text is shown, or null
+     *     for none. It is called only when a task is reported. Tasks of another type are shown as if there were no such function
      */
     <T> FanOut withTaskNames(Function<? super T, ? extends @Nullable Object> name);
 
-    /** Returns this policy with a further observer. */
+    /** Returns this policy with an additional observer. */
     FanOut withObserver(Observer observer);
 
     /**
-     * Returns this policy with an action for discarded results: those of {@code type} that a function has returned and that the caller does
-     * not get, such as open connections when a call fails. If several types are given, the first that fits a result applies.
+     * Returns this policy with an action for discarded results: instances of {@code type} that a function has returned and that the caller
+     * does not get, such as open connections when a call fails. If several types are given, the first that matches a result applies.
      *
-     * <p>Each discarded result is passed to the action once, before the call returns or throws. Discarded are
+     * <p>Each discarded result is passed to the action once, before the call returns or throws. The following are discarded:
      * <ul>
      * <li>all results of a call that throws, except those that a collector, a {@link Combiner} or the reader of a stream has received,
      * <li>the results of {@code race}, {@code firstSuccess} and {@code quorum} beyond those that are returned,
      * <li>the results that a stream's reader has not taken when the stream is closed,
-     * <li>when a {@link Scope} throws: the result of its block, and those that nobody has asked a {@link Fork} for. To ask afterward is an
-     *     {@link IllegalStateException}. Until its end, the scope keeps these results in memory,
-     * <li>after {@link Parts#cancelOptional()}: the results that neither the block nor a part has asked for,
+     * <li>when a {@link Scope} throws: the result of its block, and the results that were never retrieved from their {@link Fork}.
+     *     Retrieving one afterward throws an {@link IllegalStateException}. The scope keeps these results in memory until it finishes,
+     * <li>after {@link Parts#cancelOptional()}: the results that neither the block nor a part has retrieved,
      * <li>the result of the slower attempt of a {@linkplain #withHedge hedge},
      * <li>each result that is {@linkplain Retry#onResult retried}, before the delay, so the next attempt must return another object,
      * <li>the results of a pipeline's parallel stages that {@code drop}, {@code distinct}, {@code sample} or {@code debounce} leaves out,
-     *     and those that neither a function nor the sink has received when it ends,
+     *     and those that neither a function nor the sink has received when the pipeline finishes,
      * <li>the result of an {@linkplain #executor() executor}'s task whose future was cancelled, and those that {@code invokeAny} or an
      *     interrupted {@code invokeAll} does not return.
      * </ul>
@@ -479,31 +483,31 @@ public sealed interface FanOut extends CallForms permits Policy {
      * one by one: an object that it has received is discarded if another task returns it again and that result is not received.
      *
      * <p>The action runs in a {@linkplain Context#shielded() shield}, on the caller's thread or a task's, possibly on several at once. It
-     * does not necessarily find the values that this policy {@linkplain #withPropagator passes on} to tasks. Its exceptions are logged and
+     * does not necessarily see the values that this policy {@linkplain #withPropagator propagates} to tasks. Its exceptions are logged and
      * have no other effect.
      */
     <R> FanOut handlingDiscarded(Class<R> type, TaskConsumer<? super R, ?> action);
 
     /**
-     * Returns this policy with an action for tasks that have not begun when their run is cancelled, such as messages that must go back to a
-     * queue: those of {@code type} that the run had taken, and their functions are never called. If several types are given, the first that
-     * fits a task applies.
+     * Returns this policy with an action for tasks that have not started when their run is cancelled, such as messages that must be
+     * requeued. The action receives the instances of {@code type} that the run had taken; the function is never called for them. If several
+     * types are given, the first that matches a task applies.
      *
      * <p>Each such task is passed to the action once, before the call returns or throws, in order except for forks. A run has taken
      * <ul>
      * <li>all elements of a collection, and the values of a map,
      * <li>the elements that it got from an iterator, a stream or a channel: some are {@linkplain #withLimitPer deferred}, some wait for
-     *     {@linkplain #withPermits permits} or a {@linkplain #withRate rate}. The others are still there,
+     *     {@linkplain #withPermits permits} or a {@linkplain #withRate rate limit}. The others remain in their source,
      * <li>the arguments of a {@linkplain Scope#fork(Object, TaskFunction) scope's forks}, or the calls themselves,
      * <li>the elements that have reached a pipeline's parallel stage.
      * </ul>
      *
      * <p>Without an action for their type, elements that were taken from an iterator, a stream or a channel still reach their functions, in
-     * a cancelled context. Use one where a function does not check that, and costs something: calls that are paid for, say.
+     * a cancelled context. Use an action if the function does not check for cancellation and is costly, such as a paid call.
      *
      * <p>The action runs in a {@linkplain Context#shielded() shield}, on the thread of the caller or of a stream's reader. Its exceptions
-     * are logged and have no other effect. On {@linkplain #on other machines}, a task has begun once it was sent. An {@linkplain
-     * #executor() executor} returns such tasks from {@code shutdownNow()} instead.
+     * are logged and have no other effect. On {@linkplain #on other machines}, a task counts as started once it has been sent. An
+     * {@linkplain #executor() executor} returns such tasks from {@code shutdownNow()} instead.
      */
     <T> FanOut handlingUnstarted(Class<T> type, TaskConsumer<? super T, ?> action);
 

@@ -7,14 +7,14 @@ import dev.braid.internal.context.Durations;
 import java.time.Duration;
 
 /**
- * A rule for starting a second attempt beside a slow one, for {@link FanOut#withHedge}: the first answer wins, and the other attempt is
- * cancelled. This shortens the longest latencies of tasks that may safely run twice. Thread-safe. See Dean and Barroso, <a
- * href="https://doi.org/10.1145/2408776.2408794">The Tail at Scale</a>, 2013.
+ * A rule for starting a second attempt in parallel with a slow one, for {@link FanOut#withHedge}: the first result wins, and the other
+ * attempt is cancelled. This reduces the tail latency of tasks that may safely run twice. Thread-safe. See Dean and Barroso,
+ * <a href="https://doi.org/10.1145/2408776.2408794">The Tail at Scale</a>, 2013.
  *
- * <p>If the first attempt fails before the second begins, the task fails. Once both run, the task fails only when both have failed, with
- * the earlier failure, in which the later one is suppressed. Each attempt has its own permits, turn in a rate, timeout and thread; the
- * second attempt takes no slot of the run's limit. The delay includes waiting for permits and for a rate, so it should be longer than these
- * waits.
+ * <p>If the first attempt fails before the second starts, the task fails. Once both run, the task fails only when both have failed, with
+ * the earlier failure, in which the later one is suppressed. Each attempt has its own permits, rate limit token, timeout and thread; the
+ * second attempt does not count toward the run's concurrency limit. The delay includes waiting for permits and for a token, so it should be
+ * longer than these waits.
  */
 public final class Hedge {
 
@@ -31,7 +31,7 @@ public final class Hedge {
     /**
      * Returns a hedge that starts a second attempt when the first has taken {@code delay}.
      *
-     * @throws IllegalArgumentException if the delay is not longer than zero
+     * @throws IllegalArgumentException if the delay is not positive
      */
     public static Hedge after(Duration delay) {
         Durations.requirePositive(delay, "delay", "Hedge.after");
@@ -39,12 +39,12 @@ public final class Hedge {
     }
 
     /**
-     * Returns a hedge that starts a second attempt when the first has taken longer than the 95th percentile of recent attempts: of the last
-     * 256 successes of all calls that share this object. So about one attempt in twenty is hedged. Create one for each remote service, as a
-     * constant.
+     * Returns a hedge that starts a second attempt when the first has taken longer than the 95th percentile of recent attempts, measured
+     * over the last 256 successes of all calls that share this object. So about one attempt in twenty is hedged. Create one for each remote
+     * service, as a constant.
      *
      * @param initial the delay until there have been 32 successes
-     * @throws IllegalArgumentException if the delay is not longer than zero
+     * @throws IllegalArgumentException if the delay is not positive
      */
     public static Hedge afterP95(Duration initial) {
         Durations.requirePositive(initial, "delay", "Hedge.afterP95");

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A cancelled task is neither a success nor a failure. The returned lists and maps are unmodifiable and in the order of the outcomes.
- * Maps look up their keys by the rule of the given map, as those of {@link FanOut#map(Map, TaskFunction)} do.
+ * Maps look up their keys the same way as the given map, as the results of {@link FanOut#map(Map, TaskFunction)} do.
  */
 public final class Outcomes {
 
@@ -53,7 +53,7 @@ public final class Outcomes {
         return outcomes.stream().filter(outcome -> isInstance(Outcome.Failure.class, outcome)).map(Outcomes::exception).toList();
     }
 
-    /** Returns the exceptions of the tasks that failed, under their positions among all outcomes, from 0. */
+    /** Returns the exceptions of the tasks that failed, keyed by their zero-based index among all outcomes. */
     public static Map<Integer, Throwable> failuresByIndex(Collection<? extends Outcome<?>> outcomes) {
         Map<Integer, Outcome<?>> byIndex = new LinkedHashMap<>();
         Objects.requireNonNull(outcomes, "outcomes").forEach(outcome -> byIndex.put(byIndex.size(), outcome));
@@ -88,8 +88,8 @@ public final class Outcomes {
     /**
      * Returns the values of all tasks.
      *
-     * @throws TasksFailedException if any failed; it has all failures
-     * @throws CancelledException if none failed, but any was cancelled; with the cause of the first
+     * @throws TasksFailedException if any task failed; it contains all failures
+     * @throws CancelledException if no task failed but at least one was cancelled; it has the cause of the first cancelled task
      */
     public static <R extends @Nullable Object> List<R> getOrThrow(Collection<? extends Outcome<? extends R>> outcomes) {
         requireSuccesses(IntStream.iterate(0, index -> index + 1).iterator(), Objects.requireNonNull(outcomes, "outcomes"));

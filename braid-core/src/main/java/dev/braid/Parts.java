@@ -21,33 +21,33 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Each part is a task and begins at once. Its result is there when it is asked for: {@code get}, {@code or} and {@code missing} wait. A
- * part may itself wait for another one, unless the policy's limit keeps that from running.
+ * <p>Each part is a task and starts immediately. {@code get}, {@code or} and {@code missing} block until the parts they need have finished.
+ * A part may itself wait for another part, unless the policy's concurrency limit keeps that part from running.
  *
- * <p><b>Failures.</b> The first failure of a required part cancels all others and is thrown by whatever waits next, or at the end of the
- * block. So a {@code try} around {@link #required} catches nothing; put it around the whole call. An optional part that fails is missing;
- * but an {@link Error} fails the answer. Observers and traces see every failure.
+ * <p><b>Failures.</b> The first failure of a required part cancels all others and is thrown by the next call that waits, or at the end of
+ * the block. So a {@code try} around {@link #required} catches nothing; put it around the whole call. An optional part that fails is
+ * missing, but an {@link Error} fails the answer. Observers and traces see every failure.
  *
- * <p><b>The deadline</b> cancels the parts that are still running. If all required ones are there by then, the answer is given without the
- * others.
+ * <p><b>The deadline</b> cancels the parts that are still running. If all required parts have succeeded by then, the answer is returned
+ * without the others.
  *
- * <p><b>Leaving early.</b> The call waits for all parts, even those that the block has not asked for, because they may have side effects.
- * A block that does not need them calls {@link #cancelOptional()} before it returns.
+ * <p><b>Returning early.</b> The call waits for all parts, even if the block has not retrieved their results, because they may have side
+ * effects. A block that does not need them calls {@link #cancelOptional()} before it returns.
  */
 public sealed interface Parts permits PartsRun {
 
     /**
-     * Begins a part without which there is no answer.
+     * Starts a part that the answer requires.
      *
-     * @param name names it in messages
-     * @throws X never; the compiler learns here what the whole call may throw
+     * @param name identifies the part in messages
+     * @throws X never; it is declared so that the compiler can infer what the whole call may throw
      */
     <R extends @Nullable Object, X extends Exception> Required<R> required(String name, TaskCallable<? extends R, X> call) throws X;
 
     /**
-     * Begins a part that may fail or be late.
+     * Starts a part that may fail or miss the deadline.
      *
-     * @param name names it in messages and in {@link #missing()}
+     * @param name identifies the part in messages and in {@link #missing()}
      */
     <R extends @Nullable Object> Optional<R> optional(String name, TaskCallable<? extends R, ?> call);
 
@@ -56,8 +56,7 @@ public sealed interface Parts permits PartsRun {
 
     /**
      * Cancels the optional parts that are still running or have not started. They are missing from then on, unless they return a result
-     * all the same. Required parts continue, and so do parts that start later. Does not wait; the call still joins all parts before it
-     * returns.
+     * anyway. Required parts continue, and so do parts that start later. Does not wait; the call still joins all parts before it returns.
      *
      * <pre>{@code
      * if (product.get().isSoldOut()) {
@@ -66,19 +65,20 @@ public sealed interface Parts permits PartsRun {
      * }
      * }</pre>
      *
-     * <p>When the call ends, results that neither the block nor a part has asked for are {@linkplain FanOut#handlingDiscarded discarded}.
+     * <p>When the call finishes, results that neither the block nor a part has retrieved are {@linkplain FanOut#handlingDiscarded
+     * discarded}.
      *
-     * @throws IllegalStateException if the caller is neither the block nor a part, or the call has ended
+     * @throws IllegalStateException if the caller is neither the block nor a part, or the call has finished
      */
     void cancelOptional();
 
-    /** A part without which there is no answer. */
+    /** A part that the answer requires. */
     sealed interface Required<R extends @Nullable Object> permits PartFork {
 
         /**
-         * Waits for the part and returns it.
+         * Waits for the part and returns its result.
          *
-         * @throws DeadlineExceededException if it was late
+         * @throws DeadlineExceededException if the part missed the deadline
          */
         R get() throws InterruptedException;
     }
@@ -86,10 +86,10 @@ public sealed interface Parts permits PartsRun {
     /** A part that may be missing. */
     sealed interface Optional<R extends @Nullable Object> permits PartFork {
 
-        /** Waits for the part and returns it, or {@code substitute} if it has failed or was late. */
+        /** Waits for the part and returns its result, or {@code substitute} if it failed or missed the deadline. */
         R or(R substitute) throws InterruptedException;
 
-        /** Waits for the part and returns its outcome, which says why it is missing. */
+        /** Waits for the part and returns its outcome, which tells you why the part is missing. */
         Outcome<R> outcome() throws InterruptedException;
     }
 }

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The forms of {@link FanOut} for many tasks and one function. Each takes its tasks from a collection, an iterator, a stream or a map.
  *
- * <p>The run's threads read an iterator or a stream, not the caller, to which a transaction or a session may be bound. If rows of a query
- * belong to the caller's transaction, read them into lists in the caller, and run one list after the other.
+ * <p>An iterator or a stream is read by the run's threads, not by the calling thread, to which a transaction or a session may be bound. If
+ * query rows belong to the caller's transaction, read them into lists on the calling thread, and process one list at a time.
  */
 public sealed interface TaskForms permits CallForms {
 
     /**
-     * Runs {@code function} on each task and returns the results, ordered, in an unmodifiable list. Blocking, fail-fast.
+     * Runs {@code function} on each task and returns the results in input order, in an unmodifiable list. Blocking, fail-fast.
      *
      * @throws X the first failure of {@code function}
      */
@@ -40,7 +40,7 @@ public sealed interface TaskForms permits CallForms {
         return Forms.map(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #map(Collection, TaskFunction)}, for tasks from a stream, which the run's threads read, not the caller. */
+    /** Like {@link #map(Collection, TaskFunction)}, for tasks from a stream, which is read by the run's threads, not by the caller. */
     default <T, R extends @Nullable Object, X extends Exception> List<R> map(
             Stream<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
@@ -49,7 +49,7 @@ public sealed interface TaskForms permits CallForms {
 
     /**
      * Like {@link #map(Collection, TaskFunction)}, for tasks in a map. The results have the same keys in the same order, and are looked up
-     * by that map's rule: by identity, with a comparator, or ignoring case. A key that the map gains after the call is never found.
+     * by that map's rule: by identity, with a comparator, or ignoring case. A key added to the map after the call is never found.
      *
      * <p>A wrapper such as {@code unmodifiableMap} hides its rule, and so may a third-party map. The results then keep a reference to the
      * map, and search it for a key that is in the map but equals none of their own keys. That search takes linear time. A wrapped
@@ -79,7 +79,7 @@ public sealed interface TaskForms permits CallForms {
 
     /**
      * Like {@link #forEach(Collection, TaskConsumer)}, for tasks from a stream. Memory use does not grow with their number. The run's
-     * threads read the stream, so its rows cannot belong to a transaction of the caller.
+     * threads read the stream, so its rows cannot belong to the caller's transaction.
      */
     default <T, X extends Exception> void forEach(Stream<? extends T> tasks, TaskConsumer<? super T, X> consumer)
             throws X, InterruptedException {
@@ -94,9 +94,9 @@ public sealed interface TaskForms permits CallForms {
     }
 
     /**
-     * Runs {@code function} on each task and returns the outcomes, ordered, in an unmodifiable list. Blocking, settling. A deadline, an
-     * interrupt, a cancelled context or an iterator that throws ends the whole call: that exception is thrown, with the failures so far
-     * suppressed in it.
+     * Runs {@code function} on each task and returns the outcomes in input order, in an unmodifiable list. Blocking, settling. A deadline,
+     * an interrupt, a cancelled context or an iterator that throws aborts the whole call: that exception is thrown, with the failures so
+     * far suppressed in it.
      */
     default <T, R extends @Nullable Object> List<Outcome<R>> outcomes(
             Collection<? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function)
@@ -161,8 +161,9 @@ public sealed interface TaskForms permits CallForms {
     }
 
     /**
-     * Runs {@code function} on the tasks until {@code k} have succeeded, cancels the others, and returns these results, as completed, in an
-     * unmodifiable list. Blocking. As soon as {@code k} successes are impossible, the rest is cancelled and the first failure is thrown.
+     * Runs {@code function} on the tasks until {@code k} have succeeded, cancels the others, and returns the results in completion order,
+     * in an unmodifiable list. Blocking. As soon as {@code k} successes are impossible, the rest are cancelled and the first failure is
+     * thrown.
      *
      * @throws IllegalArgumentException if {@code k} is less than 1, or there are fewer than {@code k} tasks
      * @throws X the first failure, if too many tasks have failed
@@ -187,7 +188,7 @@ public sealed interface TaskForms permits CallForms {
         return Forms.quorum(Policy.planOf(this), k, TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #quorum(int, Collection, TaskFunction)}, for tasks in a map. The results have the keys of their tasks, as completed. */
+    /** Like {@link #quorum(int, Collection, TaskFunction)}, for tasks in a map. The results keep their keys and are in completion order. */
     default <K, T, R extends @Nullable Object, X extends Exception> Map<K, R> quorum(
             int k, Map<? extends K, ? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
@@ -195,10 +196,10 @@ public sealed interface TaskForms permits CallForms {
     }
 
     /**
-     * Runs {@code function} on each task and passes the results to {@code collector}, ordered. Blocking, fail-fast. Each result is passed
-     * on as soon as it is its turn, and is not kept; at most a {@linkplain FanOut#withWindow window} of results is held back behind a slow
-     * task. The run's threads call the collector's accumulator, one thread at a time; if it throws, the run fails with that exception. A
-     * slow accumulator does not take a slot: as many tasks as the limit allows still run.
+     * Runs {@code function} on each task and passes the results to {@code collector} in input order. Blocking, fail-fast. Each result is
+     * passed on as soon as all earlier ones have been, and is not kept; at most a {@linkplain FanOut#withWindow window} of results is
+     * buffered behind a slow task. The run's threads call the collector's accumulator, one thread at a time; if it throws, the run fails
+     * with that exception. A slow accumulator does not take a slot: as many tasks as the concurrency limit allows still run.
      *
      * @throws X the first failure of {@code function}
      */
@@ -234,15 +235,15 @@ public sealed interface TaskForms permits CallForms {
     }
 
     /**
-     * Returns a stream of the results of {@code function} on each task, as completed. Lazy: the first read starts the run, in the context
-     * of this call, and no task starts while a {@linkplain FanOut#withWindow window} of results waits to be read.
+     * Returns a stream of the results of {@code function} on each task, in completion order. Lazy: the first read starts the run, in the
+     * context of this call, and no task starts while a {@linkplain FanOut#withWindow window} of results waits to be read.
      *
-     * <p>Reading is blocking and fail-fast. The first failure is thrown after the results that came before it; a checked exception as the
-     * cause of a {@link FanOutException}. So is an interrupt of the reader, whose thread stays interrupted. Once a stream has been read to
-     * its end, its run has ended.
+     * <p>Reading is blocking and fail-fast. The first failure is thrown after the results that came before it; a checked exception is
+     * thrown as the cause of a {@link FanOutException}. So is an interrupt of the reader, whose thread stays interrupted. Once a stream has
+     * been read to its end, its run has finished.
      *
      * <p>Open it in try-with-resources: closing it cancels the running tasks and joins them. If a stream is garbage-collected before it was
-     * read to its end or closed, its tasks are cancelled some time later, and the log reports it.
+     * read to its end or closed, its tasks are cancelled some time later, and the leak is logged.
      */
     default <T, R extends @Nullable Object> Stream<R> stream(
             Collection<? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function) {

@@ -15,7 +15,7 @@ class ChannelWaiter {
     // One CAS decides between a claim and giving up. So a claimed element is received exactly once, and after giving up the element still
     // belongs to the channel or the sender.
 
-    /** The thread has not parked yet, and looks at the state before it does. */
+    /** The thread has not parked yet, and checks the state before it does. */
     private static final int AWAKE = -1;
 
     /** The thread is parked, or about to be: a claimer must wake it. */
@@ -85,11 +85,12 @@ class ChannelWaiter {
     }
 
     /**
-     * Parks the calling thread until it is claimed, interrupted or cancelled, or the time is over.
+     * Parks the calling thread until it is claimed, interrupted or cancelled, or the timeout elapses.
      *
-     * @param nanos the longest wait; {@link Exchange#FOREVER} for no limit
+     * @param nanos the maximum time to wait; {@link Exchange#FOREVER} for no timeout
      * @param start the {@linkplain Exchange#startTime start} of the wait
-     * @return whether it was claimed; if not, it never will be, and {@link #throwIfStopped} tells an interrupt or cancel from a timeout
+     * @return whether it was claimed; if not, it never will be, and {@link #throwIfStopped} distinguishes an interrupt or cancellation from
+     *     a timeout
      */
     boolean await(Object blocker, long nanos, long start) {
         if (!STATE.compareAndSet(this, AWAKE, PARKED)) {

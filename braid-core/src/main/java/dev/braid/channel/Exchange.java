@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * The core of a {@link Channel}: passes elements from senders to receivers. It has a buffer, a lock for each side, and a queue of waiting
  * threads for each side.
  *
- * <p>The two locks are those of Michael and Scott (Simple, fast, and practical non-blocking and blocking concurrent queue algorithms, PODC
- * 1996). As in Go's runtime, elements are handed over under locks, and a select locks all its channels in one order. ADR 022 says why this
- * was preferred to a segment queue (Koval, Alistarh, Elizarov: Fast and scalable channels in Kotlin coroutines, arXiv 2211.04986).
+ * <p>The two locks follow Michael and Scott (Simple, fast, and practical non-blocking and blocking concurrent queue algorithms, PODC 1996).
+ * As in Go's runtime, elements are handed over under locks, and a select locks all its channels in one order. ADR 022 explains why this was
+ * preferred to a segment queue (Koval, Alistarh, Elizarov: Fast and scalable channels in Kotlin coroutines, arXiv 2211.04986).
  */
 final class Exchange {
 
@@ -25,8 +25,8 @@ final class Exchange {
     //
     // 2. Under both locks. A thread that waits on the other side is claimed by one CAS on its state (ChannelWaiter), because it may wait in
     //    other queues too, or be giving up. A claimed receiver gets the element directly; the element of a claimed sender goes into the
-    //    room that this receive has made. So waiting threads are served in turn, and have nothing left to do when they wake up. They are
-    //    woken after the locks are released.
+    //    slot that this receive has freed. So waiting threads are served in FIFO order, and have nothing left to do when they wake up. They
+    //    are woken after the locks are released.
     //
     // 3. Waiting: queued and parked, until claimed, interrupted, timed out, or cancelled by the caller's context (Cancellation).
     //
@@ -95,7 +95,7 @@ final class Exchange {
         return new Exchange(buffer);
     }
 
-    /** Converts to nanoseconds; {@link #FOREVER} if there are too many. */
+    /** Converts to nanoseconds; {@link #FOREVER} on overflow. */
     static long nanos(Duration timeout) {
         try {
             return timeout.toNanos();
@@ -104,7 +104,7 @@ final class Exchange {
         }
     }
 
-    /** Returns the start of a wait of {@code nanos}; 0 if it has no limit, which saves reading the clock. */
+    /** Returns the start time of a wait of {@code nanos}; 0 if it has no timeout, which saves reading the clock. */
     static long startTime(long nanos) {
         return nanos == FOREVER ? 0 : System.nanoTime();
     }
@@ -263,7 +263,7 @@ final class Exchange {
             if (first == null) {
                 return element;
             }
-            buffer.offer(element); // into the slot that `first` has left
+            buffer.offer(element); // into the slot that `first` has vacated
             return first;
         }
         releaseBufferIfDrained();
@@ -304,7 +304,8 @@ final class Exchange {
 
     void close(@Nullable Throwable cause) {
         WaitEntry toWake = null;
-        // Both locks, so that no send is in progress. No test notices if one is missing: BufferFastPath.tryReceive is a second safeguard.
+        // Takes both locks, so that no send is in progress. No test notices if one is missing: BufferFastPath.tryReceive is a second
+        // safeguard.
         lock();
         try {
             if (closed) {

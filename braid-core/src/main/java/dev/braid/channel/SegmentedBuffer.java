@@ -102,7 +102,7 @@ final class SegmentedBuffer extends Buffer {
 
     @Override
     void release() {
-        // holds no elements, and at most one chunk
+        // Nothing to release: a drained buffer holds no elements and at most one chunk.
     }
 
     @Override

@@ -23,28 +23,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A policy whose tasks run on the members of a cluster: what {@link FanOut#on} returns. It has the forms of {@link FanOut} for many tasks
- * and one function, with the same answers, failures and order.
+ * A policy whose tasks run on the members of a cluster, as returned by {@link FanOut#on}. It has the forms of {@link FanOut} for many tasks
+ * and one function, with the same results, failures and order.
  *
  * <pre>{@code
  * List<Page> pages = CRAWL.on(cluster).map(urls, Crawler::fetch);
  * }</pre>
  *
- * <p><b>What travels.</b> The function, the elements and the results are serialized, so each task works on copies. What cannot be
- * serialized is rejected with an {@link dev.braid.EngineException} that names the class and the field, if possible before anything is
- * sent.
+ * <p><b>Serialization.</b> The function, the elements and the results are serialized, so each task works on copies. Anything that cannot be
+ * serialized is rejected with an {@link dev.braid.EngineException} that names the class and the field, if possible before anything is sent.
  *
- * <p><b>The policy</b> holds for the whole cluster. The limit counts tasks that members have, also while they are on their way; each member
- * runs at most as many tasks of one call at once as it has slots, and without a limit only the slots count. Retries, permits, rates and
- * observers work at the caller. A {@linkplain FanOut#withHedge hedge} runs at another member. Scoped values must be named here: see
- * {@link #withScopedValue}. What a propagator captures must be serializable.
+ * <p><b>The policy</b> applies to the whole cluster. The concurrency limit counts the tasks assigned to members, including tasks in
+ * transit. Each member runs at most as many tasks of one call at once as it has slots; without a limit, only the slots count. Retries,
+ * permits, rate limits and observers are applied on the caller. A {@linkplain FanOut#withHedge hedge} runs on another member. Scoped values
+ * must be declared with {@link #withScopedValue}. The state that a propagator captures must be serializable.
  *
- * <p><b>A task may run more than once</b>, because the tasks of a member that is lost run elsewhere, and so do those whose result has
- * another version of its class. Each has one outcome all the same. See {@link RemoteTask#attempt()}. After three such members a task fails.
+ * <p><b>Execution is at-least-once</b>, so tasks must be idempotent. A task is rerun elsewhere if its member is lost, or returns a result
+ * with a different class version; after three such members, the task fails. Each task still has exactly one outcome. See
+ * {@link RemoteTask#attempt()}.
  *
- * <p><b>A cancellation</b> reaches the tasks at the members, and the call returns when they have ended. If a member is out of reach, the
- * call waits for at most 12 seconds, or {@linkplain #withJoinTimeout less}; the member cancels tasks by itself after 10 seconds without
- * contact with their caller. An element that was taken from an iterator when the run was cancelled may be lost.
+ * <p><b>Cancellation</b> propagates to the tasks on the members, and the call returns when they have finished. If a member is unreachable,
+ * the call waits for at most 12 seconds, or {@linkplain #withJoinTimeout less}; the member cancels tasks on its own after 10 seconds
+ * without contact with their caller. An element that was taken from an iterator when the run was cancelled may be lost.
  */
 public final class RemoteFanOut {
 
@@ -61,22 +61,22 @@ public final class RemoteFanOut {
     }
 
     /**
-     * Returns this policy with a further scoped value that tasks find as it was bound, or not bound, in the caller at the call. Its value
-     * must be serializable.
+     * Returns this policy with an additional scoped value to propagate: tasks see it as it was bound, or unbound, in the caller at the time
+     * of the call. Its value must be serializable.
      *
      * <pre>{@code
      * CRAWL.on(cluster).withScopedValue(() -> Request.USER).map(urls, Crawler::fetch);
      * }</pre>
      *
-     * @param key returns the constant that holds the {@link ScopedValue}; it is called here and at the members
+     * @param key returns the constant that holds the {@link ScopedValue}; it is called on the caller and on the members
      */
     public RemoteFanOut withScopedValue(ScopedValueKey key) {
         return with(forms.options().withScopedValue(Objects.requireNonNull(key, "key")));
     }
 
     /**
-     * Returns this policy for members that have a further {@linkplain MemberProfile#withTag tag}. If no member has all its tags for 10
-     * seconds, the tasks fail with an {@link dev.braid.EngineException}.
+     * Returns this policy restricted to members that also have the given {@linkplain MemberProfile#withTag tag}. If no member has all the
+     * required tags for 10 seconds, the tasks fail with an {@link dev.braid.EngineException}.
      *
      * @throws IllegalArgumentException if the tag is blank
      */
@@ -85,12 +85,12 @@ public final class RemoteFanOut {
     }
 
     /**
-     * Returns this policy with tasks that each hold {@code amount} of a further {@linkplain MemberProfile#withResource resource} of their
-     * member. The tasks of all callers together never hold more than a member has; calls take turns. Members that have too little get no
-     * tasks, as with {@link #withTag}.
+     * Returns this policy with tasks that each hold {@code amount} of an additional {@linkplain MemberProfile#withResource resource} of
+     * their member. The tasks of all callers together never hold more than a member has; calls take turns. Members that have too little get
+     * no tasks, as with {@link #withTag}.
      *
-     * <p>Calls on a cluster inside of such a task cannot have resources or a shared limit, because they could wait for each other: they are
-     * rejected with an {@link IllegalStateException}.
+     * <p>Cluster calls inside such a task cannot use resources or a shared limit, because they could deadlock: they are rejected with an
+     * {@link IllegalStateException}.
      *
      * @throws IllegalArgumentException if the name is blank, or {@code amount} is less than 1
      */
@@ -100,13 +100,13 @@ public final class RemoteFanOut {
     }
 
     /**
-     * Returns this policy with a limit that it shares with all calls of all callers that have the same {@code name}, in place of an earlier
-     * one: a task begins when fewer than {@code limit} of them run, in the order of arrival. Calls inside of a task are restricted as by
-     * {@link #withResource}.
+     * Returns this policy with a concurrency limit that is shared by all calls, from any caller, that use the same {@code name}. It
+     * replaces any earlier shared limit. Tasks start in arrival order whenever fewer than {@code limit} are running. Calls inside a task
+     * are restricted as described in {@link #withResource}.
      *
-     * <p>A task counts from before it has a member, so also while it waits for resources or for the owner of its key. One member counts the
-     * tasks. If it hangs, none begins for 13 seconds. While members come or go, or the network is split, more may run until all callers
-     * agree on a member again.
+     * <p>A task counts toward the limit even before it is assigned to a member, including while it waits for resources or for the owner of
+     * its key. One member keeps the count. If that member hangs, no task starts for 13 seconds. While members join or leave, or during a
+     * network partition, the limit may be exceeded until all callers agree on a member again.
      *
      * @throws IllegalArgumentException if the name is blank, or {@code limit} is less than 1
      */
@@ -117,14 +117,14 @@ public final class RemoteFanOut {
     }
 
     /**
-     * Returns this policy with tasks that run at the member that owns the data of their key, and wait for a slot there. If that member
-     * cannot run a task or does not answer, another one does.
+     * Returns this policy with tasks that run on the member that owns the data of their key, and wait for a slot there. If that member
+     * cannot run a task or does not respond, another one does.
      *
      * <pre>{@code
      * TOTALS.on(cluster).withAffinity(Order::customerId).map(orders, Orders::total);
      * }</pre>
      *
-     * @param key is called at the caller; returns null for a task that may run anywhere
+     * @param key called on the caller; returns null for a task that may run anywhere
      * @see Engine#groupByOwner
      */
     @SuppressWarnings("unchecked") // a task of another type fails
@@ -134,10 +134,10 @@ public final class RemoteFanOut {
 
     /**
      * Returns this policy with a bound on the wait for cancelled tasks, so that a member that hangs does not delay {@code firstSuccess},
-     * {@code quorum}, a hedge, a failure or a deadline. <b>Tasks may then still run when the call has returned.</b> The log names those
-     * whose end was not confirmed in time, and their results are dropped.
+     * {@code quorum}, a hedge, a failure or a deadline. <b>Tasks may then still be running after the call has returned.</b> Tasks whose
+     * termination was not confirmed in time are logged, and their results are dropped.
      *
-     * @param timeout how long after its cancel a task is awaited; zero returns at once
+     * @param timeout how long to wait for a task after cancelling it; zero returns at once
      * @throws IllegalArgumentException if {@code timeout} is negative
      */
     public RemoteFanOut withJoinTimeout(Duration timeout) {
@@ -151,7 +151,7 @@ public final class RemoteFanOut {
         return new RemoteFanOut(new RemoteForms(forms.policy(), forms.cluster(), options));
     }
 
-    /** As {@link FanOut#map(Collection, dev.braid.TaskFunction)}. */
+    /** Like {@link FanOut#map(Collection, dev.braid.TaskFunction)}. */
     public <T, R extends @Nullable Object, X extends Exception> List<R> map(Collection<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return forms.<T, R, List<R>>run(TaskInput.of(tasks), tasks, function, Forms::map);
@@ -163,13 +163,13 @@ public final class RemoteFanOut {
         return forms.<T, R, List<R>>run(TaskInput.of(tasks), List.of(), function, Forms::map);
     }
 
-    /** Like {@link #map(Collection, RemoteFunction)}, for tasks from a stream, which the threads of the run read. */
+    /** Like {@link #map(Collection, RemoteFunction)}, for tasks from a stream, which the run's threads read. */
     public <T, R extends @Nullable Object, X extends Exception> List<R> map(Stream<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return forms.<T, R, List<R>>run(TaskInput.of(tasks), List.of(), function, Forms::map);
     }
 
-    /** Like {@link #map(Collection, RemoteFunction)}, for tasks in a map. The keys stay at the caller. */
+    /** Like {@link #map(Collection, RemoteFunction)}, for tasks in a map. The keys stay on the caller. */
     public <K, T, R extends @Nullable Object, X extends Exception> Map<K, R> map(
             Map<? extends K, ? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
@@ -177,7 +177,7 @@ public final class RemoteFanOut {
                 TaskInput.ofEntries(tasks), tasks.values(), function, MapForms::<K, T, R>map));
     }
 
-    /** As {@link FanOut#forEach(Collection, dev.braid.TaskConsumer)}. */
+    /** Like {@link FanOut#forEach(Collection, dev.braid.TaskConsumer)}. */
     public <T, X extends Exception> void forEach(Collection<? extends T> tasks, RemoteConsumer<? super T, X> consumer)
             throws X, InterruptedException {
         forEach(TaskInput.of(tasks), tasks, consumer);
@@ -189,7 +189,7 @@ public final class RemoteFanOut {
         forEach(TaskInput.of(tasks), List.of(), consumer);
     }
 
-    /** Like {@link #forEach(Collection, RemoteConsumer)}, for tasks from a stream, which the threads of the run read. */
+    /** Like {@link #forEach(Collection, RemoteConsumer)}, for tasks from a stream, which the run's threads read. */
     public <T, X extends Exception> void forEach(Stream<? extends T> tasks, RemoteConsumer<? super T, X> consumer)
             throws X, InterruptedException {
         forEach(TaskInput.of(tasks), List.of(), consumer);
@@ -212,7 +212,7 @@ public final class RemoteFanOut {
                 });
     }
 
-    /** As {@link FanOut#outcomes(Collection, dev.braid.TaskFunction)}. If the cluster is lost, the tasks without a member fail. */
+    /** Like {@link FanOut#outcomes(Collection, dev.braid.TaskFunction)}. If the cluster is lost, the tasks without a member fail. */
     public <T, R extends @Nullable Object> List<Outcome<R>> outcomes(Collection<? extends T> tasks, RemoteFunction<? super T, ? extends R, ?> function)
             throws InterruptedException {
         return forms.<T, R, List<Outcome<R>>>run(TaskInput.of(tasks), tasks, function, Forms::outcomes);
@@ -224,7 +224,7 @@ public final class RemoteFanOut {
         return forms.<T, R, List<Outcome<R>>>run(TaskInput.of(tasks), List.of(), function, Forms::outcomes);
     }
 
-    /** Like {@link #outcomes(Collection, RemoteFunction)}, for tasks from a stream, which the threads of the run read. */
+    /** Like {@link #outcomes(Collection, RemoteFunction)}, for tasks from a stream, which the run's threads read. */
     public <T, R extends @Nullable Object> List<Outcome<R>> outcomes(Stream<? extends T> tasks, RemoteFunction<? super T, ? extends R, ?> function)
             throws InterruptedException {
         return forms.<T, R, List<Outcome<R>>>run(TaskInput.of(tasks), List.of(), function, Forms::outcomes);
@@ -240,7 +240,7 @@ public final class RemoteFanOut {
         return ResultMap.byIndex(tasks, entries, outcomes);
     }
 
-    /** As {@link FanOut#firstSuccess(Collection, dev.braid.TaskFunction)}. */
+    /** Like {@link FanOut#firstSuccess(Collection, dev.braid.TaskFunction)}. */
     public <T, R extends @Nullable Object, X extends Exception> R firstSuccess(Collection<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return forms.<T, R, R>run(TaskInput.of(tasks), tasks, function, Forms::firstSuccess);
@@ -252,7 +252,7 @@ public final class RemoteFanOut {
         return forms.<T, R, R>run(TaskInput.of(tasks), List.of(), function, Forms::firstSuccess);
     }
 
-    /** Like {@link #firstSuccess(Collection, RemoteFunction)}, for tasks from a stream, which the threads of the run read. */
+    /** Like {@link #firstSuccess(Collection, RemoteFunction)}, for tasks from a stream, which the run's threads read. */
     public <T, R extends @Nullable Object, X extends Exception> R firstSuccess(Stream<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return forms.<T, R, R>run(TaskInput.of(tasks), List.of(), function, Forms::firstSuccess);
@@ -266,7 +266,7 @@ public final class RemoteFanOut {
                 TaskInput.ofEntries(tasks), tasks.values(), function, MapForms::<K, T, R>firstSuccess);
     }
 
-    /** As {@link FanOut#quorum(int, Collection, dev.braid.TaskFunction)}. */
+    /** Like {@link FanOut#quorum(int, Collection, dev.braid.TaskFunction)}. */
     public <T, R extends @Nullable Object, X extends Exception> List<R> quorum(int k, Collection<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return forms.<T, R, List<R>>run(
@@ -280,7 +280,7 @@ public final class RemoteFanOut {
                 TaskInput.of(tasks), List.of(), function, (plan, input, call) -> Forms.quorum(plan, k, input, call));
     }
 
-    /** Like {@link #quorum(int, Collection, RemoteFunction)}, for tasks from a stream, which the threads of the run read. */
+    /** Like {@link #quorum(int, Collection, RemoteFunction)}, for tasks from a stream, which the run's threads read. */
     public <T, R extends @Nullable Object, X extends Exception> List<R> quorum(int k, Stream<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return forms.<T, R, List<R>>run(
@@ -296,7 +296,7 @@ public final class RemoteFanOut {
                         MapForms.<K, T, R>quorum(plan, k, input, call)));
     }
 
-    /** As {@link FanOut#collect(Collection, dev.braid.TaskFunction, Collector)}. The collector runs at the caller. */
+    /** Like {@link FanOut#collect(Collection, dev.braid.TaskFunction, Collector)}. The collector runs on the caller. */
     public <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(Collection<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function, Collector<? super R, ?, ? extends C> collector)
             throws X, InterruptedException {
         return forms.<T, R, C>run(
@@ -310,7 +310,7 @@ public final class RemoteFanOut {
                 TaskInput.of(tasks), List.of(), function, (plan, input, call) -> Forms.<T, R, C>collect(plan, input, call, collector));
     }
 
-    /** Like {@link #collect(Collection, RemoteFunction, Collector)}, for tasks from a stream, which the threads of the run read. */
+    /** Like {@link #collect(Collection, RemoteFunction, Collector)}, for tasks from a stream, which the run's threads read. */
     public <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(Stream<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function, Collector<? super R, ?, ? extends C> collector)
             throws X, InterruptedException {
         return forms.<T, R, C>run(
@@ -330,7 +330,7 @@ public final class RemoteFanOut {
                         MapForms.<K, T, R, C>collect(plan, input, call, collector));
     }
 
-    /** As {@link FanOut#stream(Collection, dev.braid.TaskFunction)}. Close the stream, or read it to its end. */
+    /** Like {@link FanOut#stream(Collection, dev.braid.TaskFunction)}. Close the stream, or read it to its end. */
     public <T, R extends @Nullable Object> Stream<R> stream(Collection<? extends T> tasks, RemoteFunction<? super T, ? extends R, ?> function) {
         return forms.<T, R, Stream<R>>prepare(TaskInput.of(tasks), tasks, function, StreamForm::stream);
     }
@@ -340,7 +340,7 @@ public final class RemoteFanOut {
         return forms.<T, R, Stream<R>>prepare(TaskInput.of(tasks), List.of(), function, StreamForm::stream);
     }
 
-    /** Like {@link #stream(Collection, RemoteFunction)}, for tasks from a stream, which the threads of the run read. */
+    /** Like {@link #stream(Collection, RemoteFunction)}, for tasks from a stream, which the run's threads read. */
     public <T, R extends @Nullable Object> Stream<R> stream(Stream<? extends T> tasks, RemoteFunction<? super T, ? extends R, ?> function) {
         return forms.<T, R, Stream<R>>prepare(TaskInput.of(tasks), List.of(), function, StreamForm::stream);
     }

@@ -9,7 +9,7 @@ import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
-/** Publishes {@link FanOut#running()} over JMX. Needs the module {@code java.management}: a module that calls this must require it. */
+/** Publishes {@link FanOut#running()} over JMX. Needs the {@code java.management} module: a module that calls this must require it. */
 public final class Diagnosis {
 
     private static final String NAME = "dev.braid:type=Runs";
@@ -22,18 +22,18 @@ public final class Diagnosis {
     }
 
     /**
-     * Cancels a run in progress, for people who see that it goes wrong. Its caller gets a {@link dev.braid.CancelledException} with this
-     * cause. Does not wait for the end of its tasks.
+     * Cancels a run in progress, for example when an operator sees it misbehave. Its caller gets a {@link dev.braid.CancelledException}
+     * with this cause. Does not wait for its tasks to finish.
      *
-     * @param run the id that observers, {@link FanOut#running()} and {@link #runs()} have
-     * @return whether this call cancelled the run; false if it has ended, or was cancelled before
+     * @param run the run's id, as reported to observers and by {@link FanOut#running()} and {@link #runs()}
+     * @return whether this call cancelled the run; false if it has already finished or been cancelled
      */
     public static boolean cancel(long run, Throwable cause) {
         return LiveRuns.cancel(run, Objects.requireNonNull(cause, "cause"));
     }
 
     /**
-     * Registers a {@link RunsMXBean} as {@code dev.braid:type=Runs} with the platform's MBean server, where jconsole and other clients find
+     * Registers a {@link RunsMXBean} as {@code dev.braid:type=Runs} with the platform MBean server, where jconsole and other clients find
      * it. Does nothing if that name is already registered. Does not block. An application that is undeployed must unregister the bean by
      * its name, or its classes stay in memory.
      */

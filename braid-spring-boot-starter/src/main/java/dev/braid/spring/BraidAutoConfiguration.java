@@ -8,7 +8,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
-/** Makes beans of the policies and permits that have properties. */
+/** Registers a bean for each policy and permit pool that is configured in the properties. */
 @AutoConfiguration
 @EnableConfigurationProperties(BraidProperties.class)
 @Import(FanOutRegistrar.class)

@@ -5,11 +5,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * All properties of policies and permits.
+ * The configuration properties for policies and permits.
  *
- * @param fanOut The policies, each a bean with its name.
- * @param permits The sizes of shared pools of permits, each a bean with its name.
- * @param transactionWarning Whether the log says so when tasks use the data source of their caller's transaction.
+ * @param fanOut The policies, each registered as a bean under its name.
+ * @param permits The sizes of shared permit pools, each registered as a bean under its name.
+ * @param transactionWarning Whether a warning is logged when tasks use the data source of their caller's transaction.
  * @param elementText Whether exceptions, logs and reports show the text of a task's element. Turning it off affects the whole process.
  */
 @ConfigurationProperties("braid")
@@ -19,9 +19,9 @@ record BraidProperties(
         @DefaultValue("true") boolean transactionWarning,
         @DefaultValue("true") boolean elementText) {
 
-    /** Where the policies stand. */
+    /** The property prefix for policies. */
     static final String FAN_OUT = "braid.fan-out";
 
-    /** Where the permits stand. */
+    /** The property prefix for permits. */
     static final String PERMITS = "braid.permits";
 }

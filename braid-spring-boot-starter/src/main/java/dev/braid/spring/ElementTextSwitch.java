@@ -6,8 +6,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * Passes {@code braid.element-text=false} on to the system property of the same name, before any bean can run tasks. The setting holds for
- * the whole process and outlasts the application context, so that errors during the shutdown show no text either.
+ * Passes {@code braid.element-text=false} on to the system property of the same name, before any bean can run tasks. The setting applies to
+ * the whole process and outlives the application context, so that errors during shutdown show no text either.
  */
 final class ElementTextSwitch implements BeanFactoryPostProcessor {
 

@@ -6,7 +6,7 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.plan.AttemptOptions;
 import org.jspecify.annotations.Nullable;
 
-/** Wraps a task's function in the policies for its attempts, in a fixed order; {@code docs/policies.md} has the picture. */
+/** Wraps a task's function in the policies for its attempts, in a fixed order; see the diagram in {@code docs/policies.md}. */
 public final class AttemptLayers {
 
     private AttemptLayers() {}
@@ -15,7 +15,7 @@ public final class AttemptLayers {
      * Wraps the function of a run that the calling code starts. Returns the function itself if there are no policies.
      *
      * @param parent the parent of the run's context
-     * @throws IllegalStateException if the run would wait for permits that code around it holds
+     * @throws IllegalStateException if the run would wait for permits that the enclosing code holds
      */
     @SuppressWarnings("unchecked") // no layer looks at tasks or results
     public static <T, R extends @Nullable Object> TaskFunction<? super T, ? extends R, ?> wrap(
@@ -33,7 +33,7 @@ public final class AttemptLayers {
         if (options.permits() != null) {
             PermitRequest permits = AttemptAccess.PERMITS.get().apply(options.permits());
             permits.requireNoneHeld(parent);
-            permits.requireNoneHeld(CurrentContext.node()); // another one than the parent where code reads a stream
+            permits.requireNoneHeld(CurrentContext.node()); // may differ from the parent when the calling code reads a stream
             layered = new PermitsLayer(permits, layered);
         }
         if (options.hedge() != null) {

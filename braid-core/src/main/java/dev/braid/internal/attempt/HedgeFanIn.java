@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Fan-in of a hedged task: returns the first success, or the failures of all attempts that began. */
+/** Fan-in of a hedged task: returns the first success, or the failures of all attempts that started. */
 public final class HedgeFanIn extends RacingFanIn<@Nullable Object, @Nullable Object> {
 
     private static final int BOTH = 2;
 
     private final HedgeSource attempts;
 
-    /** Whether a success of the task may cancel others. */
+    /** Whether this task's success may cancel other tasks. */
     private final boolean successEndsRun;
 
     @GuardedBy("this")
@@ -34,8 +34,8 @@ public final class HedgeFanIn extends RacingFanIn<@Nullable Object, @Nullable Ob
     private @Nullable Object slowerValue;
 
     /**
-     * The permits of the attempt that decided how the task ends. If that outcome may cancel the outer run, they are held until it is
-     * recorded there, or another task could start with them after the first failure.
+     * The permits of the attempt that decided the task's outcome. If that outcome may cancel the outer run, they are held until it is
+     * recorded there; otherwise another task could start with them after the first failure.
      */
     @GuardedBy("this")
     private @Nullable HoldingContext held;
@@ -83,12 +83,12 @@ public final class HedgeFanIn extends RacingFanIn<@Nullable Object, @Nullable Ob
         super.onCancelled(task, index, cause, thrown);
     }
 
-    /** Returns what the deciding attempt holds until the outcome of the task is recorded; null if nothing. */
+    /** Returns the permits that the deciding attempt holds until the outcome of the task is recorded; null if none. */
     synchronized @Nullable HoldingContext held() {
         return held;
     }
 
-    /** Returns whether any attempt has begun. Valid once none runs. */
+    /** Returns whether any attempt has started. Valid once no attempt is running. */
     synchronized boolean hasBegun() {
         return begun;
     }
@@ -109,7 +109,7 @@ public final class HedgeFanIn extends RacingFanIn<@Nullable Object, @Nullable Ob
         return value;
     }
 
-    /** Returns the result of the slower attempt if that succeeded too, with another object than the first. */
+    /** Returns the result of the slower attempt if it also succeeded and returned a different object; otherwise null. */
     synchronized @Nullable Object slowerResult() {
         return slowerValue == value ? null : slowerValue;
     }

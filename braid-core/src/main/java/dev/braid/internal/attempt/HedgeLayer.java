@@ -12,8 +12,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts a second attempt beside one that is slow. The two attempts are the tasks of a nested run, so that the slower one is cancelled and
- * joined like any other task.
+ * Starts a second attempt in parallel with a slow one. The two attempts are the tasks of a nested run, so that the slower one is cancelled
+ * and joined like any other task.
  */
 public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, Exception> {
 
@@ -78,7 +78,7 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
         }
         Throwable failure = attempts.termination().failure();
         if (failure != null && attempts.interrupt() == null) {
-            // As from a single attempt: users do not see the nested run.
+            // Throw the failure as a single attempt would, so that users do not see the nested run.
             throw Exceptions.<Exception>sneakyThrow(attempts.termination().withFailures(failure));
         }
         return attempts.answer();

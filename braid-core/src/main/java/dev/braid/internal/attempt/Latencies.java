@@ -6,7 +6,7 @@ import java.util.Arrays;
 /** The latencies of recent attempts, in nanoseconds. */
 public sealed interface Latencies {
 
-    /** The percentile of too few latencies. */
+    /** Returned as the percentile when there are too few samples. */
     long UNKNOWN = -1;
 
     Latencies NONE = new None();
@@ -34,7 +34,7 @@ public sealed interface Latencies {
         static final int SIZE = 256;
         static final int MIN_SAMPLES = 32;
 
-        /** The percentile is computed once for this many latencies, because sorting takes longer than adding. */
+        /** The number of samples between updates of the percentile, because sorting costs more than adding a sample. */
         private static final int UPDATE_INTERVAL = 16;
 
         @GuardedBy("this")
@@ -43,7 +43,7 @@ public sealed interface Latencies {
         @GuardedBy("this")
         private long added;
 
-        /** Written under the lock, read without it: a slightly old value does no harm. */
+        /** Written under the lock, read without it: a slightly stale value does no harm. */
         private volatile long p95 = UNKNOWN;
 
         @Override

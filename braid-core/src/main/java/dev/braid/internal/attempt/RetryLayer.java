@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Retries a task as its {@link Retry} says. It is the outermost layer, so the other policies apply to each attempt. */
+/** Retries a task according to its {@link Retry}. It is the outermost layer, so the other policies apply to each attempt. */
 public final class RetryLayer implements TaskFunction<Object, @Nullable Object, Exception> {
 
     private final RetryRule retry;
@@ -42,7 +42,7 @@ public final class RetryLayer implements TaskFunction<Object, @Nullable Object, 
             Outcome<@Nullable Object> attempt = attempt(worker, task, number);
             if (number > retry.times() || worker.isOver() || !ask(() -> retry.isRetried(attempt), worker, attempt, earlier)) {
                 if (attempt instanceof Outcome.Success<?> && !earlier.isEmpty()) {
-                    // nothing else shows what attempts threw when their timeout cancelled them
+                    // Nothing else reports what the attempts threw when their timeout cancelled them, so log it here.
                     List<Throwable> timeouts = earlier.stream().filter(TaskTimeoutException.class::isInstance).toList();
                     Failures.logErrors(worker.plan().label(), timeouts, null);
                 }
@@ -95,7 +95,7 @@ public final class RetryLayer implements TaskFunction<Object, @Nullable Object, 
     }
 
     /**
-     * Returns the rule's answer about {@code attempt}. If a function of the user's throws, the attempt's result is discarded, and all
+     * Returns the rule's decision about {@code attempt}. If a user-supplied function throws, the attempt's result is discarded, and all
      * failures so far are suppressed in that exception.
      */
     private static <A> A ask(Supplier<A> rule, TaskWorker worker, Outcome<@Nullable Object> attempt, List<Throwable> earlier) {
@@ -127,7 +127,7 @@ public final class RetryLayer implements TaskFunction<Object, @Nullable Object, 
         return ((Outcome.Success<@Nullable Object>) last).value();
     }
 
-    /** Returns why there is no retry; null if there is one, which has then been taken from the budget. */
+    /** Returns the reason not to retry, or null if the retry is allowed, in which case it has been charged to the budget. */
     private @Nullable String refusal(ContextNode context, long pause) {
         long deadline = context.deadlineNanos();
         if (pause > 0
@@ -139,19 +139,19 @@ public final class RetryLayer implements TaskFunction<Object, @Nullable Object, 
     }
 
     private static void await(TaskWorker worker, long pause, List<Throwable> earlier) throws Exception {
-        worker.endAttempt(); // clears an interrupt that the attempt left behind, which would end the wait; a cancellation stays
+        worker.endAttempt(); // clears a leftover interrupt, which would abort the backoff; cancellation stays in effect
         try {
-            worker.context().throwIfCancelled(); // first: the wait would throw an InterruptedException for that interrupt
+            worker.context().throwIfCancelled(); // checked first, or the wait would report cancellation as an InterruptedException
             worker.run().onBackoff();
             new Waiter().awaitNanos(pause);
-            worker.context().throwIfCancelled(); // the task may have been cancelled at the end of the wait, which does not report it then
+            worker.context().throwIfCancelled(); // the wait does not report a cancellation that arrives just as it finishes
         } catch (Throwable thrown) {
             Failures.suppress(thrown, earlier);
             throw thrown;
         }
     }
 
-    /** Says why a failure was not retried. Suppressed in that failure. */
+    /** Explains why a failure was not retried. Suppressed in that failure. */
     private static final class NoRetry extends Throwable {
 
         private static final long serialVersionUID = 1;

@@ -36,7 +36,7 @@ final class TimedAttempt extends CancellableTask implements Expiring {
         worker.run().watch(this, Durations.nanos(timeout));
     }
 
-    /** Ends the attempt. Returns its context if that was cancelled; otherwise null, and nothing can cancel the attempt anymore. */
+    /** Finishes the attempt. Returns its context if it was cancelled; otherwise null, and nothing can cancel the attempt anymore. */
     @Nullable ContextNode finish() {
         leave(worker, outer);
         ContextNode own = contextIfCreated();

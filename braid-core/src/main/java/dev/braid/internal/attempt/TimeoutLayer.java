@@ -14,8 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each attempt a timeout. An attempt that exceeds it is cancelled alone, not its run. If the timer goes off only after the attempt
- * has ended, it has no effect.
+ * Gives each attempt a timeout. Exceeding it cancels only the attempt, not its run. If the timer fires after the attempt has finished, it
+ * has no effect.
  */
 public final class TimeoutLayer implements TaskFunction<Object, @Nullable Object, Exception> {
 
@@ -46,7 +46,7 @@ public final class TimeoutLayer implements TaskFunction<Object, @Nullable Object
         return result;
     }
 
-    /** Ends an attempt that has thrown; returns the failure, which is the timeout if that caused it. */
+    /** Finishes an attempt that threw. Returns the timeout exception if the timeout caused the failure, otherwise {@code thrown}. */
     private static Throwable failure(TaskWorker worker, @Nullable ContextNode cancelled, Throwable thrown) {
         if (cancelled == null) {
             return thrown;
@@ -59,7 +59,7 @@ public final class TimeoutLayer implements TaskFunction<Object, @Nullable Object
         worker.forgetAttempt();
         StackTraceElement[] stack = SafeText.stack(thrown);
         if (cause instanceof TaskTimeoutException && stack.length > 0) {
-            cause.setStackTrace(stack); // the task's stack says more than the timer's
+            cause.setStackTrace(stack); // the task's stack trace is more useful than the timer's
         }
         Failures.suppress(cause, List.of(thrown));
         return cause;

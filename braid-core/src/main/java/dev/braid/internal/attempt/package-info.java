@@ -1,15 +1,16 @@
 /**
- * Retries, hedges, permits, rates and timeouts: the policies that wrap a task's function, one small class each:
- * {@code RetryLayer}, {@code HedgeLayer}, {@code PermitsLayer}, {@code RateLayer} and {@code TimeoutLayer}.
+ * Retries, hedges, permits, rate limits and timeouts: the policies that wrap a task's function, one small class each: {@code RetryLayer},
+ * {@code HedgeLayer}, {@code PermitsLayer}, {@code RateLayer} and {@code TimeoutLayer}.
  *
- * <p>{@link dev.braid.internal.attempt.AttemptLayers} alone decides how they nest; {@code docs/policies.md} has the picture. A run whose
- * policy has none of them calls the function directly. All of them wait in the task's own thread, by a {@code Waiter}, so cancellation ends
- * the wait like the task itself.
+ * <p>{@link dev.braid.internal.attempt.AttemptLayers} alone decides how they nest; see the diagram in {@code docs/policies.md}. A run whose
+ * policy has none of them calls the function directly. All of them wait on the task's own thread, using a {@code Waiter}, so cancelling the
+ * task also aborts the wait.
  *
  * <p>{@code HedgeLayer} runs two attempts over a {@code HedgeSource}, and {@code HedgeFanIn} cancels the slower one. {@code Backoff},
- * {@code RetryRule}, {@code RetryTokens}, {@code HedgeDelay}, {@code Latencies}, {@code PermitPool}, {@code AdaptiveLimit}, {@code
- * PermitRequest} and {@code RateLimiter} with its {@code RateAlgorithm} stand behind the public values, which {@code AttemptAccess}
- * reaches. {@code TimedAttempt} is an attempt with a timeout, and {@code PermitContext} is the context of one that holds permits.
+ * {@code RetryRule}, {@code RetryTokens}, {@code HedgeDelay}, {@code Latencies}, {@code PermitPool}, {@code AdaptiveLimit},
+ * {@code PermitRequest} and {@code RateLimiter} with its {@code RateAlgorithm} implement the public value types, which
+ * {@code AttemptAccess} unwraps. {@code TimedAttempt} is an attempt with a timeout, and {@code PermitContext} is the context of an attempt
+ * that holds permits.
  */
 @NullMarked
 package dev.braid.internal.attempt;

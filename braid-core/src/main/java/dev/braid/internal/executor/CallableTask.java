@@ -43,7 +43,7 @@ final class CallableTask extends SubmittedTask implements Callable<@Nullable Obj
     /** Calls the function, for one attempt. */
     @Override
     public @Nullable Object call() throws Exception {
-        return future.isDone() ? null : function.call(); // nothing more begins if the future was cancelled
+        return future.isDone() ? null : function.call(); // no attempt starts after the future was cancelled
     }
 
     @Override
@@ -57,7 +57,7 @@ final class CallableTask extends SubmittedTask implements Callable<@Nullable Obj
     void fail(Throwable thrown) {
         future.fail(thrown);
         if (future.isCancelled()) {
-            Failures.logErrors(policy.label(), List.of(thrown), null); // those of its cleanup
+            Failures.logErrors(policy.label(), List.of(thrown), null); // errors from the task's cleanup
         }
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A task from {@code execute}. A {@link java.util.concurrent.CompletableFuture} may wait for what the command does, and the executor has no
- * way to end that wait. So a command that is cancelled before it begins still runs, in a cancelled context.
+ * way to abort that wait. So a command that is cancelled before it starts still runs, in a cancelled context.
  */
 final class CommandTask extends SubmittedTask implements Callable<@Nullable Object> {
 
@@ -16,7 +16,7 @@ final class CommandTask extends SubmittedTask implements Callable<@Nullable Obje
 
     // Used by the threads of all attempts, one after the other.
     private boolean begun;
-    private @Nullable UncaughtExceptionHandler handler; // that of the thread in which the last attempt failed
+    private @Nullable UncaughtExceptionHandler handler; // the handler of the thread on which the last attempt failed
 
     CommandTask(Runnable command, TaskPolicy policy, ContextNode parent) {
         super(policy, parent);
@@ -28,7 +28,7 @@ final class CommandTask extends SubmittedTask implements Callable<@Nullable Obje
         return command;
     }
 
-    /** Reports the exception, and cancels the command before it begins. */
+    /** Reports the exception, and cancels the command before it starts. */
     @Override
     public boolean runsWithoutKey(Throwable thrown) {
         fail(thrown);
@@ -69,12 +69,12 @@ final class CommandTask extends SubmittedTask implements Callable<@Nullable Obje
 
     @Override
     void onCancelledWhileWaiting(Throwable cause) {
-        // It stays in the queue.
+        // The command must still run, so it stays in the queue.
     }
 
     @Override
     void succeed(@Nullable Object value) {
-        // Nobody asks for it.
+        // A command has no result to deliver.
     }
 
     @Override
@@ -86,7 +86,7 @@ final class CommandTask extends SubmittedTask implements Callable<@Nullable Obje
                 known.uncaughtException(thread, thrown);
             }
         } catch (Throwable _) {
-            // ignored, as by the JVM
+            // The JVM also ignores exceptions from an uncaught exception handler.
         }
     }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** The executor of a policy. All methods that submit a task end in {@code execute}, which applies the policy. */
+/** The executor of a policy. All methods that submit a task delegate to {@code execute}, which applies the policy. */
 public final class FanOutExecutor extends AbstractExecutorService {
 
     private final TaskPolicy policy;
@@ -47,7 +47,7 @@ public final class FanOutExecutor extends AbstractExecutorService {
         execute(command, true);
     }
 
-    /** Submits a task; if {@code waits}, as soon as the queue has room for it. */
+    /** Submits a task. If {@code waits} is true, blocks until the queue has room for it. */
     void execute(Runnable command, boolean waits) {
         Objects.requireNonNull(command, "command");
         gate.renewContextIfCancelled();
@@ -58,7 +58,7 @@ public final class FanOutExecutor extends AbstractExecutorService {
             task.withdraw();
             Thread.currentThread().interrupt();
             throw rejected("interrupted", e);
-        } catch (CancelledException | DeadlineExceededException e) { // of the context in which the caller submits
+        } catch (CancelledException | DeadlineExceededException e) { // from the submitter's context
             task.withdraw();
             throw rejected("cancelled", e);
         } catch (Throwable thrown) {
@@ -95,7 +95,7 @@ public final class FanOutExecutor extends AbstractExecutorService {
         try {
             return new Invocation<V>(this, policy, tasks, Invocation.NO_LIMIT).any();
         } catch (TimeoutException e) {
-            throw new AssertionError(e); // there is no limit
+            throw new AssertionError(e); // there is no timeout
         }
     }
 
@@ -105,7 +105,7 @@ public final class FanOutExecutor extends AbstractExecutorService {
         return new Invocation<V>(this, policy, tasks, unit.toNanos(timeout)).any();
     }
 
-    // Ending
+    // Shutdown
 
     @Override
     public void shutdown() {
@@ -132,7 +132,7 @@ public final class FanOutExecutor extends AbstractExecutorService {
         return gate.awaitTermination(timeout, unit);
     }
 
-    /** As the default method, but after an interrupt it also cancels the futures of tasks that will never begin. */
+    /** Like the default method, but after an interrupt it also cancels the futures of tasks that will never start. */
     @Override
     public void close() {
         shutdown();

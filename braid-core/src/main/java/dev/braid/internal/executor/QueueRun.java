@@ -19,14 +19,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of an executor's tasks, and their source. It begins with a task, and is over when all tasks have ended. So an idle executor has
- * neither threads nor a run, and nothing that a run collects outlasts it for long.
+ * One run of an executor's tasks, and their source. It starts with the first task and terminates when all tasks have finished. So an idle
+ * executor has neither threads nor a run, and nothing that a run accumulates outlives it for long.
  */
 final class QueueRun implements Source, TaskEndListener {
 
     /**
-     * How often a thread looks for another task before it leaves: for a few microseconds, in which short tasks often follow each other. It
-     * looks rarely, because each look takes a cache line from the thread that submits.
+     * How many times a thread polls for another task before it exits. It spins for a few microseconds, because short tasks often arrive in
+     * quick succession. It polls infrequently, because each poll takes a cache line away from the submitting thread.
      */
     private static final int CHECKS = SpinBudget.IS_MULTIPROCESSOR ? 8 : 0;
 
@@ -37,7 +37,7 @@ final class QueueRun implements Source, TaskEndListener {
     private final SubmissionQueue<SubmittedTask> queue;
     private final LocalRun<@Nullable Object> run;
 
-    /** Whether a thread has begun to start the run. */
+    /** Set by the one thread that gets to start the run. */
     private final AtomicBoolean starting = new AtomicBoolean();
 
     /** Whether the run has started; written by the thread that started it. */
@@ -55,13 +55,13 @@ final class QueueRun implements Source, TaskEndListener {
 
     // For the gate
 
-    /** Adds a task; returns false if the run is over. To be followed by {@link #update()}. */
+    /** Adds a task; returns false if the run is over. The caller must then call {@link #update()}. */
     boolean add(SubmittedTask task) {
         task.enter(this);
         return queue.add(task);
     }
 
-    /** Returns the context around those of the tasks. */
+    /** Returns the parent of the tasks' contexts. */
     ContextNode contextAround() {
         return context;
     }
@@ -70,7 +70,7 @@ final class QueueRun implements Source, TaskEndListener {
         return run.live();
     }
 
-    /** Starts threads for new tasks, or ends the run if it is over. Called after each change of the queue. Does not block. */
+    /** Starts threads for new tasks, or closes the run if it is over. Called after each change to the queue. Does not block. */
     void update() {
         if (!started && starting.compareAndSet(false, true)) {
             run.start();
@@ -84,7 +84,7 @@ final class QueueRun implements Source, TaskEndListener {
         }
     }
 
-    /** Removes a task that will not run; returns false if it begins already. */
+    /** Removes a task that will not run; returns false if it is already starting. */
     boolean remove(SubmittedTask task) {
         if (!queue.remove(task)) {
             return false;
@@ -93,7 +93,7 @@ final class QueueRun implements Source, TaskEndListener {
         return true;
     }
 
-    /** Removes and returns all tasks that have not begun. */
+    /** Removes and returns all tasks that have not started. */
     List<SubmittedTask> removeAll() {
         List<SubmittedTask> all = queue.removeAll();
         onRemoved();
@@ -106,18 +106,18 @@ final class QueueRun implements Source, TaskEndListener {
         update();
     }
 
-    /** Ends the run as soon as all its tasks have ended. */
+    /** Closes the run as soon as all its tasks have finished. */
     void end() {
         queue.close();
         update();
     }
 
-    /** Returns how many tasks have not begun. */
+    /** Returns how many tasks have not started. */
     int waiting() {
         return queue.unbegun();
     }
 
-    /** Returns whether the run takes no more tasks, and all have ended. */
+    /** Returns whether the run accepts no more tasks, and all have finished. */
     boolean isOver() {
         return queue.isOver();
     }
@@ -126,7 +126,7 @@ final class QueueRun implements Source, TaskEndListener {
 
     @Override
     public Claim claim(Worker worker, int maxTasks) {
-        VarHandle.fullFence(); // as Source demands: a thread that closes after this sees the phase of this worker
+        VarHandle.fullFence(); // required by Source: a thread that closes the source after this sees this worker's phase
         for (int checks = 0; checks < CHECKS && queue.size() == 0 && !queue.isExhausted(); checks++) {
             SpinBudget.pause(PAUSES_PER_CHECK);
         }
@@ -140,7 +140,7 @@ final class QueueRun implements Source, TaskEndListener {
         return queue.isExhausted() ? Claim.NONE : Claim.NOT_NOW;
     }
 
-    /** A claimed task begins, or will never begin; returns false if it was removed meanwhile. */
+    /** Records that a claimed task is starting or will never start; returns false if it was removed in the meantime. */
     private boolean leaveTaken(SubmittedTask task) {
         boolean begins = queue.leaveTaken(task);
         gate.onRoom();
@@ -184,7 +184,7 @@ final class QueueRun implements Source, TaskEndListener {
     }
 
     /**
-     * Fails the waiting tasks if the run has failed, for lack of memory. If the context around it was cancelled, the run continues, and
+     * Fails the waiting tasks if the run has failed for lack of memory. If the enclosing context was cancelled, the run continues, and
      * performs the tasks in its cancelled context: commands run, the others fail.
      */
     @Override

@@ -19,7 +19,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Lets tasks into an executor: waits for room, opens a run where there is none, and rejects tasks after the shutdown. */
+/** Admits tasks to an executor: waits for queue capacity, opens a run if there is none, and rejects tasks after shutdown. */
 final class SubmissionGate {
 
     private static final int UNBOUNDED = LimitOptions.DEFAULT_WINDOW;
@@ -30,13 +30,13 @@ final class SubmissionGate {
     private final @Nullable ClassLoader loader = ContextClassLoader.current();
     private final CountDownLatch terminated = new CountDownLatch(1);
 
-    /** Takes tasks until its queue is closed. Written under the lock. */
+    /** The current run, which accepts tasks until its queue is closed. Written under the lock. */
     private volatile @Nullable QueueRun run;
 
     /** Whether new tasks are rejected. Written under the lock. */
     private volatile boolean shutdown;
 
-    /** How many runs have not ended; a cancelled one may still have tasks. */
+    /** How many runs have not finished; a cancelled one may still have tasks. */
     @GuardedBy("this")
     private int runs;
 
@@ -45,7 +45,7 @@ final class SubmissionGate {
     private final IntrusiveList<Waiter> submitters = new IntrusiveList<>();
 
     /**
-     * The parent of all tasks' contexts. Of the code around the executor, only the policy's base context can cancel it. Replaced only while
+     * The parent of all tasks' contexts. From outside the executor, only the policy's base context can cancel it. Replaced only while
      * nothing runs.
      */
     private volatile CancellableContextNode context;
@@ -57,12 +57,12 @@ final class SubmissionGate {
         this.context = new CancellableContextNode(policy.baseContext());
     }
 
-    /** Returns the context around those of all tasks. */
+    /** Returns the parent of all tasks' contexts. */
     CancellableContextNode context() {
         return context;
     }
 
-    /** Asks the policy for its base context again if that was cancelled: an application that was stopped may have started again. */
+    /** Asks the policy for its base context again if the current one was cancelled: an application that was stopped may have restarted. */
     void renewContextIfCancelled() {
         if (context.isCancelled()) {
             ContextNode base = policy.baseContext();
@@ -78,7 +78,7 @@ final class SubmissionGate {
     // Adding
 
     /**
-     * Adds a task; if {@code waits}, as soon as the policy's window has room for it.
+     * Adds a task. If {@code waits} is true, blocks until the policy's window has room for it.
      *
      * @throws RejectedExecutionException if the executor was shut down, or its base context was cancelled
      */
@@ -93,7 +93,7 @@ final class SubmissionGate {
     private QueueRun addWhenRoom(SubmittedTask task) throws InterruptedException {
         QueueRun current = addIfRoom(task);
         if (current == null && CurrentContext.node().isWithin(context)) {
-            return addWithoutRoom(task); // a task must not wait for room, which may not come before its own end
+            return addWithoutRoom(task); // a task must not wait for room, which may free up only when it finishes
         }
         while (current == null) {
             awaitRoom();
@@ -115,9 +115,9 @@ final class SubmissionGate {
         rejectIfEnded();
         QueueRun current = run;
         if (current == null || !current.add(task)) {
-            rejectIfEnded(); // again: if a cancellation has just closed the run, its tasks may still be running, and count toward the limit
+            rejectIfEnded(); // again: if cancellation has just closed the run, its tasks may still be running and count toward the limit
             current = open();
-            current.add(task); // before other threads see the run: without a task it would neither start nor end
+            current.add(task); // before other threads see the run: without a task it would neither start nor finish
             run = current;
             runs++;
         }
@@ -130,7 +130,7 @@ final class SubmissionGate {
             throw new RejectedExecutionException(policy.label() + ": the executor was shut down; submit the task to another one");
         }
         if (context.isCancelled()) {
-            wakeSubmitter(); // in place of this one, which does not use the room
+            wakeSubmitter(); // pass the wakeup on, because this submitter will not use the room
             Throwable cause = Objects.requireNonNull(context.ownCause());
             throw new RejectedExecutionException(
                     policy.label() + ": the base context of the executor was cancelled: " + SafeText.of(cause), cause);
@@ -154,7 +154,7 @@ final class SubmissionGate {
         } catch (Throwable thrown) {
             synchronized (this) {
                 if (!submitters.remove(waiter)) {
-                    wakeSubmitter(); // in place of this one, which was woken and does not use the room
+                    wakeSubmitter(); // pass the wakeup on, because this submitter will not use the room
                 }
             }
             throw thrown;
@@ -169,7 +169,7 @@ final class SubmissionGate {
         }
     }
 
-    /** A task that waited has begun or was removed. */
+    /** Called when a queued task has started or was removed. */
     void onRoom() {
         if (window != UNBOUNDED) {
             synchronized (this) {
@@ -180,7 +180,7 @@ final class SubmissionGate {
         }
     }
 
-    // Ending
+    // Shutdown
 
     /** Accepts no more tasks. */
     void shutdown() {
@@ -198,7 +198,7 @@ final class SubmissionGate {
         }
     }
 
-    /** Accepts no more tasks, cancels those that run, and returns what was submitted and has not begun. */
+    /** Accepts no more tasks, cancels the running ones, and returns the submissions that have not started. */
     List<Runnable> shutdownNow() {
         shutdown();
         QueueRun current = run;
@@ -209,7 +209,7 @@ final class SubmissionGate {
         return submitted;
     }
 
-    /** A run has ended: no thread of it is left. */
+    /** Called when a run has finished and all its threads have exited. */
     synchronized void onRunClosed(QueueRun closed) {
         runs--;
         if (run == closed) {

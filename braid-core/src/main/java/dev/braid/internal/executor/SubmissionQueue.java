@@ -12,17 +12,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tasks of one run that wait for a thread. Threads that submit put their tasks on a stack, without a lock; a thread that needs a task
- * takes the whole stack and puts it in order. So the two sides seldom wait for each other.
+ * The tasks of one run that wait for a thread. Submitting threads push their tasks onto a lock-free stack; a thread that needs a task takes
+ * the whole stack and reverses it into FIFO order. So the two sides seldom contend.
  */
 final class SubmissionQueue<T extends SubmissionQueue.Submission> {
 
     /** A task. It is in one queue at most. */
     abstract static class Submission extends IntrusiveList.Node<Submission> {
 
-        // While the task is on the stack.
+        // Valid while the task is on the stack.
         private @Nullable Submission below;
-        private int height; // how many tasks the stack has up to this one
+        private int height; // the number of tasks on the stack up to and including this one
     }
 
     /** On top of the stack when no more tasks may be added. */
@@ -30,10 +30,10 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
 
     private final AtomicReference<@Nullable Submission> top = new AtomicReference<>();
 
-    /** How many tasks have been taken; raised under the lock. */
+    /** How many tasks have been taken; incremented under the lock. */
     private final AtomicLong taken = new AtomicLong();
 
-    /** How many of them have ended. */
+    /** How many of the taken tasks have finished. */
     private final AtomicLong ended = new AtomicLong();
 
     @GuardedBy("this")
@@ -42,10 +42,10 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
     /** The tasks that were taken and have not started; null if tasks start as soon as they are taken. Changed under the lock. */
     private final @Nullable Set<T> deferred;
 
-    /** The size of {@link #inOrder}; already raised while tasks are moved there, so that none is overlooked. Written under the lock. */
+    /** The size of {@link #inOrder}; increased before tasks are moved there, so that none is overlooked. Written under the lock. */
     private final AtomicInteger sizeInOrder = new AtomicInteger();
 
-    /** Creates a queue; {@code defers} tells whether tasks that were taken may have to wait again, for a limit per key. */
+    /** Creates a queue; {@code defers} tells whether tasks that were taken may have to wait again, because of a per-key limit. */
     SubmissionQueue(boolean defers) {
         deferred = defers ? new LinkedHashSet<>() : null;
     }
@@ -72,13 +72,13 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
         return top == null ? 0 : top.height;
     }
 
-    /** Returns how many tasks wait, or more while another thread moves them. */
+    /** Returns the number of queued tasks; may overcount while another thread is moving them. */
     int size() {
         int stacked = height(top.get()); // read first
         return stacked + sizeInOrder.get();
     }
 
-    /** As {@link #size()}, with the tasks that were taken and have not begun. */
+    /** Like {@link #size()}, but includes the tasks that were taken and have not started. */
     int unbegun() {
         if (deferred == null) {
             return size();
@@ -107,7 +107,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
         return taken.get();
     }
 
-    /** A task that was taken begins, or will never begin; returns false if {@link #removeAll} has removed it. */
+    /** Records that a taken task is starting or will never start; returns false if {@link #removeAll} has removed it. */
     boolean leaveTaken(T task) {
         if (deferred == null) {
             return true;
@@ -117,12 +117,12 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
         }
     }
 
-    /** A task that was taken has ended, or will never begin. */
+    /** Records that a taken task has finished or will never start. */
     void countEnded() {
         ended.getAndIncrement();
     }
 
-    /** Removes a task, which will not run; returns false if it begins already, or was removed before. */
+    /** Removes a task, which will not run; returns false if it is already starting or was already removed. */
     synchronized boolean remove(T task) {
         sort(null);
         boolean removed = inOrder.remove(task);
@@ -130,7 +130,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
         return removed || (deferred != null && deferred.remove(task));
     }
 
-    /** Removes and returns all tasks that have not begun. */
+    /** Removes and returns all tasks that have not started. */
     synchronized List<T> removeAll() {
         List<T> all = new ArrayList<>();
         if (deferred != null) {
@@ -176,12 +176,12 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
 
     // Closing
 
-    /** Lets no more tasks be added. */
+    /** Closes the queue to new tasks. */
     synchronized void close() {
         sort(CLOSED);
     }
 
-    /** Closes the queue if it is empty and all tasks have ended. */
+    /** Closes the queue if it is empty and all tasks have finished. */
     synchronized void closeIfIdle() {
         if (inOrder.isEmpty() && taken.get() == ended.get()) {
             top.compareAndSet(null, CLOSED);
@@ -193,7 +193,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
         return top.get() == CLOSED && sizeInOrder.get() == 0;
     }
 
-    /** Returns whether the queue is closed and all its tasks have ended. */
+    /** Returns whether the queue is closed and all its tasks have finished. */
     synchronized boolean isOver() {
         return isExhausted() && taken.get() == ended.get();
     }

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** One task of an executor, from its submission to its end. */
+/** One task of an executor, from submission to completion. */
 abstract class SubmittedTask extends SubmissionQueue.Submission implements ForkedTask {
 
     protected final TaskPolicy policy;
@@ -23,13 +23,13 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
     private final long deadline;
     private final CancellableTask cancellable = new Cancellable();
 
-    /** The context around the task; replaced by the parent of its run when it is queued. */
+    /** The task's parent context; replaced by the parent of its run when it is queued. */
     private ContextNode parent;
 
     /** The run in whose queue the task is, or was; written before it is added there. */
     private @Nullable QueueRun run;
 
-    /** Creates a task in the thread that submits it; {@code parent} is the context around it. */
+    /** Creates a task on the submitting thread; {@code parent} is the enclosing context. */
     SubmittedTask(TaskPolicy policy, ContextNode parent) {
         this.policy = policy;
         this.parent = parent;
@@ -38,16 +38,16 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
         this.deadline = policy.deadlineNanos(parent);
     }
 
-    /** The task is about to be added to the queue of {@code entered}. */
+    /** Called just before the task is added to the queue of {@code entered}. */
     final void enter(QueueRun entered) {
         run = entered;
         parent = entered.contextAround();
         if (deadline != ContextNode.NO_DEADLINE) {
-            cancellable.context().link(); // or nothing would end the task at its deadline while it waits
+            cancellable.context().link(); // otherwise nothing would cancel a queued task at its deadline
         }
     }
 
-    /** The executor will not run the task. Returns what was submitted, as it was before. */
+    /** Withdraws the task, so that the executor will not run it. Returns the submitted object in its original state. */
     final Runnable withdraw() {
         cancellable.end();
         return submitted();
@@ -62,11 +62,11 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
         return submittedAt;
     }
 
-    /** Each task is a call by itself, possibly for another user than the next. */
+    /** Each task is a separate call, possibly on behalf of a different user than the next. */
     @Override
     public final @Nullable ContextNode callContext(ContextNode runContext) {
         ContextNode own = cancellable.contextIfCreated();
-        return own != null && runContext.isWithin(own) ? runContext : own; // the former is the nested run of this task alone
+        return own != null && runContext.isWithin(own) ? runContext : own; // in the first case, the run is this task's own nested run
     }
 
     /** Runs the task in the calling thread, which is {@code runner}'s. {@link TaskFanIn} then records its result or exception. */
@@ -78,7 +78,7 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
             return snapshot.isEmpty() ? call(runner) : snapshot.<@Nullable Object, Exception>call(() -> call(runner));
         } finally {
             cancellable.leave(runner, null);
-            if (thread.getUncaughtExceptionHandler() != handler) { // or it would get the failures of others
+            if (thread.getUncaughtExceptionHandler() != handler) { // otherwise the task's handler would get other tasks' failures
                 thread.setUncaughtExceptionHandler(handler);
             }
         }
@@ -92,7 +92,7 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
 
     // Cancellation
 
-    /** Cancels this task alone. */
+    /** Cancels only this task. */
     final void cancel(Throwable cause) {
         cancellable.cancel(cause);
     }
@@ -107,7 +107,7 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
         fail(cause);
     }
 
-    /** The task's future was cancelled. */
+    /** Called when the task's future is cancelled. */
     final void onFutureCancelled(boolean mayInterruptIfRunning) {
         if (removeFromQueue()) {
             cancellable.end();

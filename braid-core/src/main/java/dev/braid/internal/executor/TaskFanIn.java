@@ -3,10 +3,10 @@ package dev.braid.internal.executor;
 import dev.braid.internal.fanin.FanIn;
 import org.jspecify.annotations.Nullable;
 
-/** Fan-in of an executor: writes the end of each task into its future. No failure ends the run. */
+/** Fan-in of an executor: completes each task's future with its outcome. No failure cancels the run. */
 final class TaskFanIn extends FanIn<@Nullable Object, @Nullable Object> {
 
-    /** In place of the result of a task that was removed before it began. Its future belongs to whoever removed it. */
+    /** A placeholder for the result of a task that was removed before it started. Its future belongs to whoever removed it. */
     static final Object REMOVED = new Object();
 
     @Override

@@ -19,8 +19,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides a policy between the run of all tasks of an executor, which gets the limits, and each task by itself, which gets the rest. A
- * task's deadline, margin included, belongs to its context; its attempts and observers need a nested run.
+ * Divides a policy between an executor's shared run, which gets the limits, and each individual task, which gets the rest. A task's
+ * deadline, margin included, belongs to its context; its attempts and observers need a nested run.
  */
 final class TaskPolicy {
 
@@ -36,7 +36,7 @@ final class TaskPolicy {
         this.taskPlan = needsRun ? RunPlan.basedOn(policy).with(observers).with(policy.attempts()) : null;
     }
 
-    /** Returns the plan of the run of all tasks. It has no action for unstarted tasks, because {@code shutdownNow()} returns those. */
+    /** Returns the plan of the shared run. It has no action for unstarted tasks, because {@code shutdownNow()} returns those. */
     RunPlan sharedPlan() {
         return RunPlan.basedOn(policy)
                 .with(policy.limits().orWindow(Integer.MAX_VALUE))
@@ -44,7 +44,7 @@ final class TaskPolicy {
                 .with(taskPlan == null ? policy.threads() : policy.threads().forWaiting());
     }
 
-    /** Returns how many tasks may wait in the queue; {@link LimitOptions#DEFAULT_WINDOW} for any number. */
+    /** Returns how many tasks may wait in the queue; {@link LimitOptions#DEFAULT_WINDOW} if unbounded. */
     int queueCapacity() {
         return policy.limits().window();
     }
@@ -62,7 +62,7 @@ final class TaskPolicy {
         return ContextSnapshot.captureDetached(policy).betweenTasks(policy);
     }
 
-    /** Returns the time of a task that is submitted now, if any observer asks how long it waits; otherwise 0. */
+    /** Returns the submission time for a new task if an observer or Flight Recorder needs its queueing time; otherwise 0. */
     long submissionNanos(ContextNode parent) {
         return policy.hasObservers() || Flight.recordsTasks() ? parent.host().nanoTime() : 0;
     }
@@ -79,7 +79,7 @@ final class TaskPolicy {
         }
         // A second attempt of a command could finish at once without doing anything: a CompletableFuture calls its function only once.
         RunPlan plan = task instanceof CommandTask ? taskPlan.with(taskPlan.attempts().sequential()) : taskPlan;
-        boolean shielded = worker.shield(); // a cancellation reaches the run by its context; an interrupt would only hide the cause
+        boolean shielded = worker.shield(); // cancellation reaches the run through its context; an interrupt would only hide the cause
         try {
             return run(plan, worker.context(), task, function);
         } finally {
@@ -106,7 +106,7 @@ final class TaskPolicy {
         }
     }
 
-    /** Discards a result that its future does not take. */
+    /** Discards a result that its future does not accept. */
     void discard(@Nullable Object result) {
         policy.discardHandler().discard(result);
     }

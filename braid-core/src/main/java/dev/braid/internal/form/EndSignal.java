@@ -12,7 +12,7 @@ final class EndSignal {
 
     private final ScopeRun<?> scope;
 
-    /** The method that waits, for the exception of a scope that was cancelled. */
+    /** The name of the waiting method, used in the exception if the scope is cancelled. */
     private final String method;
 
     @GuardedBy("this")
@@ -23,7 +23,7 @@ final class EndSignal {
         this.method = method;
     }
 
-    /** Wakes all waiting threads. To be called after each change of what they wait for. */
+    /** Wakes all waiting threads. Must be called after each change to the condition that they wait for. */
     synchronized void signal() {
         for (Waiter waiter = waiting.poll(); waiter != null; waiter = waiting.poll()) {
             waiter.signal();
@@ -31,15 +31,16 @@ final class EndSignal {
     }
 
     /**
-     * Waits until {@code condition} holds, which the end of the scope's forks makes true. If the scope is cancelled meanwhile, or the block
-     * interrupted, the block joins the scope. That throws the cause, unless it is the deadline and the block wants what is done by then.
+     * Waits until {@code condition} holds; it must hold once the scope's forks have finished. If the scope is cancelled or the block is
+     * interrupted in the meantime, the block joins the scope. The join throws the cause, unless the cause is the deadline and the block
+     * accepts partial results.
      */
     void awaitUntil(BooleanSupplier condition) throws InterruptedException {
         while (!condition.getAsBoolean()) {
             try {
                 awaitSignal(condition);
             } catch (CancelledException | DeadlineExceededException cancelled) {
-                if (!scope.isInBlock() || !scope.isCancelled()) { // then a context within the block has ended the wait
+                if (!scope.isInBlock() || !scope.isCancelled()) { // then a context within the block has aborted the wait
                     throw cancelled;
                 }
                 scope.join(method);

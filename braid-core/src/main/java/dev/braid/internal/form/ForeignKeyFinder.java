@@ -12,19 +12,19 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds results by the keys of a map whose comparison of keys is unknown, such as a wrapper around a case-insensitive map.
+ * Finds results by the keys of a map whose key comparison is unknown, such as a wrapper around a case-insensitive map.
  *
- * <p>A key that the index of the results knows is found without that map. For any other key, only the map knows which of its own keys is
- * meant, and it has no method that tells. So this class gets the value from the map, and searches the map's entries for the key of that
- * value. It searches the current entries and not a copy, because the map may have changed. A key that it gained after the call is then
- * identified as itself, and has no result.
+ * <p>A key in the result index is found without that map. For any other key, only the map knows which of its own keys is meant, and it has
+ * no method that returns that key. So this class gets the value from the map, and searches the map's entries for the key of that value. It
+ * searches the current entries and not a copy, because the map may have changed. A key added after the call then resolves to itself and has
+ * no result.
  */
 final class ForeignKeyFinder<K, V> implements ResultMap.Finder<K, V> {
 
     private final Map<?, ?> tasks;
     private final Map<K, V> index;
 
-    /** The map's keys that have no result, such as those of failed tasks. Looking them up needs no search. */
+    /** The map's keys that have no result, such as the keys of failed tasks. Looking them up needs no search. */
     private final Set<@Nullable Object> keysWithoutResult = new HashSet<>();
 
     /**

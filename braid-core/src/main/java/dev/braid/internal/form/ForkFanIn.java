@@ -3,7 +3,7 @@ package dev.braid.internal.form;
 import dev.braid.internal.fanin.FanIn;
 import org.jspecify.annotations.Nullable;
 
-/** Fan-in of a scope: writes the end of each task into its fork; fail-fast. */
+/** Fan-in of a scope: records each task's outcome in its fork; fail-fast. */
 public final class ForkFanIn extends FanIn<@Nullable Object, @Nullable Object> {
 
     @Override

@@ -12,14 +12,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Forks of a scope whose results its block takes as completed. */
+/** A queue of a scope's forks, whose results the block takes in completion order. */
 public final class ForkQueue<R extends @Nullable Object, X extends Exception> implements CompletionQueue<R, X>, ForkListener {
 
     private final ScopeRun<X> scope;
     private final EndSignal signal;
     private final Queue<ForkTask<?, ?>> ended = new ConcurrentLinkedQueue<>();
 
-    /** How many forks the block has not taken from {@link #ended}. A fork counts before it can end. */
+    /** How many forks the block has not taken from {@link #ended}. A fork is counted before it can finish. */
     private final AtomicLong open = new AtomicLong();
 
     /** What {@link #next()} returns; used by the block's thread only. */

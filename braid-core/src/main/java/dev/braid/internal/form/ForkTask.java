@@ -19,7 +19,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
     /** The number of joins before the one that will cover this fork. */
     private final long joinsBefore;
 
-    /** The function and its argument; cleared when the task has ended, because a fork may be kept much longer. */
+    /** The function and its argument; cleared when the task has finished, because a fork may be kept much longer. */
     private @Nullable TaskFunction<? super T, ? extends R, ?> function;
 
     private @Nullable T task;
@@ -27,7 +27,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
     /** When the task was forked, if observers need it. */
     private final long forkedAt;
 
-    /** Receives the end, for code that waits for this fork alone; null if there is none. */
+    /** Notified on completion, for code that waits for this fork alone; null if there is none. */
     private final @Nullable ForkListener listener;
 
     /**
@@ -36,7 +36,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
      */
     private @Nullable Object end;
 
-    /** How many attempts there were; written like {@link #end}. */
+    /** The number of attempts; written like {@link #end}. */
     private int attempts;
 
     /** Written by the thread that runs the task, or that found that it cannot run. */
@@ -74,7 +74,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
         return Objects.requireNonNull(function).apply(task());
     }
 
-    @SuppressWarnings("NullAway") // set until the fork has ended
+    @SuppressWarnings("NullAway") // set until the fork has finished
     private T task() {
         return task;
     }
@@ -97,7 +97,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
         end(State.FAILED, failure, tries);
     }
 
-    /** Ends a fork that never started. Needs no memory, because the cancelling thread calls this. */
+    /** Completes a fork that never started. Does not allocate, because the cancelling thread calls this. */
     void onDropped(Throwable cause) {
         end(State.CANCELLED, cause, 0);
     }
@@ -119,7 +119,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
         state = last;
     }
 
-    /** Tells the listener that the fork has ended. */
+    /** Tells the listener that the fork has finished. */
     void announceEnd() {
         if (listener != null) {
             listener.onEnded(this);
@@ -176,14 +176,14 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
         return listener;
     }
 
-    /** Discards the result, if there is one: nobody can ask for it. */
+    /** Discards the result, if there is one, because it can no longer be retrieved. */
     void discard() {
         if (state == State.SUCCEEDED && end != null) {
             scope.results().discard(end);
         }
     }
 
-    /** Returns the outcome of a fork that has ended, joined or not. */
+    /** Returns the outcome of a fork that has finished, joined or not. */
     Outcome<R> outcomeNow() {
         return outcome(state);
     }
@@ -197,8 +197,8 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
     }
 
     /**
-     * Returns the final state. Refuses to answer before the join that covers the fork has returned, even if the state is known. It is known
-     * by then, unless another thread of the user's forked while the scope was being joined.
+     * Returns the final state. Throws if called before the join that covers the fork has returned, even if the state is known. It is known
+     * by then, unless another user thread forked while the scope was being joined.
      */
     private State endState(String method) {
         State last = joinsBefore >= scope.joins() ? State.WAITING : state;

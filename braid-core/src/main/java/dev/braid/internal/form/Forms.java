@@ -87,7 +87,7 @@ public final class Forms {
         return Forms.<T, R, R, C>collect(plan, tasks, function, ResultMapper.values(), collector);
     }
 
-    // For calls that differ: each call is a task
+    // For calls of different functions. Each call is a task.
 
     public static <R extends @Nullable Object> R call(RunPlan policy, String form, TaskCallable<? extends R, ?> block)
             throws InterruptedException {
@@ -118,7 +118,7 @@ public final class Forms {
         return RunPlan.basedOn(policy).with(policy.run()).with(policy.limits()).with(policy.attempts());
     }
 
-    // The three ways to gather results, also for the tasks of a map
+    // The three ways to gather results, also used for tasks in a map
 
     static <T, V extends @Nullable Object, R extends @Nullable Object> List<R> list(
             RunPlan plan, String form, TaskInput<T> tasks, TaskFunction<? super T, ? extends V, ?> function, ResultMapper<V, R> mapper)
@@ -233,7 +233,7 @@ public final class Forms {
         return answer;
     }
 
-    /** Wraps the function of a run's tasks in what its plan puts around them: from the inside, propagation, attempts and tracking. */
+    /** Wraps a run's task function in the layers that its plan requires, innermost first: propagation, attempts and result tracking. */
     public static <T, V extends @Nullable Object> TaskFunction<? super T, ? extends V, ?> layered(
             TaskFunction<? super T, ? extends V, ?> function,
             RunPlan plan,

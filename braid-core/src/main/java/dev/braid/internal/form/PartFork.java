@@ -11,20 +11,20 @@ import dev.braid.internal.run.TaskWorker;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One part of an answer: a fork that can be waited for by itself. */
+/** One part of an answer: a fork that can be awaited individually. */
 public final class PartFork<R extends @Nullable Object> implements Parts.Required<R>, Parts.Optional<R>, ForkListener {
 
     private final ScopeRun<?> scope;
     private final String name;
     private final EndSignal signal;
 
-    /** Lets an optional part be cancelled by itself; null for a required one. */
+    /** Lets an optional part be cancelled individually; null for a required one. */
     private final @Nullable CancellableTask cancellable;
 
-    /** The fork, once it has ended; written by its thread before the signal. */
+    /** The fork, once it has finished; written by its thread before the signal. */
     private volatile @Nullable ForkTask<?, ?> ended;
 
-    /** Why the part was cancelled by itself, or null; written by the cancelling thread before it cancels. */
+    /** Why the part was cancelled individually, or null; written by the cancelling thread before it cancels. */
     private volatile @Nullable Throwable cancelledAlone;
 
     private PartFork(ScopeRun<?> scope, String name, @Nullable CancellableTask cancellable) {
@@ -69,7 +69,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
             return attempts.apply(fork);
         } catch (Throwable thrown) {
             if (cancellable.context().isCauseOf(thrown)) {
-                worker.cancelTask(); // the part has seen its context before its interrupt, and has not failed (P6)
+                worker.cancelTask(); // the part saw the cancellation before the interrupt arrived, so it has not failed (P6)
             }
             throw thrown;
         } finally {
@@ -77,7 +77,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         }
     }
 
-    /** Cancels the part if it is optional and has not ended. */
+    /** Cancels the part if it is optional and has not finished. */
     void cancelIfOptional(Throwable cause) {
         if (cancellable != null && ended == null) {
             cancelledAlone = cause;
@@ -102,7 +102,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         return outcome().getOrThrow();
     }
 
-    /** Waits for the part, and throws if there is none. */
+    /** Waits for the part, and throws if it has no result. */
     void require() throws InterruptedException {
         if (isThere()) {
             return;
@@ -116,7 +116,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
                 : Exceptions.cancelledBy(scope.label() + ": there is no part " + name, cause);
     }
 
-    /** Waits for the part, and returns whether it has neither failed nor been late. */
+    /** Waits for the part, and returns whether it succeeded. */
     boolean isThere() throws InterruptedException {
         return awaitEnd().state() == Fork.State.SUCCEEDED;
     }

@@ -28,7 +28,7 @@ public final class PartsRun implements Parts {
     }
 
     public static <R extends @Nullable Object> R call(RunPlan policy, PartsFunction<? extends R, ?> block) throws InterruptedException {
-        // Each part says itself whether it may be missing, and has a name of its own.
+        // Each part declares whether it may be missing, and has its own name.
         RunPlan plan = Forms.planForCalls(policy).with(FailureOptions.PARTIAL_ON_DEADLINE).with(TaskNames.VERBATIM);
         var scope = new ScopeRun<Exception>(
                 "parts", plan, attempts -> fork -> ((PartFork<?>) Objects.requireNonNull(fork.listener())).run(fork, attempts));
@@ -38,14 +38,14 @@ public final class PartsRun implements Parts {
             try {
                 parts.requireAll();
             } catch (Throwable thrown) {
-                scope.results().add(answer); // nobody gets it
+                scope.results().add(answer); // the caller will not receive it
                 throw thrown;
             }
             return answer;
         });
     }
 
-    /** Waits for the required parts, also for those that the block has not asked for. */
+    /** Waits for the required parts, including those that the block has not retrieved. */
     private void requireAll() throws InterruptedException {
         for (PartFork<?> part : parts()) {
             if (!part.isOptional()) {

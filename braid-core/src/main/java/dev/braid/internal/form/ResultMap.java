@@ -24,8 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of a map of tasks, under its keys: in their own order, and found the way that map finds its keys, which need not be {@code
- * equals}.
+ * The results for a map of tasks, under the same keys. They keep their own order, and are looked up the way that map compares its keys,
+ * which need not be {@code equals}.
  */
 public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<K, R> implements Serializable {
 
@@ -74,7 +74,7 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
         return Collections.unmodifiableMap(new ResultMap<>(results, finder(tasks, results)));
     }
 
-    /** As {@link #of}, for a result for each of the map's {@code entries}, in their order. */
+    /** Like {@link #of}, given one result for each of the map's {@code entries}, in their order. */
     public static <K, R extends @Nullable Object> Map<K, R> byIndex(
             Map<? extends K, ?> tasks, List<? extends Map.Entry<K, ?>> entries, List<R> values) {
         List<Map.Entry<K, R>> results = new ArrayList<>(values.size());
@@ -91,7 +91,7 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
             case IdentityHashMap<? extends K, ?> _ -> index(new IdentityHashMap<>(), results)::get;
             default -> {
                 Map<K, Map.Entry<K, R>> likely = index(emptyMapLike(tasks), results);
-                // if the map tells equal keys apart, each key is found by identity
+                // If the map distinguishes between equal keys, each key is looked up by identity.
                 yield new ForeignKeyFinder<>(tasks, likely.size() == results.size() ? likely : index(new IdentityHashMap<>(), results));
             }
         };

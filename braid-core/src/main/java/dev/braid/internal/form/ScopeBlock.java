@@ -13,18 +13,18 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The block of a scope, in the thread that opened the scope: ends its waits when the scope is cancelled and the block does not know it yet.
- * Braid's own waits check this; other waits end by an interrupt, if the policy wants one.
+ * The block of a scope, running on the thread that opened the scope. Aborts the block's waits when the scope is cancelled and the block has
+ * not been told yet. Braid's own waits check for this; other waits are interrupted, if the policy asks for that.
  */
 public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable {
 
-    // The interrupt is sent once. The cancelling thread and the block's thread agree by this monitor, which both hold as long as
-    // Thread.interrupt() takes, so the interrupt never comes after the block has ended. It is held back while the block joins, because join
-    // itself reports the cancellation, and in a shield. An interrupt that was sent and not noticed is cleared at the start of these,
-    // and at the end of the block.
+    // The interrupt is sent once. The cancelling thread and the block's thread synchronize on this monitor, which is held for the duration
+    // of Thread.interrupt(), so the interrupt never arrives after the block has finished. It is deferred while the block joins, because
+    // join itself reports the cancellation, and in a shield. An interrupt that was sent and not noticed is cleared on entering a join or a
+    // shield, and when the block finishes.
     //
-    // A thread has one flag for all interrupts. If it was set before, that is the caller's own interrupt, and the block ends by it. If it
-    // is set after the block threw an InterruptedException, which clears the flag, that is another interrupt. So only Braid's interrupt is
+    // A thread has one flag for all interrupts. If it was already set, that is the caller's own interrupt, and it stops the block. If it is
+    // set after the block threw an InterruptedException, which clears the flag, that is another interrupt. So only Braid's interrupt is
     // cleared; another one that arrives while Braid's is still unnoticed is lost with it.
 
     private final ScopeRun<?> scope;
@@ -33,13 +33,13 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
     private final Thread thread = Thread.currentThread();
     private final @Nullable TaskWorker worker = TaskWorker.current();
 
-    /** The block around this one in the same thread. */
+    /** The enclosing block on the same thread. */
     private final @Nullable ScopeBlock outer = (ScopeBlock) CurrentContext.block();
 
-    /** What is bound around the scope; null if nothing is. */
+    /** The binding that encloses the scope; null if there is none. */
     private final @Nullable ThreadContext binding = CurrentContext.binding();
 
-    /** Ends the waits of the code that opened the scope. */
+    /** Aborts the waits of the code that opened the scope. */
     private final @Nullable Cancellation around = Cancellation.ofCaller();
 
     /**
@@ -48,18 +48,18 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
      */
     private Context.@Nullable Registration registration;
 
-    /** How many joins and shields hold the interrupt back. */
+    /** How many joins and shields are deferring the interrupt. */
     @GuardedBy("this")
     private int holds;
 
-    /** Whether the interrupt should be sent as soon as nothing holds it back. */
+    /** Whether the interrupt should be sent as soon as nothing defers it. */
     @GuardedBy("this")
     private boolean due;
 
     @GuardedBy("this")
     private boolean sent;
 
-    /** Whether the block has ended. */
+    /** Whether the block has finished. */
     @GuardedBy("this")
     private boolean left;
 
@@ -115,7 +115,7 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
 
     // For Braid's own waits
 
-    /** An interrupt by this scope ends the block's waits even if there is a shield around the scope. */
+    /** An interrupt by this scope aborts the block's waits even if there is a shield around the scope. */
     @Override
     public boolean takeInterrupt() {
         return isBoundHere() && !isSent() && binding != null && binding.takeInterrupt();
@@ -138,7 +138,7 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
 
     @Override
     public boolean isCancelled() {
-        // Once the scope has cancelled itself, the block's own work continues: only a cancellation of the surrounding context ends the wait.
+        // Once the scope has cancelled itself, the block's own work continues: only cancelling the enclosing context aborts the wait.
         return scope.hasUnreportedCancel() || (around != null && around.isCancelled());
     }
 
@@ -153,7 +153,7 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
 
     // For other waits
 
-    /** The scope was cancelled; called by the cancelling thread. */
+    /** Called by the cancelling thread when the scope is cancelled. */
     private synchronized void interrupt() {
         due = true;
         send();
@@ -163,14 +163,14 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
     private void send() {
         if (due && holds == 0 && !left && scope.hasUnreportedCancel()) {
             due = false;
-            if (!thread.isInterrupted() && !isInterruptedFromOutside()) { // one interrupt for both: a second one would cut off the cleanup
+            if (!thread.isInterrupted() && !isInterruptedFromOutside()) { // one interrupt serves both; a second would abort the cleanup
                 sent = true;
                 thread.interrupt();
             }
         }
     }
 
-    /** Holds the interrupt back until {@link #release}. Called by the block's thread. */
+    /** Defers the interrupt until {@link #release}. Called by the block's thread. */
     synchronized void hold() {
         holds++;
         if (sent && clearInterrupt()) {
@@ -179,13 +179,13 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
         }
     }
 
-    /** Ends {@link #hold}, and sends the interrupt if the cancellation was still not reported to the block. */
+    /** Undoes {@link #hold}, and sends the interrupt if the cancellation has still not been reported to the block. */
     synchronized void release() {
         holds--;
         send();
     }
 
-    /** Keeps the interrupts of this block and of all blocks around it away from its thread until {@link #unshield}. */
+    /** Defers the interrupts of this block and of all enclosing blocks until {@link #unshield}. */
     @Override
     public boolean shield() {
         for (ScopeBlock block = this; block != null; block = block.outer) {
@@ -202,7 +202,7 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
     }
 
     /**
-     * Ends the block: no interrupt follows.
+     * Marks the block as finished, so that no interrupt follows.
      *
      * @param thrown what the block has thrown, if anything
      * @return whether Braid interrupted it
@@ -216,8 +216,8 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
     }
 
     /**
-     * Clears Braid's interrupt; returns whether it was still unnoticed. If another run of Braid's interrupted the thread too, that flag
-     * stays.
+     * Clears Braid's interrupt; returns whether it was still unnoticed. If another Braid run interrupted the thread too, the flag stays
+     * set.
      */
     private boolean clearInterrupt() {
         boolean unnoticed = Thread.interrupted();

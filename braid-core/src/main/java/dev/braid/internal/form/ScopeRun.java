@@ -37,12 +37,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One scope: a run whose tasks are forked while it lasts. It ends like any run. This class also rejects forks and joins by other code, and
- * remembers which cancellation was reported to the block.
+ * One scope: a run whose tasks are forked while it is open. It terminates like any run. This class also rejects forks and joins by other
+ * code, and remembers which cancellation was reported to the block.
  */
 public final class ScopeRun<X extends Exception> implements Scope<X> {
 
-    /** In place of a number of joins: more than any fork can wait for. */
+    /** The join count of a finished scope: greater than any fork can wait for. */
     private static final long ENDED = Long.MAX_VALUE;
 
     private final String form;
@@ -56,11 +56,11 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     private final ScopeBlock block;
 
     /**
-     * How many joins have returned; {@link #ENDED} once the scope has ended. Written by the owner, read by any thread that holds a fork.
+     * How many joins have returned; {@link #ENDED} once the scope has finished. Written by the owner, read by any thread that holds a fork.
      */
     private volatile long joins;
 
-    /** The arguments of {@link #cancel}, the last one first. If several came at once, any of them may be the cause. */
+    /** The arguments of {@link #cancel}, most recent first. If several calls raced, any of them may be the cause. */
     private final AtomicReference<@Nullable OwnCancel> ownCancels = new AtomicReference<>();
 
     /** Runs a fork. */
@@ -72,7 +72,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     /** The cause with which the scope was cancelled, once it was reported to the block; used by the owner only. */
     private @Nullable Throwable reportedCause;
 
-    /** Whether the block has begun; used by the owner only. */
+    /** Whether the block has started; used by the owner only. */
     private boolean begun;
 
     /** The exception that a join threw last; used by the owner only. */
@@ -81,13 +81,13 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     /** The forks of completion queues that have a result for the discard handler, until the block takes that result. */
     private final Set<ForkTask<?, ?>> untaken;
 
-    /** Whether results that nobody has asked for are discarded even if the scope succeeds; written by the block or a task. */
+    /** Whether results that were never retrieved are discarded even if the scope succeeds; written by the block or a task. */
     private volatile boolean discardsUnasked;
 
     /**
      * Creates a scope that has not started.
      *
-     * @param aroundAttempts wraps what runs all attempts of a fork
+     * @param aroundAttempts wraps the function that runs all attempts of a fork
      */
     ScopeRun(String form, RunPlan plan, UnaryOperator<ForkFunction> aroundAttempts) {
         this.form = form;
@@ -102,7 +102,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         this.block = new ScopeBlock(this, context, plan.threads().interruption().interruptsBlock());
     }
 
-    /** Creates a scope of the user's, which accepts all options. */
+    /** Creates a user-facing scope, which accepts all options. */
     public static <X extends Exception> ScopeRun<X> of(String form, RunPlan policy) {
         // Forks take memory whether they run or not, so by default any number of them may be deferred.
         RunPlan plan = policy.with(ForkedTask.applyTo(policy.elements())).with(policy.limits().orWindow(Integer.MAX_VALUE));
@@ -129,12 +129,12 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         return joins;
     }
 
-    /** Returns the results that nobody has asked the forks for. */
+    /** Returns the results that have not been retrieved from their forks. */
     UndeliveredResults results() {
         return results;
     }
 
-    /** Returns whether the deadline ended the scope, and the block gets the results so far. */
+    /** Returns whether the deadline cancelled the scope, and the block gets the results so far. */
     boolean givesPartial() {
         return plan.failures().partialOnDeadline() && context.isCancelledByDeadline();
     }
@@ -144,7 +144,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         return Thread.currentThread() == owner && !isInTask();
     }
 
-    // From the block to its end
+    // Running the block
 
     /** Runs the block; returns or throws when none of the scope's tasks is running. */
     public <R extends @Nullable Object> R call(ScopeFunction<? extends R, X> function) throws InterruptedException {
@@ -176,8 +176,8 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         }
         try {
             joins = ENDED;
-            forks.close(); // for a thread of the user's that is forking now, in the scope's context
-            forks.awaitDropped(); // by a thread that cancels from outside and runs no task of the scope
+            forks.close(); // a user thread may still be forking in the scope's context
+            forks.awaitDropped(); // an outside thread that cancelled the scope may still be dropping forks
         } finally {
             run.finish();
         }
@@ -197,7 +197,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         return result(result);
     }
 
-    /** Makes the scope discard the results that nobody has asked for when it ends, as it does when it throws. */
+    /** Makes the scope discard the results that were never retrieved when it finishes, as it does when it throws. */
     void discardUnaskedAtEnd() {
         discardsUnasked = true;
     }
@@ -206,7 +206,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         return discardsUnasked ? "ended early" : "thrown an exception";
     }
 
-    /** A fork of a completion queue has ended. Its result is discarded at the end of the scope unless the block takes it. */
+    /** Called when a completion queue's fork finishes. Its result is discarded at the end of the scope unless the block takes it. */
     void onQueued(ForkTask<?, ?> fork) {
         if (fork.hasResultFor(results.handler())) {
             untaken.add(fork);
@@ -229,7 +229,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     }
 
     /**
-     * Returns the exception that the scope throws at its end, if any: an interrupt, the exception of the block, or a cancellation that was
+     * Returns the exception that the scope throws when it finishes, if any: an interrupt, the block's exception, or a cancellation that was
      * not reported to the block.
      */
     private @Nullable Throwable exceptionAtEnd(@Nullable InterruptedException interrupt, @Nullable Throwable escaped, boolean interrupted) {
@@ -294,7 +294,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         return this.<T, R>fork(method, task, function, null);
     }
 
-    /** Forks a task whose end {@code listener} receives. */
+    /** Forks a task and notifies {@code listener} when it finishes. */
     <T, R extends @Nullable Object> ForkTask<T, R> fork(
             String method, T task, TaskFunction<? super T, ? extends R, ?> function, @Nullable ForkListener listener) {
         Objects.requireNonNull(task, "task");
@@ -302,7 +302,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         long before = requireInside(method);
         TaskFunction<? super T, ? extends R, ?> withContext = ContextSnapshot.capture(plan).wrap(function);
         ForkTask<T, R> fork = forks.add(() -> new ForkTask<T, R>(this, before, run.announceFork(), task, withContext, listener));
-        if (fork == null) { // the scope has ended since the check: no observer is called
+        if (fork == null) { // the scope has finished since the check: no observer is called
             fork = new ForkTask<>(this, before, 0, task, withContext, listener);
             cancelDropped(fork);
             return fork;
@@ -338,7 +338,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     /**
      * Joins the scope for a method that waits for some of the forks.
      *
-     * @param method what the user called, for exceptions
+     * @param method the method that the user called, for exception messages
      */
     void join(String method) throws InterruptedException {
         requireOwner("Scope.join");
@@ -449,8 +449,8 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     }
 
     /**
-     * Returns whether the scope was cancelled, other than by {@link #cancel}, and no join has reported that to the block. For the block's
-     * thread and the cancelling one.
+     * Returns whether the scope was cancelled, other than by {@link #cancel}, and no join has reported that to the block. Called by the
+     * block's thread and by the cancelling thread.
      */
     boolean hasUnreportedCancel() {
         Throwable cause = context.ownCause();
@@ -467,7 +467,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
 
     // Misuse
 
-    /** Returns how many joins have returned; throws if the scope has ended. */
+    /** Returns how many joins have returned; throws if the scope has finished. */
     long requireInside(String method) {
         long before = joins;
         if (before == ENDED) {

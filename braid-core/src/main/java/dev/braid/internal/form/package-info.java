@@ -3,8 +3,8 @@
  * for tasks in a map, {@link dev.braid.internal.form.ScopeRun} for scopes, and {@link dev.braid.internal.form.PartsRun}, which builds on a
  * scope.
  *
- * <p>{@code ForkTask} is one fork, {@code ForkFanIn} ends it, and {@code ScopeBlock} ends the waits of the scope's block. {@code ResultMap}
- * holds the results of a map's tasks; {@code ForeignKeyFinder} finds them if the map compares keys in its own way.
+ * <p>{@code ForkTask} is one fork, {@code ForkFanIn} completes it, and {@code ScopeBlock} aborts the waits of the scope's block.
+ * {@code ResultMap} holds the results of a map's tasks; {@code ForeignKeyFinder} finds them if the map compares keys in its own way.
  */
 @NullMarked
 package dev.braid.internal.form;

@@ -33,12 +33,12 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a caller's run that this member runs: a local run with the member's slots as its limit, and the source of its tasks, which
- * arrive one after the other. It has no threads while it has no tasks.
+ * The part of a caller's run that this member runs: a local run with the member's slots as its concurrency limit, and the source of its
+ * tasks, which arrive one after the other. It has no threads while it has no tasks.
  */
 final class MemberRun implements Source {
 
-    /** After how long without a free slot the waiting tasks are returned to the caller, since other members may have one. */
+    /** How long queued tasks wait for a free slot before they are returned to the caller, since other members may have one. */
     private static final long STALL_NANOS = 100_000_000;
 
     private final CallerSession session;
@@ -60,16 +60,16 @@ final class MemberRun implements Source {
     private volatile long claimed;
     private volatile boolean closed;
 
-    /** Whether the caller has ended the run, so that it does not want its tasks to run elsewhere; written before the run is cancelled. */
+    /** Whether the caller has closed the run, so that it does not want its tasks to run elsewhere; written before the run is cancelled. */
     private volatile boolean endedByCaller;
 
-    /** Whether this member has cancelled the run, so that the ends of its tasks mean nothing; written before the run is cancelled. */
+    /** Whether this member has cancelled the run, so that its task outcomes are meaningless; written before the run is cancelled. */
     private volatile boolean abandoned;
 
-    /** Whether the function cannot be read here; written by a task before it cancels the run. */
+    /** Whether the function cannot be deserialized on this member; written by a task before it cancels the run. */
     private volatile boolean refused;
 
-    /** Whether all threads have left the run; written by the last. */
+    /** Whether all threads have left the run; written by the last one to leave. */
     private volatile boolean ended;
 
     MemberRun(CallerSession session, Command.Open open) {
@@ -111,12 +111,12 @@ final class MemberRun implements Source {
 
     // For the session
 
-    /** Returns whether this run takes no more tasks though its caller has more: the lease has ended, or the heap was full. */
+    /** Returns whether this run accepts no more tasks though its caller has more: the lease has expired, or the heap was full. */
     boolean wasCutShort() {
         return closed && !refused && remainingNanos() != 0;
     }
 
-    /** Returns a new run for the further tasks. */
+    /** Returns a new run for the remaining tasks. */
     MemberRun reopen() {
         return new MemberRun(session, new Command.Open(open.run(), settings, open.function(), remainingNanos()));
     }
@@ -160,7 +160,7 @@ final class MemberRun implements Source {
         }
     }
 
-    /** The caller has ended the run: cancels its tasks, if there are any. */
+    /** Called when the caller closes the run. Cancels any remaining tasks. */
     void end() {
         endedByCaller = true;
         run.context().cancelWithoutWaiting(Exceptions.cancelled(label(), " was ended by its caller"));
@@ -174,7 +174,7 @@ final class MemberRun implements Source {
         run.closeIfDone();
     }
 
-    /** Returns the waiting tasks to the caller if slow ones have all slots. */
+    /** Returns the waiting tasks to the caller if slow tasks occupy all slots. */
     void returnStalled() {
         boolean stalled;
         synchronized (this) {
@@ -220,7 +220,7 @@ final class MemberRun implements Source {
         Callable<@Nullable Object> call = function.prepare(task);
         Host host = session.member().host();
         long start = host.nanoTime();
-        if (session.isExpiredAt(start)) { // after a pause of this member, the timer of the lease may be later than this thread
+        if (session.isExpiredAt(start)) { // after this member was paused, this thread may run before the lease timer fires
             throw new ExpiredException();
         }
         task.setBegun();
@@ -233,7 +233,7 @@ final class MemberRun implements Source {
         return ObjectCodec.writeResult(task::name, result);
     }
 
-    /** A task does not begin, because the lease has ended. */
+    /** Thrown instead of starting a task after the lease has expired. */
     private static final class ExpiredException extends Exception {
 
         private static final long serialVersionUID = 1;
@@ -241,7 +241,7 @@ final class MemberRun implements Source {
 
     void onReturned(MemberTask task, Payload result) {
         var event = new Event.Returned(task.id(), open.run(), task.nanos(), result);
-        if (abandoned) { // the result may be a part, and the caller does not know of the cancellation
+        if (abandoned) { // the result may be incomplete, and the caller does not know of the cancellation
             notRun(task);
         } else if (Outbox.isLarge(event) && (endedByCaller || task.isCancelled())) { // it would only delay the caller
             notRun(task);
@@ -264,8 +264,8 @@ final class MemberRun implements Source {
     }
 
     /**
-     * The member cannot run any task of this run, and returns those that it has. Several tasks may find that out at once; the caller takes
-     * the first report.
+     * Reports that this member cannot run any task of this run, and returns its tasks to the caller. Several tasks may detect this
+     * concurrently; the caller uses the first report.
      */
     private void refuse(Throwable reason) {
         refused = true;
@@ -290,7 +290,7 @@ final class MemberRun implements Source {
 
     @Override
     public Claim claim(Worker worker, int maxTasks) {
-        VarHandle.fullFence(); // as Source demands: a thread that closes after this sees the phase of this worker
+        VarHandle.fullFence(); // required by Source: a thread that closes the source after this sees this worker's phase
         synchronized (this) {
             MemberTask next = queue.poll();
             if (next != null) {

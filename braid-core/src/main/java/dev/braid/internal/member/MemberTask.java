@@ -18,7 +18,10 @@ public final class MemberTask extends CancellableTask {
     private final Command.Begin begin;
     private final @Nullable Reservation resources;
 
-    /** Whether the caller has cancelled this task alone; its context is also cancelled with the run. Written before it is. */
+    /**
+     * Whether the caller has cancelled this task individually. The context cannot tell, because it is also cancelled with the run. Written
+     * before the context is cancelled.
+     */
     private volatile boolean cancelled;
 
     /** Whether the function was called; written by the task's thread. Others read it only before the task has a thread. */
@@ -37,7 +40,7 @@ public final class MemberTask extends CancellableTask {
         return run;
     }
 
-    /** Returns the resources that the task holds until it has ended; null if it needs none. */
+    /** Returns the resources that the task holds until it has finished; null if it needs none. */
     @Nullable Reservation resources() {
         return resources;
     }
@@ -56,7 +59,7 @@ public final class MemberTask extends CancellableTask {
         return begin.index();
     }
 
-    /** Returns how many members have begun this task, this one included. */
+    /** Returns how many members have started this task, this one included. */
     public int attempt() {
         return begin.attempt();
     }
@@ -82,7 +85,7 @@ public final class MemberTask extends CancellableTask {
         nanos = taken;
     }
 
-    /** The function is about to be called. */
+    /** Records that the function is about to be called. */
     void setBegun() {
         begun = true;
     }
@@ -92,7 +95,7 @@ public final class MemberTask extends CancellableTask {
         return begun;
     }
 
-    /** Cancels the task alone, whether it has started or not. Does not block. */
+    /** Cancels only this task, whether it has started or not. Does not block. */
     void cancelForCaller() {
         cancelled = true;
         ContextNode own = ownContext();
@@ -101,7 +104,7 @@ public final class MemberTask extends CancellableTask {
         }
     }
 
-    /** Returns whether this task was cancelled alone. */
+    /** Returns whether this task was cancelled individually. */
     boolean isCancelled() {
         return cancelled;
     }

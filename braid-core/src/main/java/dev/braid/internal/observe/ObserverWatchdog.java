@@ -11,12 +11,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Checks every few seconds, while any run is observed, for observers that have blocked. Uses the machine's clock even where runs have a
+ * Checks every few seconds, while any run is observed, for observers that have blocked. Uses the system clock even where runs have a
  * virtual one, because an observer blocks in real time.
  */
 final class ObserverWatchdog {
 
-    /** The time between two checks. An observer that is in the same call at both has blocked. */
+    /** The time between two checks. An observer that is in the same call at two consecutive checks has blocked. */
     static final Duration PERIOD = Duration.ofSeconds(5);
 
     static final ObserverWatchdog INSTANCE = new ObserverWatchdog(SystemHost.INSTANCE);
@@ -52,7 +52,7 @@ final class ObserverWatchdog {
 
     private void checkAndReschedule() {
         try {
-            check(host); // the host's executor: a report may take long, or block as its observer does, and must not hold up all timers
+            check(host); // reports run on the host's executor: one may be slow or block like its observer, and must not stall all timers
         } finally {
             reschedule();
         }
@@ -79,7 +79,7 @@ final class ObserverWatchdog {
             try {
                 caller.check(reporter);
             } catch (Throwable t) {
-                thrown = t; // after the other callers have been checked
+                thrown = t; // rethrown after the other callers have been checked
             }
         }
         if (thrown != null) {

@@ -7,7 +7,7 @@ import dev.braid.Retry;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The options for each attempt of a task. A component is null if it is not set. The layer {@code attempt} applies them. */
+/** The options for each attempt of a task. A component is null if it is not set. The {@code attempt} package applies them. */
 public record AttemptOptions(
         @Nullable Retry retry,
         @Nullable Hedge hedge,

@@ -20,7 +20,7 @@ public final class DiscardHandler {
     public static final DiscardHandler NONE = new DiscardHandler("discarded results", List.of());
     static final DiscardHandler NONE_FOR_TASKS = new DiscardHandler("unstarted tasks", List.of());
 
-    /** What the actions are for, in messages. */
+    /** Describes the handled objects in messages. */
     private final String objects;
 
     private final List<Rule> rules;
@@ -41,7 +41,7 @@ public final class DiscardHandler {
         return new DiscardHandler(objects, List.copyOf(all));
     }
 
-    /** Returns a handler with these actions, and for other results those of {@code other}. */
+    /** Returns a handler that applies these actions, and falls back to {@code other} for results that they do not match. */
     public DiscardHandler and(DiscardHandler other) {
         if (other == this || other == NONE) {
             return this;
@@ -77,7 +77,7 @@ public final class DiscardHandler {
         } catch (Throwable thrown) {
             BraidLog.log(Level.WARNING, "an action for " + objects + " failed", thrown);
             if (thrown instanceof InterruptedException) {
-                Thread.currentThread().interrupt(); // not by Braid, which holds its own back
+                Thread.currentThread().interrupt(); // the interrupt is not Braid's, because the shield defers those
             }
         }
     }

@@ -32,7 +32,7 @@ public record ElementOptions(
         return unstartedHandler != DiscardHandler.NONE_FOR_TASKS;
     }
 
-    /** Returns a source of the same tasks that observes the limit per key and defers at most {@code window} tasks. */
+    /** Returns a source of the same tasks that enforces the per-key limit and defers at most {@code window} tasks. */
     public Source limit(Source tasks, long window) {
         if (limitPerKey == null) {
             return tasks;

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param interruptsTasks whether a cancelled task is interrupted
  * @param interruptsBlock whether cancelling a scope interrupts its block
- * @param cleanupTime how long a task that has taken its interrupt is left alone before the next one
+ * @param cleanupTime how long a task that has consumed its interrupt is left alone before the next one
  * @param grace how long after its cancellation a running task is reported as stuck
  */
 public record Interruption(boolean interruptsTasks, boolean interruptsBlock, Duration cleanupTime, Duration grace) {

@@ -10,7 +10,7 @@ import java.util.OptionalInt;
  */
 public record LimitOptions(int limit, int window) {
 
-    /** Stands for a window that suits the limit. */
+    /** A sentinel: the window size is derived from the concurrency limit. */
     public static final int DEFAULT_WINDOW = 0;
 
     private static final int UNLIMITED = Integer.MAX_VALUE;
@@ -26,12 +26,12 @@ public record LimitOptions(int limit, int window) {
         return limit != UNLIMITED;
     }
 
-    /** Returns these options with another default for the window. */
+    /** Returns these options with the given window size, unless one is already set. */
     public LimitOptions orWindow(int size) {
         return window == DEFAULT_WINDOW ? withWindow(size) : this;
     }
 
-    /** Returns the size of the window, chosen by the user or not. */
+    /** Returns the effective window size: the user's choice, or the default. */
     public long windowSize() {
         if (window != DEFAULT_WINDOW) {
             return window;

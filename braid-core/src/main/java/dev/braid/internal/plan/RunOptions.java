@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The options for a call as a whole: when it must finish, and who observes it.
  *
  * @param margin how long before the enclosing deadline the run times out
- * @param baseContext the context for calls outside of all contexts; null for one that nothing cancels
+ * @param baseContext the context for calls made outside any context; null for one that nothing cancels
  */
 public record RunOptions(
         @Nullable Duration timeout,
@@ -41,7 +41,7 @@ public record RunOptions(
         return CurrentContext.isAbsent() ? baseContextNode() : CurrentContext.node();
     }
 
-    /** Returns the context for runs that belong to no other. */
+    /** Returns the context for runs that have no enclosing context. */
     public ContextNode baseContextNode() {
         if (baseContext == null) {
             return CurrentContext.root();
@@ -55,7 +55,7 @@ public record RunOptions(
         return deadlineNanos(parent, enclosingDeadline(parent));
     }
 
-    /** As {@link #deadlineNanos(ContextNode)}, given the {@link #enclosingDeadline}. */
+    /** Like {@link #deadlineNanos(ContextNode)}, given the {@link #enclosingDeadline}. */
     public long deadlineNanos(ContextNode parent, long enclosing) {
         long soonest = enclosing;
         if (timeout != null) {

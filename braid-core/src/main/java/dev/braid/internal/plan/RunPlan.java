@@ -96,7 +96,7 @@ public record RunPlan(
         return name.isEmpty() ? named(byDefault) : this;
     }
 
-    // What a run makes of them
+    // Derived values
 
     /** Returns the name, or the default that messages use. */
     public String label() {
@@ -107,7 +107,7 @@ public record RunPlan(
         return label() + "/" + index;
     }
 
-    /** Returns the name and the limit in a few words. */
+    /** Returns a short description with the name and the concurrency limit. */
     public String describe() {
         String limit = limits.isLimited() ? "limit " + limits.limit() : "unlimited";
         return name.isEmpty() ? limit : name + ", " + limit;

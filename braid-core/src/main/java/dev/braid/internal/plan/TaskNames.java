@@ -50,7 +50,7 @@ public record TaskNames(@Nullable Function<Object, ? extends @Nullable Object> f
         } catch (ClassCastException _) {
             return ElementText.of(element); // the policy also runs tasks of other types than the function takes
         } catch (Throwable _) {
-            return ""; // a message must not fail
+            return ""; // building a message must not fail
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.braid.internal.plan;
 
 /**
- * The options for the threads of a run: what kind they are, what tasks find on them, and how they are stopped.
+ * The options for the threads of a run: what kind they are, what state is propagated to them, and how they are stopped.
  *
  * @param computing whether tasks may be CPU-bound for a long time
  */

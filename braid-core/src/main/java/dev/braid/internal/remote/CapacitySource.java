@@ -14,32 +14,32 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a run claim as many tasks as its members can use. Each claimed task has a thread that waits for the member, so an endless iterator
- * needs bounded memory.
+ * Lets a run claim as many tasks as its members can use. Each claimed task has a thread that waits for the member, so this bound keeps an
+ * infinite iterator from exhausting memory.
  *
- * <p>Never {@linkplain Source#consumes consumes} tasks, even if the other source does: no member would run them after a cancellation.
+ * <p>Never {@linkplain Source#consumes consumes} tasks, even if the underlying source does: no member would run them after a cancellation.
  */
 final class CapacitySource implements ElementSource, TaskEndListener {
 
     private final ElementSource tasks;
     private final Runnable begin;
 
-    /** How many claimed tasks have ended; written by their threads. */
+    /** How many claimed tasks have finished; written by their threads. */
     private final AtomicLong ended = new AtomicLong();
 
-    /** How many tasks may be claimed and not ended; written as members answer. */
+    /** How many tasks may be claimed but unfinished; written as members respond. */
     private volatile long capacity = 1;
 
     /** The run that claims tasks here; written by its first claim. */
     private volatile @Nullable EnclosingRun run;
 
-    /** Creates a source that calls {@code begin} before it gives the first task, once or more. */
+    /** Creates a source that calls {@code begin} at least once before it hands out the first task. */
     CapacitySource(ElementSource tasks, Runnable begin) {
         this.tasks = tasks;
         this.begin = begin;
     }
 
-    /** Sets the capacity. Returns whether it grows, so that {@link #ensureWorkers} must follow. */
+    /** Sets the capacity. Returns whether it grew, in which case the caller must call {@link #ensureWorkers}. */
     boolean setCapacity(long newCapacity) {
         boolean grows = newCapacity > capacity;
         capacity = newCapacity;
@@ -65,7 +65,7 @@ final class CapacitySource implements ElementSource, TaskEndListener {
 
     @Override
     public Claim claim(Worker worker, int maxTasks) throws Throwable {
-        if (run == null) { // several threads may come here at once
+        if (run == null) { // several threads may get here at once
             begin.run();
             run = ((TaskWorker) worker).run();
         }
@@ -93,7 +93,7 @@ final class CapacitySource implements ElementSource, TaskEndListener {
         return false;
     }
 
-    // As the other source
+    // Delegated to the underlying source
 
     @Override
     public void boundBy(ClaimBound room) {

@@ -27,33 +27,34 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of a cluster, as the runs of this process use them: finds them, exchanges requests with them, and notices their loss.
+ * The members of a cluster, as the runs of this process use them: discovers them, exchanges requests with them, and detects their loss.
  *
- * <p>A member is lost when the engine no longer lists it, when it has restarted, or when it has not answered for {@link #REACH_NANOS}. That
- * is longer than the lease after which a member cancels the tasks of a caller, so a task hardly ever runs in two places.
+ * <p>A member is lost when the engine no longer lists it, when it has restarted, or when it has not responded for {@link #REACH_NANOS}.
+ * That is longer than the lease after which a member cancels the tasks of a caller, so a task hardly ever runs in two places.
  */
 public final class Cluster {
 
-    /** How long a silent member counts as one that will answer. */
+    /** How long a member may stay silent before it is considered lost. */
     private static final long REACH_NANOS = 12_000_000_000L;
 
-    /** How often members are looked for, and lost requests repeated. */
+    /** The interval for discovering members and resending lost requests. */
     private static final long TICK_NANOS = 100_000_000;
 
     private final Transport transport;
     private final Host host = CurrentContext.host();
 
-    /** Identifies this cluster object at the members. */
+    /** Identifies this cluster object to the members. */
     private final long id = host.random().nextLong();
 
-    // Used only while the lock is held, mostly in lambdas, where Error Prone cannot check it. Nothing else is called then: see Changes.
+    // Used only while the lock is held, mostly in lambdas, where Error Prone cannot check it. No outside code is called under the lock: see
+    // Changes.
     private final AwakeClock clock = new AwakeClock(host);
     private final Map<String, MemberLink> links = new LinkedHashMap<>();
     private final Dispatcher dispatcher = new Dispatcher(links.values(), clock);
     private final Set<RemoteRun> runs = new LinkedHashSet<>();
     private int nextRun;
     private long nextSession;
-    private @Nullable Timer tick; // null without runs and debts
+    private @Nullable Timer tick; // null when there are no runs and no requests to resend
     private long lastReview;
 
     /** Creates a cluster on the machine that the calling code runs on. */
@@ -61,7 +62,7 @@ public final class Cluster {
         this.transport = transport;
     }
 
-    /** Makes a change under the lock, and then does what follows from it. */
+    /** Makes a change under the lock, and then applies its side effects outside the lock. */
     private void change(Consumer<Changes> change) {
         var changes = new Changes();
         try {
@@ -85,12 +86,12 @@ public final class Cluster {
 
     // Runs
 
-    /** Creates a run. It begins with its first task, because a stream of results may never be read. To be closed. */
+    /** Creates a run, which the caller must close. It starts with its first task, because a result stream may never be read. */
     synchronized RemoteRun open(RunPlan plan, RemoteOptions options, RunSettings settings, Payload function) {
         return new RemoteRun(this, nextRun++, plan, options, settings, function);
     }
 
-    /** A run is about to take its first task. Has no effect if it has begun. */
+    /** Called before a run claims its first task. Has no effect if the run has already started. */
     void begin(RemoteRun run) {
         boolean isReviewDue;
         synchronized (this) {
@@ -103,16 +104,16 @@ public final class Cluster {
             }
             links.values().forEach(this::askIfLeftOut);
             dispatcher.probeOwners(run);
-            isReviewDue = clock.now() - lastReview >= TICK_NANOS; // a series of short runs has no tick
+            isReviewDue = clock.now() - lastReview >= TICK_NANOS; // a series of short runs may never see a tick
         }
-        updateCapacity(run); // members may have answered since it was opened
+        updateCapacity(run); // members may have responded since the run was opened
         findMembers();
         if (isReviewDue) {
             change(this::review);
         }
     }
 
-    /** A member that gets no tasks may have been restarted, perhaps with other tags or classes, and would not say so unasked. */
+    /** A member that gets no tasks may have been restarted, perhaps with other tags or classes, and would not report that unless polled. */
     private void askIfLeftOut(MemberLink link) {
         if (!link.isUsable() || (link.connection.isQuiet() && !runs.stream().allMatch(link::serves))) {
             link.connection.ask();
@@ -140,8 +141,8 @@ public final class Cluster {
             if (tick == null) {
                 return;
             }
-            tick.cancel(); // it may be that of a later run
-            tick = host.schedule(TICK_NANOS, this::tick); // first, so that no exception ends the ticks
+            tick.cancel(); // the timer may belong to a later run
+            tick = host.schedule(TICK_NANOS, this::tick); // scheduled first, so that an exception cannot stop the ticks
         }
         findMembers();
         change(this::review);
@@ -176,17 +177,17 @@ public final class Cluster {
             changes.touched.removeIf(link -> !link.connection.beginGathering());
         }
         if (!changes.touched.isEmpty()) {
-            Thread.yield(); // other tasks may begin at this moment, and go with the same message
+            Thread.yield(); // other tasks may be starting right now and can be batched into the same message
         }
         apply(changes);
     }
 
-    /** Sends a task that has run at {@code link} to another member, for a reason that continues a sentence about the first. */
+    /** Resends a task that ran on {@code link} to another member. {@code reason} completes a sentence about the first member. */
     void sendElsewhere(SentTask task, MemberLink link, String reason) {
         change(changes -> dispatcher.onRefused(link, task, reason, changes));
     }
 
-    /** Cancels a task alone. */
+    /** Cancels a single task. */
     void cancel(SentTask task) {
         change(changes -> {
             dispatcher.cancel(task, changes);
@@ -198,7 +199,7 @@ public final class Cluster {
         });
     }
 
-    /** Cancels a task because its run is over: ends the run at all members, and no other task of it begins. */
+    /** Cancels a task because its run is over: closes the run on all members, so that none of its other tasks starts. */
     void cancelWithRun(SentTask task) {
         change(changes -> {
             task.run.over = true;
@@ -207,7 +208,7 @@ public final class Cluster {
         });
     }
 
-    /** Ends the wait for a cancelled task, unless its member has confirmed its end. */
+    /** Stops waiting for a cancelled task, unless its member has already confirmed that it finished. */
     void stopWaiting(SentTask task) {
         change(changes -> {
             MemberLink link = task.link;
@@ -239,7 +240,7 @@ public final class Cluster {
                 changes.touch(links.computeIfAbsent(member, this::newLink));
             }
             List<MemberLink> gone = links.values().stream().filter(link -> !found.contains(link.member)).toList();
-            links.values().removeAll(gone); // all first, so that none gets the tasks of another
+            links.values().removeAll(gone); // remove them all first, so that no lost member gets another's tasks
             gone.forEach(link -> lose(link, changes));
         });
     }
@@ -259,7 +260,7 @@ public final class Cluster {
         return new MemberLink(member, new Connection(id, nextSession++, clock), clock.now());
     }
 
-    /** Begins a new session with the member of a link that is about to be lost. */
+    /** Starts a new session with the member of a link that is about to be lost. */
     private MemberLink replace(MemberLink link, Changes changes) {
         MemberLink next = newLink(link.member);
         next.defect = link.defect;
@@ -272,7 +273,7 @@ public final class Cluster {
         return links.get(link.member) == link;
     }
 
-    /** The tasks of a link that is no longer in {@link #links} run elsewhere from now on. */
+    /** Reassigns the tasks of a link that is no longer in {@link #links}. */
     private void lose(MemberLink link, Changes changes) {
         if (link.isUsable()) {
             onUnusable(link, link.connection.lastContact());
@@ -289,7 +290,7 @@ public final class Cluster {
         }
     }
 
-    /** A member that took tasks until {@code time} takes none anymore. */
+    /** Records that a member stopped accepting tasks at {@code time}. */
     private void onUnusable(MemberLink link, long time) {
         for (RemoteRun run : runs) {
             if (link.reasonAgainst(run) == null) {
@@ -300,7 +301,10 @@ public final class Cluster {
 
     // Requests
 
-    /** One thread at a time sends for a link, and for all others: with an engine that answers at once, the calls would nest without end. */
+    /**
+     * Sends a link's pending requests. One thread at a time sends on behalf of all others; otherwise, with an engine that responds
+     * synchronously, the calls would recurse without bound.
+     */
     private void sendDue(MemberLink link) {
         Outgoing request;
         synchronized (this) {
@@ -392,7 +396,7 @@ public final class Cluster {
 
     private void receive(MemberLink link, Outgoing request, Response response, Changes changes) {
         if (!isCurrent(link)) {
-            return; // it was given up meanwhile
+            return; // the link was abandoned in the meantime
         }
         dispatcher.lastProblem = null;
         boolean wasUsable = link.isUsable();
@@ -435,14 +439,17 @@ public final class Cluster {
 
     // Capacity
 
-    /** Sets how many tasks a run may have at its members; fewer toward its end, so that no member has many while others have none. */
+    /**
+     * Sets how many tasks a run may have in flight. The number shrinks toward the end of the run, so that no member has many while others
+     * have none.
+     */
     void updateCapacity(RemoteRun run) {
         CapacitySource source = run.source();
         if (source == null) {
             return;
         }
         boolean grows;
-        synchronized (this) { // also while it is set, or an older number could replace a newer one
+        synchronized (this) { // also held while setting the capacity, or a stale value could overwrite a newer one
             long least = 0;
             long wanted = 0;
             for (MemberLink link : links.values()) {

@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The function of a remote run at the caller: sends each task to a member, and returns or throws what the member has answered. */
+/** The caller-side function of a remote run: sends each task to a member, and returns its result or throws its exception. */
 final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Object, R, RuntimeException> {
 
-    /** With how many unreadable results a task is given up: each has cost a whole run of it. */
+    /** The number of unreadable results after which a task fails. Each one costs a full execution of the task. */
     private static final int MAX_UNREADABLE = 3;
 
     private final RemoteRun run;
@@ -60,7 +60,7 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         return key == null ? null : run.cluster().ownerOf(key);
     }
 
-    /** Waits for the result. One of another version of its class is asked of another member, which may have the caller's. */
+    /** Waits for the result. If its class version differs, the task is resent to another member, which may have the caller's version. */
     private @Nullable Object resultOf(TaskWorker worker, SentTask first, boolean hedged) throws InterruptedException {
         Throwable unreadable = null;
         int tries = 0;
@@ -97,7 +97,8 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
             worker.onWaited();
         }
         if (worker.run().context().isCancelled()) {
-            // The member may have answered the cancellation before that reached this thread. What the task threw is then no failure (P6).
+            // The member may have responded to the cancellation before this thread saw it. In that case, the task's exception does not
+            // count as a failure (P6).
             worker.cancelTask();
         }
         TaskObservation observation = worker.observation();
@@ -137,7 +138,7 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         throw Exceptions.<RuntimeException>sneakyThrow(thrown);
     }
 
-    /** Says at which member an exception was thrown. Suppressed in that exception, whose stack is the member's. */
+    /** Identifies the member on which an exception was thrown. Suppressed in that exception, whose stack trace is the member's. */
     private static final class MemberNote extends Throwable {
 
         private static final long serialVersionUID = 1;

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Implements the forms of a {@code FanOut} on a cluster: each is the local form with a function that sends its tasks. */
 public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options) {
 
-    /** The default window without a limit. Tasks come back in groups, so many results wait for an earlier one. */
+    /** The default window without a concurrency limit. Results arrive in batches, so many of them wait for an earlier one. */
     private static final int UNLIMITED_WINDOW = 8_192;
 
     /** A local form, with the tasks and the function of a run on a cluster. */
@@ -59,7 +59,7 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
         }
     }
 
-    /** Prepares a form that runs later, and ends the run with its tasks. */
+    /** Prepares a form that runs later. The remote run is closed when the task input is closed. */
     public <T, R extends @Nullable Object, A> A prepare(
             TaskInput<T> tasks, Collection<?> sent, Serializable function, LocalForm<T, R, A> form) {
         RemoteRun run = tasks.closeOnFailure(() -> open(sent, function));
@@ -70,7 +70,7 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
         }
     }
 
-    /** Returns the plan of the run at the caller, whose own threads only wait. The members apply the other options. */
+    /** Returns the plan of the caller-side run, whose own threads only wait. The members apply the other options. */
     public RunPlan callerPlan() {
         RunPlan all = plan();
         return RunPlan.basedOn(all)
@@ -96,10 +96,10 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
     }
 
     /**
-     * Opens a run at the members; to be closed.
+     * Opens a run on the members. The caller must close it.
      *
-     * @throws EngineException if the function, or what it finds in its thread, cannot be sent
-     * @throws IllegalStateException if its tasks would wait for resources or a shared limit while a task around the call holds some
+     * @throws EngineException if the function or its propagated state cannot be serialized
+     * @throws IllegalStateException if its tasks would wait for resources or a shared limit while an enclosing task holds some
      */
     public RemoteRun open(Serializable function) {
         Objects.requireNonNull(function, "function");
@@ -120,7 +120,7 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
         return cluster.open(plan(), options, settings, Payload.pair(bytes.bytes(), context.bytes()));
     }
 
-    /** Returns which run holds resources or a shared limit while these tasks run. At most one does, so none waits for another. */
+    /** Returns which run holds resources or a shared limit while these tasks run. At most one does, so they cannot deadlock. */
     private String holder() {
         String around = ResourceContext.holderAround(CurrentContext.node());
         if (options.held().isEmpty()) {
@@ -134,7 +134,7 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
         return "a task of " + plan().label() + " holds " + held;
     }
 
-    /** Tries one element of each class, so that most problems are found before anything is sent. */
+    /** Serializes one element of each class, so that most problems are found before anything is sent. */
     private void requireSerializable(Collection<?> sent) {
         Set<Class<?>> tried = new HashSet<>();
         int index = 0;

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** A run whose tasks run at the members of a cluster. */
+/** A run whose tasks run on the members of a cluster. */
 public final class RemoteRun implements SourceLimit, AutoCloseable {
 
     private final Cluster cluster;
@@ -31,26 +31,26 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     final Payload function;
     private final RunPlan plan;
 
-    /** Gives the tasks; written once, before the run begins. */
+    /** Supplies the tasks; written once, before the run starts. */
     private volatile @Nullable CapacitySource source;
 
-    /** What observers captured for the last task: most tasks have the same. */
+    /** The observer state captured for the last task; cached because most tasks have the same state. */
     private volatile ObserverState lastObserved = new ObserverState(List.of(), Payload.EMPTY);
 
-    /** What observers have captured, and its bytes. */
+    /** Captured observer state and its serialized form. */
     private record ObserverState(List<Propagator.Snapshot> snapshots, Payload bytes) {}
 
-    /** The first attempts of hedged tasks, until one has ended. */
+    /** The first attempt of each hedged task, kept until either attempt finishes. */
     private final Map<HedgeSource, SentTask> firstAttempts = new ConcurrentHashMap<>();
 
-    // Used only while the lock of the cluster is held. Other classes hold it, so Error Prone cannot check that.
-    long lastUsable; // until when a member was known to take its tasks, if none does now
-    boolean over; // whether it was cancelled, so that no more tasks begin
+    // Used only while the cluster's lock is held. Other classes hold it, so Error Prone cannot check that.
+    long lastUsable; // the last time that a member was known to accept this run's tasks, if none does now
+    boolean over; // whether it was cancelled, so that no more tasks start
     final CapacityEstimator capacity = new CapacityEstimator();
     final Map<MemberLink, String> refusals = new LinkedHashMap<>(); // why members cannot run it
     final Map<MemberLink, Long> probes = new HashMap<>(); // by member, the request that tells whether it can take tasks again
-    final Set<MemberLink> stalled = new HashSet<>(); // members that have returned tasks, and have not ended one since
-    boolean hasStalled; // whether any member has
+    final Set<MemberLink> stalled = new HashSet<>(); // members that have returned tasks, and have not finished one since
+    boolean hasStalled; // whether any member has ever stalled
     final List<String> unconfirmed = new ArrayList<>(); // cancelled tasks that are not awaited anymore, for the log
     private final Set<Pairing> doubted = new HashSet<>();
     private final Set<Pairing> logged = new HashSet<>(); // all that were ever doubted
@@ -75,7 +75,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         return cluster;
     }
 
-    /** Returns a source that gives as many tasks as the members can use. */
+    /** Returns a source that supplies as many tasks as the members can use. */
     @Override
     public ElementSource limit(ElementSource tasks) {
         var limited = new CapacitySource(tasks, () -> cluster.begin(this));
@@ -109,23 +109,23 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         return last.bytes;
     }
 
-    /** An attempt of a hedged task begins. Returns the other one, if that has begun. */
+    /** Registers a starting attempt of a hedged task. Returns the other attempt if it has already started. */
     @Nullable SentTask addAttempt(SentTask attempt, HedgeSource hedge) {
         return firstAttempts.putIfAbsent(hedge, attempt);
     }
 
-    /** An attempt of a hedged task has ended. */
+    /** Called when an attempt of a hedged task finishes. */
     void removeAttempt(HedgeSource hedge) {
         firstAttempts.remove(hedge);
     }
 
-    /** A member could not run {@code task}, so tasks like it prefer others. Returns whether that is news. */
+    /** Records that a member could not run {@code task}, so that similar tasks prefer other members. Returns true the first time. */
     boolean doubt(MemberLink link, SentTask task) {
         doubted.add(new Pairing(link, task.type));
         return logged.add(new Pairing(link, task.type));
     }
 
-    /** Ends a {@link #doubt}. */
+    /** Clears a {@link #doubt}. */
     void trust(MemberLink link, SentTask task) {
         doubted.remove(new Pairing(link, task.type));
     }
@@ -134,7 +134,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         return !doubted.isEmpty() && doubted.contains(new Pairing(link, task.type));
     }
 
-    /** A member is lost. It may come back with other classes. */
+    /** Forgets a lost member, because it may rejoin with different classes. */
     void forget(MemberLink link) {
         refusals.remove(link);
         probes.remove(link);
@@ -143,7 +143,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         logged.removeIf(pairing -> pairing.link == link);
     }
 
-    /** Ends the run at all members. Does not block. */
+    /** Closes the run on all members. Does not block. */
     @Override
     public void close() {
         cluster.close(this);

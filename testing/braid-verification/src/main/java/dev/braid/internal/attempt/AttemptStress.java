@@ -34,14 +34,14 @@ import org.openjdk.jcstress.infra.results.ZI_Result;
 import org.openjdk.jcstress.infra.results.ZZZ_Result;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 
-/** P5: the ends of attempts: a time-out of one reaches neither the next attempt nor the next task, and no cancel of the run is lost. */
+/** P5: an attempt's timeout reaches neither the next attempt nor the next task, and cancellation of the run is never lost. */
 public final class AttemptStress {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private AttemptStress() {}
 
-    /** P5: a time-out that comes as its attempt fails does not reach the task's next attempt. */
+    /** P5: a timeout that fires as its attempt fails does not reach the task's next attempt. */
     @JCStressTest
     @Outcome(id = "true, false, false", expect = ACCEPTABLE, desc = "the second attempt ran undisturbed")
     @Outcome(expect = FORBIDDEN, desc = "the second attempt did not run or was stopped, or an interrupt outlasts it")
@@ -67,7 +67,7 @@ public final class AttemptStress {
         }
     }
 
-    /** P5: a time-out that comes as its task succeeds does not reach the next task. */
+    /** P5: a timeout that fires as its task succeeds does not reach the next task. */
     @JCStressTest
     @Outcome(id = "true, false, false", expect = ACCEPTABLE, desc = "the second task ran undisturbed")
     @Outcome(expect = FORBIDDEN, desc = "the second task did not run or was stopped, or an interrupt outlasts it")
@@ -91,9 +91,9 @@ public final class AttemptStress {
         }
     }
 
-    /** A run in one thread whose first attempt times out as it ends. */
+    /** A single-threaded run whose first attempt times out just as it finishes. */
     abstract static class TimeoutState extends AttemptState {
-        private volatile boolean timedOut; // written by the timer's actor when the time-out has fired
+        private volatile boolean timedOut; // written by the timer's actor when the timeout has fired
         private boolean secondRan;
         private boolean secondWasStopped;
         private final ManualClockHost host = new ManualClockHost();
@@ -102,14 +102,14 @@ public final class AttemptStress {
             start(host, policy, tasks, this::attempt, ListFanIn.of(OptionalLong.empty()));
         }
 
-        /** Ends the first attempt: returns or throws. */
+        /** Finishes the first attempt by returning or throwing. */
         abstract void first() throws StacklessException;
 
         private Integer attempt(Integer task) throws StacklessException {
             if (!begun) {
                 begun = true;
                 work();
-                host.moveTo(TIMEOUT.toNanos()); // so that the next attempt's time-out is later than this one
+                host.moveTo(TIMEOUT.toNanos()); // so that the next attempt's timeout is later than this one
                 first();
                 return task;
             }
@@ -138,13 +138,13 @@ public final class AttemptStress {
         }
     }
 
-    /** P3: a cancel of the run between two attempts reaches the second one, or keeps it from starting. */
+    /** P3: cancelling the run between two attempts reaches the second one, or keeps it from starting. */
     @JCStressTest
     @Outcome(id = {"false, false", "true, true"}, expect = ACCEPTABLE, desc = "the second attempt did not start, or was stopped")
     @Outcome(expect = FORBIDDEN, desc = "the second attempt missed the cancel")
     @State
     public static class CancelAgainstTheNextAttempt extends AttemptState {
-        private volatile boolean cancelled; // written by the canceller when the cancel has returned
+        private volatile boolean cancelled; // written by the canceller after cancel() has returned
         private boolean secondRan;
         private boolean secondWasStopped;
         private final ManualClockHost host = new ManualClockHost();
@@ -187,7 +187,7 @@ public final class AttemptStress {
         }
     }
 
-    /** P1, P5: when two hedged attempts end at once, one gives the answer; at that time none runs, and no interrupt is left. */
+    /** P1, P5: when two hedged attempts finish at once, one supplies the result; by then neither runs, and no interrupt is pending. */
     @JCStressTest
     @Outcome(id = "[12], 0, 0", expect = ACCEPTABLE, desc = "the answer of one attempt, and nothing left behind")
     @Outcome(expect = FORBIDDEN, desc = "no answer, an attempt that still runs, or an interrupt that outlasts its attempt")
@@ -238,7 +238,10 @@ public final class AttemptStress {
         }
     }
 
-    /** P4: when a hedge's second attempt is released as the first fails, it runs, or the first failure is the task's; the run ends. */
+    /**
+     * P4: when a hedge's second attempt is released just as the first fails, either the second runs or the task fails with the first
+     * failure. The run finishes in both cases.
+     */
     @JCStressTest
     @Outcome(id = "true, 2", expect = ACCEPTABLE, desc = "the second attempt ran and gave the answer")
     @Outcome(id = "false, -1", expect = ACCEPTABLE, desc = "released too late: the first attempt's failure is the task's")
@@ -313,7 +316,7 @@ public final class AttemptStress {
         }
     }
 
-    /** Attempts of varying duration, so that other events meet them at different points. */
+    /** Attempts of varying duration, so that other events race with them at different points. */
     abstract static class AttemptState {
         private static final int SPINS = 1_000;
 
@@ -349,7 +352,7 @@ public final class AttemptStress {
             }
         }
 
-        /** Waits a moment for another actor; yields after many {@code spins}, as that actor may need the processor. */
+        /** Waits a moment for another actor; yields after many {@code spins}, as that actor may need the CPU. */
         static void pause(int spins) {
             if (spins < SPINS) {
                 Thread.onSpinWait();

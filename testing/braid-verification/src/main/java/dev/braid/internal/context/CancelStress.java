@@ -24,23 +24,23 @@ import org.openjdk.jcstress.infra.results.I_Result;
 import org.openjdk.jcstress.infra.results.ZZZ_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
-/** P3: the tasks, child contexts and listeners that a cancel reaches. */
+/** P3: the tasks, child contexts and listeners that cancellation reaches. */
 public final class CancelStress {
 
     private CancelStress() {}
 
-    /** P3: no task begins after a cancel has returned, except one that was claimed before and is interrupted. */
+    /** P3: no task starts after {@code cancel} has returned, except one that was claimed earlier and is interrupted. */
     @JCStressTest
     @Outcome(id = "0", expect = ACCEPTABLE, desc = "no task began, or it was interrupted")
     @Outcome(expect = FORBIDDEN, desc = "a task began that the cancel did not reach")
     @State
     public static class NothingBeginsAfterCancel {
-        // Enough for threads to claim batches in the end, where a cancel may find that its task has just ended.
+        // Enough tasks that threads eventually claim batches, where a cancellation may find that its task has just finished.
         private static final int TASKS = 64;
 
-        private static int turn; // varies when the cancel comes; lost updates do no harm
+        private static int turn; // varies the timing of the cancellation; lost updates do no harm
 
-        private volatile boolean cancelled; // written by the canceller when the cancel has returned
+        private volatile boolean cancelled; // written by the canceller after cancel() has returned
         private int escaped;
         private final ThreadlessRun<List<Integer>> run = new ThreadlessRun<>(
                 FanOut.unlimited(),
@@ -73,7 +73,7 @@ public final class CancelStress {
         }
     }
 
-    /** P3: a run that begins while its parent is cancelled is cancelled too. */
+    /** P3: a run that starts while its parent is being cancelled is cancelled too. */
     @JCStressTest
     @Outcome(id = "true", expect = ACCEPTABLE, desc = "the child is cancelled")
     @Outcome(expect = FORBIDDEN, desc = "the cancel did not reach the child")
@@ -98,7 +98,7 @@ public final class CancelStress {
         }
     }
 
-    /** P3: a listener that is added while its context is cancelled is called once. */
+    /** P3: a listener that is added while its context is being cancelled is called once. */
     @JCStressTest
     @Outcome(id = "1", expect = ACCEPTABLE, desc = "called once")
     @Outcome(expect = FORBIDDEN, desc = "not called, or called twice")
@@ -124,7 +124,7 @@ public final class CancelStress {
         }
     }
 
-    /** A listener that is removed while its context is cancelled is either called or removed, and {@code remove} returns which. */
+    /** A listener that is removed while its context is being cancelled is either called or removed, and {@code remove} reports which. */
     @JCStressTest
     @Outcome(id = {"1, false", "0, true"}, expect = ACCEPTABLE, desc = "either called or removed")
     @Outcome(expect = FORBIDDEN, desc = "called although it was removed, or neither")
@@ -150,7 +150,7 @@ public final class CancelStress {
         }
     }
 
-    /** A context that completes while it is cancelled does one of the two, and calls its listener only if it was cancelled. */
+    /** If completion races with cancellation, exactly one wins, and the listener is called only if cancellation won. */
     @JCStressTest
     @Outcome(id = {"1, true, true", "0, false, false"}, expect = ACCEPTABLE, desc = "cancelled and the listener was called, or neither")
     @Outcome(expect = FORBIDDEN, desc = "cancelled without a call of the listener, or the reverse")
@@ -209,7 +209,7 @@ public final class CancelStress {
         }
     }
 
-    /** P2: of two cancels at once one wins, and the context has its cause. */
+    /** P2: exactly one of two concurrent cancellations wins, and the context records the winner's cause. */
     @JCStressTest
     @Outcome(id = {"true, false, true", "false, true, true"}, expect = ACCEPTABLE, desc = "one cancel won")
     @Outcome(expect = FORBIDDEN, desc = "both won, or none, or the cause is the loser's")

@@ -77,7 +77,7 @@ public final class BatchStress {
         }
     }
 
-    /** A thief that steals while a batch is assigned gets tasks of that batch, with their right indices. */
+    /** A thief that steals while a batch is assigned gets tasks of that batch, with the correct indices. */
     @JCStressTest
     @Outcome(id = "0, 0, .*", expect = ACCEPTABLE, desc = "each task ran once")
     @Outcome(expect = FORBIDDEN, desc = "a task was lost, ran twice, or is still reserved")
@@ -135,7 +135,7 @@ public final class BatchStress {
         }
     }
 
-    /** A cancel keeps the remaining tasks of the batch, except those that a thief steals. */
+    /** Cancellation keeps the remaining tasks of the batch, except those that a thief steals. */
     @JCStressTest
     @Outcome(id = "0, 0, .*", expect = ACCEPTABLE, desc = "each task ran once")
     @Outcome(expect = FORBIDDEN, desc = "a task was lost, ran twice, or is still reserved")
@@ -163,7 +163,7 @@ public final class BatchStress {
         }
     }
 
-    /** A cancel while a batch is assigned cancels its first task and keeps the others. */
+    /** Cancelling a worker while a batch is being assigned cancels its first task and keeps the others. */
     @JCStressTest
     @Outcome(id = "0, 0, 5", expect = ACCEPTABLE, desc = "the first task was cancelled, and all others remain")
     @Outcome(expect = FORBIDDEN, desc = "the cancel was lost or is not complete, or tasks were lost")
@@ -213,7 +213,7 @@ public final class BatchStress {
             crew().claimer().reserve(count - 1);
         }
 
-        /** Returns how many tasks are reserved though all have begun. The crew would start threads for them for ever. */
+        /** Returns how many tasks are reserved though all have started. The crew would start threads for them forever. */
         int stillReserved() {
             return crew().claimer().reserved();
         }

@@ -16,7 +16,7 @@ import org.openjdk.jcstress.infra.results.II_Result;
 import org.openjdk.jcstress.infra.results.JJ_Result;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 
-/** P3: claims that meet other claims, or the close of their source. */
+/** P3: claims that race with other claims, or with closing their source. */
 public final class ClaimStress {
 
     private static final int TASKS = 4;
@@ -113,7 +113,7 @@ public final class ClaimStress {
         }
     }
 
-    /** A worker that claims as a crew's thread does, and a cancel as a crew does it. */
+    /** Claims and cancels the way a crew does. */
     abstract static class ClaimState {
         private final Worker worker = CrewFixture.worker();
         private final Source source;
@@ -147,7 +147,7 @@ public final class ClaimStress {
             worker.begin();
             while (CrewFixture.claim(source, worker, 3) == Claim.TASK) {
                 r.r1 += worker.claimed();
-                while (worker.advance()) {} // or the next batch would be added to the rest of this one
+                while (worker.advance()) {} // otherwise the next batch would be added to the rest of this one
                 worker.end();
                 worker.begin();
             }
@@ -239,7 +239,7 @@ public final class ClaimStress {
         }
     }
 
-    /** P3: once an iterator is closed and all claims have ended, the source counts every claimed task. */
+    /** P3: once an iterator is closed and all claims have finished, the source counts every claimed task. */
     @JCStressTest
     @Outcome(id = "([0-4]), \\1", expect = ACCEPTABLE, desc = "the source counts all claimed tasks")
     @Outcome(expect = FORBIDDEN, desc = "the source's count is wrong")

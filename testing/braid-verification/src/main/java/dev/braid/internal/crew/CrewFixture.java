@@ -2,7 +2,7 @@ package dev.braid.internal.crew;
 
 import dev.braid.internal.host.SystemHost;
 
-/** Creates workers without a crew's threads: the threads of a test take their part. */
+/** Creates workers without a crew's threads: the test's threads stand in for them. */
 final class CrewFixture {
 
     private static final int SPINS = 1_000;
@@ -48,7 +48,7 @@ final class CrewFixture {
         }
     }
 
-    /** Waits a moment for another actor; yields after many {@code spins}, as that actor may need the processor. */
+    /** Waits a moment for another actor; yields after many {@code spins}, as that actor may need the CPU. */
     static void pause(int spins) {
         if (spins < SPINS) {
             Thread.onSpinWait();

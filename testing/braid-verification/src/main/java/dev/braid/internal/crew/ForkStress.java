@@ -14,7 +14,7 @@ import org.openjdk.jcstress.infra.results.I_Result;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
-/** Forks that are added while others end, while their source closes, and while the scope's owner waits for all of them. */
+/** Forks that are added while others finish, while their source closes, and while the scope's owner waits for all of them. */
 public final class ForkStress {
 
     private static final int FORKS = 3;
@@ -27,7 +27,7 @@ public final class ForkStress {
     @Outcome(expect = FORBIDDEN, desc = "a fork was lost, ended twice, or was claimed after the close; or the source is not quiet")
     @State
     public static class ForkAgainstClose extends ForkState {
-        private static int turn; // varies when the close comes; lost updates do no harm
+        private static int turn; // varies the timing of close(); lost updates do no harm
 
         private final Worker worker = CrewFixture.worker();
         private volatile boolean closed;
@@ -102,7 +102,7 @@ public final class ForkStress {
         }
     }
 
-    /** The source is not quiet while a task forks and then ends, as its fork has yet to run. */
+    /** The source is not quiet while a task forks and then finishes, because its fork has yet to run. */
     @JCStressTest
     @Outcome(id = "false", expect = ACCEPTABLE, desc = "never quiet")
     @Outcome(expect = FORBIDDEN, desc = "quiet though a fork had not ended")
@@ -130,7 +130,7 @@ public final class ForkStress {
         }
     }
 
-    /** P12: the last fork that ends wakes the owner, which then sees the writes of all forks. */
+    /** P12: the last fork to finish wakes the owner, which then sees the writes of all forks. */
     @JCStressTest
     @Outcome(id = "2", expect = ACCEPTABLE, desc = "the owner sees all writes")
     @Outcome(expect = FORBIDDEN, desc = "the owner misses a fork's write")
@@ -166,7 +166,7 @@ public final class ForkStress {
         }
     }
 
-    /** P4: the owner that seals the source or the last fork that ends finds it exhausted, and so closes the crew. */
+    /** P4: either the owner that seals the source or the last fork to finish finds it exhausted, and so closes the crew. */
     @JCStressTest
     @Outcome(id = "false, false", expect = FORBIDDEN, desc = "neither finds it exhausted: the crew would never close")
     @Outcome(expect = ACCEPTABLE, desc = "one of them finds it exhausted, or both")
@@ -189,7 +189,7 @@ public final class ForkStress {
         }
     }
 
-    /** A source of forks that are numbers. Counts how often each fork ends. */
+    /** A source of forks that are numbers. Counts how often each fork finishes. */
     abstract static class ForkState {
         private final AtomicIntegerArray ends = new AtomicIntegerArray(FORKS);
         private final AtomicIntegerArray indices = new AtomicIntegerArray(FORKS);

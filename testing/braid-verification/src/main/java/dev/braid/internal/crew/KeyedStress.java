@@ -55,13 +55,13 @@ public final class KeyedStress {
         }
     }
 
-    /** P3: a task that is set aside or becomes ready while the source closes is either claimed before the close or dropped, once. */
+    /** P3: a task that is deferred or becomes ready while the source closes is either claimed before the close or dropped, once. */
     @JCStressTest
     @Outcome(id = "6, true", expect = ACCEPTABLE, desc = "each task ended once, and the source is quiet")
     @Outcome(expect = FORBIDDEN, desc = "a task was lost or ended twice, so a join would hang")
     @State
     public static class SetAsideAgainstClose extends KeyedState {
-        private static int turn; // varies when the close comes; lost updates do no harm
+        private static int turn; // varies the timing of close(); lost updates do no harm
 
         private final ForkSource forks;
         private final Worker worker = CrewFixture.worker();
@@ -103,7 +103,7 @@ public final class KeyedStress {
         }
     }
 
-    /** The source is not exhausted while its last task is being set aside. */
+    /** The source is not exhausted while its last task is being deferred. */
     @JCStressTest
     @Outcome(id = "false", expect = ACCEPTABLE, desc = "never exhausted")
     @Outcome(expect = FORBIDDEN, desc = "exhausted though a task waited for its key")

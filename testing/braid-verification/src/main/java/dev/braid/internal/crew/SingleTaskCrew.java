@@ -4,7 +4,7 @@ import dev.braid.internal.host.SystemHost;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A crew with endless work, whose threads are the callers of {@link #runThread}; each runs one task and leaves. */
+/** A crew with endless work, whose threads are the callers of {@link #runThread}; each runs one task and exits. */
 final class SingleTaskCrew extends NoWork {
 
     private static final int WARM_UP_THREADS = 8;
@@ -35,7 +35,7 @@ final class SingleTaskCrew extends NoWork {
         }
     }
 
-    /** Acts as one thread of the crew, from its start to its end. Returns whether no other thread had the same worker. */
+    /** Acts as one thread of the crew, from start to exit. Returns whether no other thread had the same worker. */
     boolean runThread() {
         int before = collisions.get();
         crew.run();
@@ -76,7 +76,7 @@ final class SingleTaskCrew extends NoWork {
         ExclusiveWorker exclusive = (ExclusiveWorker) loop.worker();
         if (exclusive.inUse.getAndSet(true)) {
             collisions.incrementAndGet();
-            return; // two threads in one worker might never end
+            return; // two threads that share a worker might never terminate
         }
         loop.run();
         exclusive.inUse.set(false);

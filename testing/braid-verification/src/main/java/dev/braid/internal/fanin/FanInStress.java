@@ -90,7 +90,7 @@ public final class FanInStress {
         }
     }
 
-    /** P7, P12: as {@link CollectedInOrder}, but without a limit, so that the ring grows. */
+    /** P7, P12: like {@link CollectedInOrder}, but without a concurrency limit, so that the ring grows. */
     @JCStressTest
     @Outcome(id = "true, true", expect = ACCEPTABLE, desc = "all results in order, and the window is empty")
     @Outcome(expect = FORBIDDEN, desc = "a result was lost or is out of order, or part of the window is still occupied")
@@ -144,7 +144,7 @@ public final class FanInStress {
         }
     }
 
-    /** A quorum that two threads reach at once has only the wanted number of results, and ends the run once. */
+    /** A quorum that two threads reach at once has only the requested number of results, and stops the run once. */
     @JCStressTest
     @Outcome(id = "1, 1, 0", expect = ACCEPTABLE, desc = "one result, one end, no failure")
     @Outcome(expect = FORBIDDEN, desc = "too many results, or the run did not end once and without failure")

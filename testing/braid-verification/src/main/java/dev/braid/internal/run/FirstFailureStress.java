@@ -27,7 +27,7 @@ public final class FirstFailureStress {
 
     private FirstFailureStress() {}
 
-    /** P2: when two tasks throw at once, one exception is thrown, and the other is suppressed in it, also if its task was cancelled by then. */
+    /** P2: when two tasks throw at once, one exception is thrown with the other suppressed, even if its task was already cancelled. */
     @JCStressTest
     @Outcome(id = "1, 2, [12]", expect = ACCEPTABLE, desc = "one was thrown, and both were reported")
     @Outcome(id = "1, 1, 1", expect = ACCEPTABLE, desc = "one was thrown, and the other task never ran")

@@ -20,7 +20,7 @@ import org.openjdk.jcstress.infra.results.III_Result;
 import org.openjdk.jcstress.infra.results.II_Result;
 import org.openjdk.jcstress.infra.results.I_Result;
 
-/** The end of a run: it comes once, when no task runs, and publishes all that the tasks wrote. */
+/** A run terminates exactly once, when no task is running, and publishes everything that the tasks wrote. */
 public final class JoinStress {
 
     private static final int TASKS = 3;
@@ -69,7 +69,7 @@ public final class JoinStress {
         }
     }
 
-    /** P1: after a cancel and a join no task runs, and none starts. */
+    /** P1: after a run is cancelled and joined, no task runs, and none starts. */
     @JCStressTest
     @Outcome(id = "0, 0", expect = ACCEPTABLE, desc = "each task ended before the join, or never runs")
     @Outcome(expect = FORBIDDEN, desc = "a task ran after the join")
@@ -121,7 +121,7 @@ public final class JoinStress {
         }
     }
 
-    /** P1: when two threads leave at once, one of them ends the run. */
+    /** P1: when two threads exit at once, exactly one of them closes the run. */
     @JCStressTest
     @Outcome(id = "1", expect = ACCEPTABLE, desc = "one thread ended the run")
     @Outcome(expect = FORBIDDEN, desc = "both threads ended the run, or neither")
@@ -155,7 +155,7 @@ public final class JoinStress {
         }
     }
 
-    /** P4: threads that run one task each, and find the iterator in use, leave no task without a thread, and the run ends once. */
+    /** P4: threads that run one task each, and find the iterator in use, leave no task without a thread, and the run closes once. */
     @JCStressTest
     @Outcome(id = "3, 0, 1", expect = ACCEPTABLE, desc = "each task ran once, and the run ended once")
     @Outcome(expect = FORBIDDEN, desc = "a task never ran or ran twice, or the run did not end once")

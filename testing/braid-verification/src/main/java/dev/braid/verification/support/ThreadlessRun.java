@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A run whose threads are played by those of a test. Its tasks are the numbers from 0 on. */
+/** A run in which the test's threads stand in for worker threads. Its tasks are consecutive integers starting at 0. */
 public final class ThreadlessRun<A extends @Nullable Object> {
 
     private static final Object[] TASKS = IntStream.range(0, 64).boxed().toArray();
@@ -23,7 +23,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
     public final ThreadlessHost host = new ThreadlessHost();
     public final LocalRun<A> actual;
 
-    /** How often the run has reported that its tasks have ended. */
+    /** How often the run has reported that its tasks have finished. */
     public final AtomicInteger closes = new AtomicInteger();
 
     public ThreadlessRun(FanOut policy, Source source, TaskFunction<Integer, Integer, ?> function, FanIn<Integer, A> fanIn) {
@@ -54,7 +54,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
         });
     }
 
-    /** Runs one thread of the run, if one is started soon, then waits for the end of all. */
+    /** Runs one thread of the run, if one is started soon, then waits for all threads to exit. */
     public void runThreadAndJoin() {
         host.runThread();
         actual.join();
@@ -68,7 +68,7 @@ public final class ThreadlessRun<A extends @Nullable Object> {
         }
     }
 
-    /** Returns the exception that the run throws in the end; null if it has an answer. */
+    /** Returns the exception that the run finally throws; null if it has an answer. */
     public @Nullable Throwable thrown() {
         try {
             actual.answer();
