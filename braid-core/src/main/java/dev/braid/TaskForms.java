@@ -51,9 +51,9 @@ public sealed interface TaskForms permits CallForms {
      * Like {@link #map(Collection, TaskFunction)}, for tasks in a map. The results have the same keys in the same order, and are looked up
      * by that map's rule: by identity, with a comparator, or ignoring case. A key added to the map after the call is never found.
      *
-     * <p>A wrapper such as {@code unmodifiableMap} hides its rule, and so may a third-party map. The results then keep a reference to the
-     * map, and search it for a key that is in the map but equals none of their own keys. That search takes linear time. A wrapped
-     * {@code TreeMap} in natural or {@linkplain String#CASE_INSENSITIVE_ORDER case-insensitive} order needs no search.
+     * <p>A wrapper such as {@code unmodifiableMap} hides its rule, and so may a third-party map. Wrapped sorted maps and maps that ignore
+     * case are still recognized. To follow any other rule, the results keep a reference to the map, and search it in linear time for a key
+     * that it contains and they do not. A concurrent map is never searched.
      */
     default <K, T, R extends @Nullable Object, X extends Exception> Map<K, R> map(
             Map<? extends K, ? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.math.BigDecimal;
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -20,8 +21,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -140,7 +143,7 @@ class MapKeysTest {
         tasks.put(new byte[] {2}, 2);
         tasks.put(new byte[] {1}, 1);
 
-        for (Map<byte[], Integer> given : List.of(tasks, Collections.unmodifiableMap(tasks))) {
+        for (Map<byte[], Integer> given : List.of(tasks, Collections.unmodifiableMap(tasks), new OpaqueMap<>(tasks))) {
             assertThat(run(given).get(new byte[] {2})).isEqualTo(resultOf(2));
         }
     }
@@ -203,12 +206,37 @@ class MapKeysTest {
         assertThat(open.containsKey(1L)).isFalse();
     }
 
+    /** A third-party wrapper that reveals nothing about how its keys are compared. */
+    private static final class OpaqueMap<K, V> extends AbstractMap<K, V> {
+
+        private final Map<K, V> map;
+
+        OpaqueMap(Map<K, V> map) {
+            this.map = map;
+        }
+
+        @Override
+        public Set<Entry<K, V>> entrySet() {
+            return map.entrySet();
+        }
+
+        @Override
+        public boolean containsKey(Object key) {
+            return map.containsKey(key);
+        }
+
+        @Override
+        public @Nullable V get(Object key) {
+            return map.get(key);
+        }
+    }
+
     @Test
     void a_lookup_that_cannot_tell_keys_apart_throws() throws InterruptedException {
         Map<byte[], Integer> tasks = new TreeMap<>(Arrays::compare);
         tasks.put(new byte[] {1}, 1);
         tasks.put(new byte[] {2}, 1);
-        Map<byte[], ?> results = run(Collections.unmodifiableMap(tasks));
+        Map<byte[], ?> results = run(new OpaqueMap<>(tasks));
 
         assertThatThrownBy(() -> results.get(new byte[] {1}))
                 .isInstanceOf(IllegalStateException.class)
@@ -271,5 +299,60 @@ class MapKeysTest {
         assertThat(results.get("DATE")).isNull();
         assertThat(results.get("ACCEPT")).isEqualTo(resultOf(1));
         assertThat(results.get("via")).isEqualTo(resultOf(2));
+    }
+
+    @Test
+    void a_wrapped_map_with_any_comparator_keeps_its_lookup_after_it_has_changed() throws InterruptedException {
+        Map<String, Integer> order = new TreeMap<>(Comparator.comparing(String::strip));
+        order.put("apple", 1);
+        Map<String, ?> results = run(Collections.unmodifiableMap(order));
+
+        order.put("plum", 1);
+
+        assertThat(results.get(" apple")).isEqualTo(resultOf(1));
+        assertThat(results.get(" plum")).isNull();
+    }
+
+    @Test
+    void a_third_party_case_insensitive_map_keeps_its_lookup_after_it_was_cleared() throws InterruptedException {
+        Map<String, Integer> headers = new Headers(Map.of("Accept", 1));
+        Map<String, ?> results = run(headers);
+
+        headers.clear();
+
+        assertThat(results.get("ACCEPT")).isEqualTo(resultOf(1));
+    }
+
+    @Test
+    void keys_that_differ_only_in_case_do_not_make_a_map_case_insensitive() throws InterruptedException {
+        Map<String, Integer> order = new HashMap<>(Map.of("apple", 1));
+
+        Map<String, ?> results = FanOut.limit(1).map(Collections.unmodifiableMap(order), n -> order.merge("APPLE", n, Integer::sum));
+
+        assertThat(Stream.of("APPLE", "Apple")).noneMatch(results::containsKey);
+    }
+
+    @Test
+    void a_key_that_another_thread_adds_and_removes_is_never_found() throws InterruptedException {
+        Map<String, Integer> locked = Collections.synchronizedMap(new HashMap<>(Map.of("apple", 1)));
+        Map<String, Integer> concurrent = new ConcurrentHashMap<>(locked);
+
+        assertThat(findsWhileToggled(run(locked), locked)).isZero();
+        assertThat(findsWhileToggled(run(Collections.unmodifiableMap(concurrent)), concurrent)).isZero();
+    }
+
+    private static int findsWhileToggled(Map<String, ?> results, Map<String, Integer> input) throws InterruptedException {
+        Thread writer = Thread.ofPlatform().start(() -> {
+            for (int i = 0; i < 200_000; i++) {
+                input.put("plum", 1);
+                input.remove("plum");
+            }
+        });
+        int found = 0;
+        while (writer.isAlive()) {
+            found += results.containsKey("plum") ? 1 : 0;
+        }
+        writer.join();
+        return found;
     }
 }

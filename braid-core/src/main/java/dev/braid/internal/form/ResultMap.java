@@ -5,7 +5,6 @@ import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Hashtable;
@@ -17,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -89,23 +87,8 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
         return switch (tasks) {
             case SortedMap<? extends K, ?> sorted -> index(emptyMapWithOrderOf(sorted), results)::get;
             case IdentityHashMap<? extends K, ?> _ -> index(new IdentityHashMap<>(), results)::get;
-            default -> {
-                Map<K, Map.Entry<K, R>> likely = index(emptyMapLike(tasks), results);
-                // If the map distinguishes between equal keys, each key is looked up by identity.
-                yield new ForeignKeyFinder<>(tasks, likely.size() == results.size() ? likely : index(new IdentityHashMap<>(), results));
-            }
+            default -> OpaqueMapFinder.<K, R>of(tasks, results);
         };
-    }
-
-    /** A wrapper hides that a map is sorted, but the spliterator of its keys reveals the JDK's natural and case-insensitive orders. */
-    @SuppressWarnings("unchecked") // it compares with the existing keys
-    private static <K, V> Map<K, V> emptyMapLike(Map<? extends K, ?> tasks) {
-        Spliterator<K> keys = (Spliterator<K>) tasks.keySet().spliterator();
-        if (!keys.hasCharacteristics(Spliterator.SORTED)) {
-            return new HashMap<>();
-        }
-        Comparator<? super K> order = keys.getComparator();
-        return order == null || String.CASE_INSENSITIVE_ORDER.equals(order) ? new TreeMap<>(order) : new HashMap<>();
     }
 
     @SuppressWarnings("unchecked") // it compares with the existing keys
@@ -113,7 +96,8 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
         return new TreeMap<>(((SortedMap<K, ?>) sorted).comparator());
     }
 
-    private static <K, R extends @Nullable Object> Map<K, Map.Entry<K, R>> index(
+    /** Puts each result into {@code index} under its key, and returns that map. */
+    static <K, R extends @Nullable Object> Map<K, Map.Entry<K, R>> index(
             Map<K, Map.Entry<K, R>> index, List<Map.Entry<K, R>> results) {
         results.forEach(entry -> index.put(entry.getKey(), entry));
         return index;

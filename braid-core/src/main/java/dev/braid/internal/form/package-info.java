@@ -4,7 +4,7 @@
  * scope.
  *
  * <p>{@code ForkTask} is one fork, {@code ForkFanIn} completes it, and {@code ScopeBlock} aborts the waits of the scope's block.
- * {@code ResultMap} holds the results of a map's tasks; {@code ForeignKeyFinder} finds them if the map compares keys in its own way.
+ * {@code ResultMap} holds the results of a map's tasks; {@code OpaqueMapFinder} finds them if the map compares keys in its own way.
  */
 @NullMarked
 package dev.braid.internal.form;

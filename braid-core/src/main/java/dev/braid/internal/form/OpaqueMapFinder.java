@@ -1,0 +1,142 @@
+package dev.braid.internal.form;
+
+import dev.braid.internal.context.SafeText;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.Spliterator;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds results by the keys of a map whose key comparison is unknown, such as a wrapper around a case-insensitive map.
+ *
+ * <p>The results are indexed by the comparison that the map appears to use, and a key in that index is found without the map. For any other
+ * key, only the map knows which of its own keys is meant, and it has no method that returns that key. So this class gets the value from the
+ * map, and searches the map's entries for the key of that value. It searches the current entries and not a copy, because the map may have
+ * changed. A key added after the call then resolves to itself and has no result.
+ *
+ * <p>If that key were removed during the search, it would resolve to another key with the same value. The search therefore holds the map's
+ * lock, and a concurrent map, which has none, is never searched.
+ */
+final class OpaqueMapFinder<K, V> implements ResultMap.Finder<K, V> {
+
+    private final Map<?, ?> tasks;
+    private final Map<K, V> index;
+
+    /** The map's keys that have no result, such as the keys of failed tasks. Looking them up needs no search. */
+    private final Set<@Nullable Object> keysWithoutResult = new HashSet<>();
+
+    private OpaqueMapFinder(Map<?, ?> tasks, Map<K, V> index) {
+        this.tasks = tasks;
+        this.index = index;
+        if (tasks.size() != index.size()) {
+            tasks.forEach((key, _) -> {
+                if (!index.containsKey(key)) {
+                    keysWithoutResult.add(key);
+                }
+            });
+        }
+    }
+
+    static <K, R extends @Nullable Object> ResultMap.Finder<K, Map.Entry<K, R>> of(
+            Map<? extends K, ?> tasks, List<Map.Entry<K, R>> results) {
+        Map<K, Map.Entry<K, R>> index = ResultMap.index(emptyMapLike(tasks, results), results);
+        if (index.size() < results.size()) { // the map distinguishes between more keys than it appears to
+            index = ResultMap.index(new HashMap<>(), results);
+        }
+        if (index.size() < results.size()) {
+            index = ResultMap.index(new IdentityHashMap<>(), results);
+        }
+        return tasks.keySet().spliterator().hasCharacteristics(Spliterator.CONCURRENT) ? index::get : new OpaqueMapFinder<>(tasks, index);
+    }
+
+    /** A wrapper hides that a map is sorted, but the spliterator of its keys reveals the comparator. */
+    @SuppressWarnings("unchecked") // the comparator accepts the existing keys
+    private static <K, V> Map<K, V> emptyMapLike(Map<? extends K, ?> tasks, List<? extends Map.Entry<K, ?>> results) {
+        Spliterator<K> keys = (Spliterator<K>) tasks.keySet().spliterator();
+        if (keys.hasCharacteristics(Spliterator.SORTED)) {
+            return new TreeMap<>(keys.getComparator());
+        }
+        return ignoresCase(tasks, results) ? new TreeMap<>((Comparator<K>) String.CASE_INSENSITIVE_ORDER) : new HashMap<>();
+    }
+
+    /** Returns whether the keys are strings, and the map finds each of them in a case in which it does not hold it. */
+    private static boolean ignoresCase(Map<?, ?> tasks, List<? extends Map.Entry<?, ?>> results) {
+        Set<String> variants = new HashSet<>();
+        for (Map.Entry<?, ?> result : results) {
+            if (!(result.getKey() instanceof String key)) {
+                return false;
+            }
+            String upper = key.toUpperCase(Locale.ROOT);
+            String variant = upper.equals(key) ? key.toLowerCase(Locale.ROOT) : upper;
+            if (!tasks.containsKey(variant)) {
+                return false;
+            }
+            if (!variant.equals(key)) {
+                variants.add(variant);
+            }
+        }
+        return !variants.isEmpty() && Arrays.stream(tasks.keySet().toArray()).noneMatch(variants::contains);
+    }
+
+    @Override
+    public @Nullable V find(@Nullable Object key) {
+        V found = index.get(key);
+        if (found != null || keysWithoutResult.contains(key)) {
+            return found;
+        }
+        List<@Nullable Object> candidates = keysWithValueOf(key);
+        if (candidates.stream().anyMatch(own -> isSameKey(own, key)) || candidates.stream().noneMatch(index::containsKey)) {
+            return null; // the map's own key has no result
+        }
+        if (candidates.size() > 1) {
+            candidates.removeIf(candidate -> !isSameText(candidate, key));
+            if (candidates.size() != 1) {
+                throw new IllegalStateException("the map of tasks has the same task under several keys, and " + SafeText.of(key)
+                        + " may mean any of them; ask for a key exactly as it is in that map");
+            }
+        }
+        return index.get(candidates.getFirst());
+    }
+
+    private List<@Nullable Object> keysWithValueOf(@Nullable Object key) {
+        List<@Nullable Object> keys = new ArrayList<>();
+        synchronized (tasks) {
+            if (tasks.containsKey(key)) { // before get(), because some maps create a value for any key
+                Object task = tasks.get(key);
+                tasks.forEach((own, value) -> {
+                    if (value == task) {
+                        keys.add(own);
+                    }
+                });
+            }
+        }
+        return keys;
+    }
+
+    /** Compares two keys the way the index does. */
+    @SuppressWarnings("unchecked") // the map of tasks has accepted both
+    private boolean isSameKey(@Nullable Object one, @Nullable Object other) {
+        if (!(index instanceof SortedMap<K, V> sorted)) {
+            return Objects.equals(one, other);
+        }
+        Set<K> single = new TreeSet<>(sorted.comparator());
+        single.add((K) one);
+        return single.contains(other);
+    }
+
+    private static boolean isSameText(@Nullable Object one, @Nullable Object other) {
+        return one instanceof String text && other instanceof String asked && text.equalsIgnoreCase(asked);
+    }
+}
