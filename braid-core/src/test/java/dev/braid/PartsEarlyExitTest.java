@@ -128,4 +128,23 @@ class PartsEarlyExitTest {
 
         assertThatThrownBy(escaped::cancelOptional).isInstanceOf(IllegalStateException.class).hasMessageContaining("has ended");
     }
+
+    @Test
+    void the_context_of_a_finished_optional_part_lasts_as_long_as_the_call() {
+        Simulation.inManySchedules(_ -> {
+            List<Throwable> causes = new CopyOnWriteArrayList<>();
+            var failure = new IllegalStateException("no price");
+
+            assertThatThrownBy(() -> PAGE.parts(page -> {
+                page.optional("booking", () -> Context.current().onCancel(causes::add)).outcome();
+                page.cancelOptional();
+                return page.<String, RuntimeException>required("price", () -> {
+                    throw failure;
+                }).get();
+            })).isSameAs(failure);
+
+            assertThat(causes).containsExactly(failure);
+            assertThat(PAGE.parts(page -> page.optional("context", Context::current).outcome()).getOrThrow().isEnded()).isTrue();
+        });
+    }
 }

@@ -73,7 +73,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
             }
             throw thrown;
         } finally {
-            cancellable.leave(worker, null);
+            cancellable.detach(worker, null);
         }
     }
 
@@ -82,6 +82,17 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         if (cancellable != null && ended == null) {
             cancelledAlone = cause;
             cancellable.cancel(cause);
+        }
+    }
+
+    /** Completes the context of an optional part. It lasts as long as the call, like the context that required parts share. */
+    void completeContext() {
+        ContextNode own = cancellable == null ? null : cancellable.contextIfCreated();
+        if (own != null) {
+            if (scope.isCancelled()) {
+                own.applyOverdueCancellation();
+            }
+            own.complete();
         }
     }
 

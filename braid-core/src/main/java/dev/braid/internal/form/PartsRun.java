@@ -32,17 +32,23 @@ public final class PartsRun implements Parts {
         RunPlan plan = Forms.planForCalls(policy).with(FailureOptions.PARTIAL_ON_DEADLINE).with(TaskNames.VERBATIM);
         var scope = new ScopeRun<Exception>(
                 "parts", plan, attempts -> fork -> ((PartFork<?>) Objects.requireNonNull(fork.listener())).run(fork, attempts));
-        return scope.<R>call(_ -> {
-            var parts = new PartsRun(scope);
-            R answer = block.apply(parts);
-            try {
-                parts.requireAll();
-            } catch (Throwable thrown) {
-                scope.results().add(answer); // the caller will not receive it
-                throw thrown;
-            }
-            return answer;
-        });
+        var run = new PartsRun(scope);
+        try {
+            return scope.<R>call(_ -> run.<R>answer(block));
+        } finally {
+            run.parts().forEach(PartFork::completeContext);
+        }
+    }
+
+    private <R extends @Nullable Object> R answer(PartsFunction<? extends R, ?> block) throws Exception {
+        R answer = block.apply(this);
+        try {
+            requireAll();
+        } catch (Throwable thrown) {
+            scope.results().add(answer); // the caller will not receive it
+            throw thrown;
+        }
+        return answer;
     }
 
     /** Waits for the required parts, including those that the block has not retrieved. */

@@ -76,9 +76,14 @@ public abstract class CancellableTask implements ContextSupplier {
 
     /** Makes {@code outer} the innermost context of {@code runner} again, and {@linkplain #end completes} the task. */
     public final void leave(TaskWorker runner, @Nullable ContextSupplier outer) {
+        detach(runner, outer);
+        end();
+    }
+
+    /** Like {@link #leave}, but the task's context stays open until {@link #end}. */
+    public final void detach(TaskWorker runner, @Nullable ContextSupplier outer) {
         WORKER.setRelease(this, null);
         runner.leave(outer);
-        end();
     }
 
     /** Completes the task's context. If it has not been cancelled by now, it never will be. */
