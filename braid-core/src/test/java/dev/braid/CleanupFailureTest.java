@@ -26,6 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What a cancelled task throws is reported, unless it only reports the cancellation. */
 class CleanupFailureTest {
 
+    private static final FanOut FOR_A_SECOND = FanOut.unlimited().withTimeout(ofSeconds(1));
+
     /** Runs {@code cancelled} tasks that wait, and one that fails. Returns what the call throws. */
     private static Throwable failBeside(int cancelled, TaskConsumer<Integer, Exception> task) {
         var started = new CountDownLatch(cancelled);
@@ -159,6 +161,79 @@ class CleanupFailureTest {
 
         assertThat(thrown.getSuppressed()).hasSize(16);
         assertThat(reported(thrown)).contains("disk full").anyMatch(message -> message.endsWith("is closed"));
+    }
+
+    @Test
+    void P2_failures_from_one_place_do_not_crowd_out_another_even_if_their_messages_differ() {
+        Simulation.inFewSchedules(_ -> {
+            List<String> hosts = IntStream.rangeClosed('a', 'z').mapToObj(Character::toString).toList();
+
+            Throwable thrown = catchThrowable(() -> FOR_A_SECOND.forEach(hosts, host -> {
+                try {
+                    throwWhenInterrupted(new IOException("the request to " + host + " was aborted"));
+                } catch (IOException aborted) {
+                    if (host.equals("a")) {
+                        Context.shielded().run(() -> Simulation.sleep(1));
+                        throw new IOException("rollback failed");
+                    }
+                    throw aborted;
+                }
+            }));
+
+            assertThat(reported(thrown)).hasSize(16).contains("rollback failed");
+        });
+    }
+
+    @Test
+    void P2_tolerated_failures_do_not_crowd_out_a_failure_of_close() {
+        Simulation.inFewSchedules(_ -> {
+            List<Integer> tasks = IntStream.range(0, 20).boxed().toList();
+            TaskFunction<Integer, Integer, Exception> connect = i -> {
+                if (i == 0) {
+                    failToClose();
+                }
+                throw new IOException("refused");
+            };
+
+            assertThat(reported(catchThrowable(() -> FOR_A_SECOND.firstSuccess(tasks, connect)))).contains("disk full", "refused");
+            assertThat(reported(catchThrowable(() -> FOR_A_SECOND.toleratingAll().map(tasks, connect)))).contains("disk full", "refused");
+        });
+    }
+
+    @Test
+    void P2_a_failure_of_close_in_a_nested_call_is_reported_even_if_the_task_drops_the_interrupt() {
+        Simulation.inManySchedules(_ -> {
+            Throwable thrown = catchThrowable(() -> FOR_A_SECOND.run(() -> {
+                try {
+                    FanOut.unlimited().run(CleanupFailureTest::failToClose);
+                } catch (InterruptedException | DeadlineExceededException _) {
+                    throw new InterruptedIOException();
+                }
+            }));
+
+            assertThat(reported(thrown)).containsExactly("disk full");
+        });
+    }
+
+    @Test
+    void P2_a_failure_of_close_in_a_stream_that_a_cancelled_task_closes_is_reported() {
+        Simulation.inManySchedules(_ -> {
+            TaskFunction<Integer, Integer, Exception> firstOnly = i -> {
+                if (i > 0) {
+                    failToClose();
+                }
+                return i;
+            };
+
+            Throwable thrown = catchThrowable(() -> FOR_A_SECOND.run(() -> {
+                try (Stream<Integer> results = FanOut.unlimited().stream(List.of(0, 1), firstOnly)) {
+                    assertThat(results.iterator().next()).isZero();
+                    untilInterrupted();
+                }
+            }));
+
+            assertThat(reported(thrown)).containsExactly("disk full");
+        });
     }
 
     static Stream<Throwable> failuresOfIterator() {

@@ -4,54 +4,58 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.SafeText;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The real failures that the cancelled tasks of one run have thrown. A thousand tasks may throw the same thing when a shared resource
- * closes, so failures of a new kind come before repetitions and are never crowded out by them. Messages that differ only in numbers, such
- * as the connection IDs, count as repetitions.
+ * The real failures that the cancelled tasks of one run have thrown. A thousand tasks may throw nearly the same thing when a shared
+ * resource closes, and must not crowd out the one whose rollback failed. So failures are ranked by what they add: a new stack trace, then
+ * a new message (ignoring numbers), then nothing.
  */
 final class CleanupFailures {
 
-    private record Kind(Class<?> type, String message) {}
-
-    /** Null until the first failure, since most runs have none. */
-    @GuardedBy("this")
-    private @Nullable Map<Kind, Throwable> firstOfKind;
-
+    private final Failures newStacks = new Failures();
+    private final Failures newMessages = new Failures();
     private final Failures repetitions = new Failures();
 
+    /** The stack traces and messages of the failures that were kept. Null until the first one, since most runs have none. */
+    @GuardedBy("this")
+    private @Nullable Set<Object> seen;
+
     void add(Throwable failure) {
-        var kind = new Kind(failure.getClass(), withoutNumbers(SafeText.message(failure)));
+        List<StackTraceElement> stack = Arrays.asList(SafeText.stack(failure));
+        String message = withoutNumbers(SafeText.of(failure));
         synchronized (this) {
-            if (firstOfKind == null) {
-                firstOfKind = new LinkedHashMap<>();
+            if (seen == null) {
+                seen = new HashSet<>();
             }
-            if (firstOfKind.containsKey(kind)) {
-                repetitions.add(failure);
-            } else if (firstOfKind.size() < Failures.MAX_SUPPRESSED) {
-                firstOfKind.put(kind, failure);
+            Failures rank = !seen.contains(stack) ? newStacks : !seen.contains(message) ? newMessages : repetitions;
+            if (!has(failure) && rank.add(failure)) {
+                seen.add(stack);
+                seen.add(message);
             }
         }
     }
 
-    private static String withoutNumbers(@Nullable String message) {
+    boolean has(Throwable failure) {
+        return newStacks.has(failure) || newMessages.has(failure) || repetitions.has(failure);
+    }
+
+    /** Returns these failures and the run's {@code others}, the most informative first. */
+    List<Throwable> rankedWith(List<Throwable> others) {
+        List<Throwable> ranked = new ArrayList<>(newStacks.all());
+        ranked.addAll(others);
+        ranked.addAll(newMessages.all());
+        ranked.addAll(repetitions.all());
+        return ranked;
+    }
+
+    private static String withoutNumbers(String message) {
         var rest = new StringBuilder();
-        Objects.requireNonNullElse(message, "").chars().filter(c -> !Character.isDigit(c)).forEach(rest::appendCodePoint);
+        message.chars().filter(c -> !Character.isDigit(c)).forEach(rest::appendCodePoint);
         return rest.toString();
-    }
-
-    /** Returns the failures that were kept: first one of each kind, then the repetitions. */
-    synchronized List<Throwable> all() {
-        if (firstOfKind == null) {
-            return List.of();
-        }
-        List<Throwable> all = new ArrayList<>(firstOfKind.values());
-        all.addAll(repetitions.all());
-        return all;
     }
 }

@@ -26,6 +26,9 @@ public interface EnclosingRun {
     /** Cancels the task of one worker, if it still has the given epoch. */
     void cancelTask(Worker worker, long epoch);
 
+    /** Reports a failure from the cleanup of a cancelled task to the run's caller. */
+    void addThrownByCancelled(Throwable thrown);
+
     /** Starts threads for the tasks that can be claimed. Does not block. */
     void ensureWorkers();
 

@@ -423,6 +423,11 @@ public final class LocalRun<A extends @Nullable Object> {
         }
 
         @Override
+        public void addThrownByCancelled(Throwable thrown) {
+            termination.addThrownByCancelled(thrown);
+        }
+
+        @Override
         public void ensureWorkers() {
             crew.ensureWorkers();
         }

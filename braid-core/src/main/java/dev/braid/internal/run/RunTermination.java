@@ -176,7 +176,7 @@ public final class RunTermination implements FanIn.Control {
             return;
         }
         for (Throwable real : CancellationReports.failuresIn(thrown, context.ownCause())) {
-            if (laterErrors.has(real) || cleanupFailures.all().stream().anyMatch(kept -> kept == real)) {
+            if (laterErrors.has(real) || cleanupFailures.has(real)) {
                 nameTask(real, context, index, element);
             }
         }
@@ -245,14 +245,15 @@ public final class RunTermination implements FanIn.Control {
             all.add(failure);
         }
         all.addAll(laterErrors.all());
+        List<Throwable> others = new ArrayList<>();
         if (failureCounter != null) {
-            all.addAll(failureCounter.failures());
+            others.addAll(failureCounter.failures());
         }
-        all.addAll(laterFailures.all());
+        others.addAll(laterFailures.all());
         if (fanIn instanceof RacingFanIn<?, ?> race) {
-            all.addAll(race.failures());
+            others.addAll(race.failures());
         }
-        all.addAll(cleanupFailures.all());
+        all.addAll(cleanupFailures.rankedWith(others));
         return all;
     }
 
@@ -283,6 +284,7 @@ public final class RunTermination implements FanIn.Control {
         reported = true;
         try {
             adoptNotes(thrown, context);
+            forwardToCancelledCaller();
             if (!method.isEmpty() && !showsCallSite) { // a scope may be joined many times
                 showsCallSite = true;
                 FailureNote.addPlace(thrown, context, plan.label(), method + " was called here", StackFrames.ofCaller());
@@ -293,6 +295,19 @@ public final class RunTermination implements FanIn.Control {
             // the exception itself is enough
         }
         return thrown;
+    }
+
+    /**
+     * If the caller is itself a cancelled task, hands the later failures to its run. Such a task may drop this run's exception, which only
+     * reports the cancellation, or may close a stream, which throws nothing.
+     */
+    public void forwardToCancelledCaller() {
+        TaskWorker caller = TaskWorker.current();
+        if (failure == null && caller != null && caller.isCancelled()) {
+            for (Throwable later : cleanupFailures.rankedWith(laterFailures.all())) {
+                caller.run().addThrownByCancelled(later);
+            }
+        }
     }
 
     private RuntimeException cancelledBy(Throwable cause) {
@@ -321,8 +336,7 @@ public final class RunTermination implements FanIn.Control {
         }
         DeadlineExceededException exceeded = Exceptions.copyOf((DeadlineExceededException) cause);
         Failures.suppress(exceeded, laterErrors.all());
-        Failures.suppress(exceeded, laterFailures.all());
-        Failures.suppress(exceeded, cleanupFailures.all());
+        Failures.suppress(exceeded, cleanupFailures.rankedWith(laterFailures.all()));
         return exceeded;
     }
 

@@ -135,6 +135,7 @@ public final class StreamRun {
                 return; // the reader, or an earlier close, has concluded the run
             }
             started.termination().logErrors();
+            started.termination().forwardToCancelledCaller();
         } catch (Throwable thrown) {
             tasks.closeAfter(thrown);
             throw thrown;
