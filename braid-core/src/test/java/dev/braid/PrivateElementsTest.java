@@ -63,6 +63,13 @@ class PrivateElementsTest {
             Authorization: Bearer abc.def => Authorization: ***
             Authorization: Token abc => Authorization: ***
             dbPass=a password_confirmation=b secret_key_base=c => dbPass=*** password_confirmation=*** secret_key_base=***
+            passwordHash=a secretValue=b token_value=c passwords=d => passwordHash=*** secretValue=*** token_value=*** passwords=***
+            user[password]=hunter2 => user[password]=***
+            {\\"password\\":\\"a b\\"} => {\\"password\\":***}
+            password=> hunter2 => password=> ***
+            Cookie: theme=dark; sid=hunter2 => Cookie: ***
+            order 1234 4111 1111 1111 1111 => order 1234 ***
+            v1.4111111111111111 => v1.***
             deploy --token abc --force => deploy --token *** --force
             ada,4111111111111111,12/29 => ada,***,12/29
             4111 1111 1111 1111 123 => *** 123
@@ -96,7 +103,7 @@ class PrivateElementsTest {
         "0x52908400098527886E0F7030069857D2E4169EE7",
         "AAAABBBBCCCCDDDDEEEEGG1",
         "Donaudampfschifffahrtsgesellschaft",
-        "author=Ada max_tokens=100 bypass=true sort_key=name",
+        "author=Ada max_tokens=100 bypass=true sort_key=name secretary=Ben",
         "http://auth:8080/health",
     })
     void other_strings_stay_readable(String task) {

@@ -18,29 +18,36 @@ public final class Secrets {
     private static final Pattern DATABASE_USER = Pattern.compile("^(jdbc:\\w+:\\w+:)[^@]*@");
     private static final Pattern DATABASE_OPTIONS = Pattern.compile("[;?]");
 
+    private static final String CAMEL_HUMP = "(?-i:(?<=[a-z])(?=[A-Z]))";
+
     /**
      * Name suffixes that suggest a secret. The strongest words may be followed by others, as in "password_confirmation". Short words count
      * only by themselves or at a camel-case boundary, so that "bypass" and "spin" do not.
      */
-    private static final String SECRET_WORD = "(?:(?:password|passwd|passphrase|secret)(?:[-_.]\\p{Alpha}++){0,3}"
-            + "|pwd|token|credentials?|authorization|cookie|signature"
+    private static final String SECRET_WORD = "(?:(?:password|passwd|passphrase|secret)s?(?:(?:[-_.]|" + CAMEL_HUMP + ")\\p{Alpha}++){0,3}"
+            + "|pwd|token(?:[-_.]?value)?|credentials?|authorization|cookie|signature"
             + "|(?:api|access|private|secret|account|signing|encryption|license)[-_.]?key|session[-_.]?id"
-            + "|(?:(?<![a-z])|(?-i:(?<=[a-z])(?=[A-Z])))(?:pass|pin|auth|otp|cvv|cvc))[-_.]?\\d*";
+            + "|(?:(?<![a-z])|" + CAMEL_HUMP + ")(?:pass|pin|auth|otp|cvv|cvc))[-_.]?\\d*";
 
     /** A quoted value, or one that extends to whitespace or to the next name in a list. */
     private static final String VALUE = "(?:\"(?:[^\"\\\\]|\\\\.)*+\"?|'[^']*+'?"
+            + "|\\\\\".*?(?<!\\\\)\\\\\"" // JSON inside a JSON string
+            + "|(?<=cookie: ).++" // the header lists several values
             + "|(?:(?:Bearer|Basic|Token|Digest|Negotiate|ApiKey)\\s++)?(?:[^\\s&;,]|[&;,](?![\\w.-]++=|[\\s\"']|$))++)";
+
+    /** What follows a name: closing quotes or brackets, if any, and an operator. */
+    private static final String ASSIGNMENT = "[\\\\\"'\\]]{0,3}\\s*+(?:=>|:=|[=:])\\s*+";
 
     /** {@code password=x}, {@code "token": "x"} or {@code --secret x}, but not the host and port in {@code http://auth:8080}. */
     private static final Pattern NAMED_VALUE = Pattern.compile(
-            "(?<![\\w.-])(?<!://)(--[\\w.-]*?" + SECRET_WORD + "\\s++(?!-)|[\\w.-]*?" + SECRET_WORD + "[\"']?\\s*+[=:]\\s*+)" + VALUE,
+            "(?<![\\w.-])(?<!://)(--[\\w.-]*?" + SECRET_WORD + "\\s++(?!-)|[\\w.-]*?" + SECRET_WORD + ASSIGNMENT + ")" + VALUE,
             Pattern.CASE_INSENSITIVE);
 
     /** A UUID, or an unbroken run that is long enough to be a hash or a token. */
     private static final String IDENTIFIER = "(?<!\\p{Alnum})(?:\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\p{Alnum}{24,}+)";
 
     /** The digits of a payment card, unbroken or grouped as on the card. The fractional digits of a number never match. */
-    private static final String CARD = "(?<!\\d)(?<!\\d\\.)(?<card>\\d{13,19}+"
+    private static final String CARD = "(?<!\\d)(?<!\\b\\d{1,20}\\.)(?<card>\\d{13,19}+"
             + "|\\d{4}(?:(?:[ -]\\d{4}){2}[ -]\\d{1,4}+|[ -]\\d{6}[ -]\\d{4,5}+))(?!\\d)(?<more>[ -]\\d{3}(?!\\d))?";
 
     /** Identifiers come first, so that no part of a UUID or a hash is mistaken for a card number. */
@@ -69,7 +76,19 @@ public final class Secrets {
     /** Masks values whose name suggests a secret, card numbers, and tokens. */
     static String mask(String text) {
         String withoutValues = NAMED_VALUE.matcher(text).replaceAll("$1" + MASK);
-        return IDENTIFIER_OR_CARD.matcher(withoutValues).replaceAll(Secrets::maskIfSecret);
+        var masked = new StringBuilder();
+        Matcher found = IDENTIFIER_OR_CARD.matcher(withoutValues);
+        int copied = 0;
+        for (int from = 0; found.find(from); ) {
+            String shown = maskIfSecret(found);
+            if (found.group("card") != null && shown.equals(found.group())) {
+                from = found.start() + 1; // a card number may start at the next group of digits
+            } else {
+                masked.append(withoutValues, copied, found.start()).append(shown);
+                from = copied = found.end();
+            }
+        }
+        return masked.append(withoutValues, copied, withoutValues.length()).toString();
     }
 
     private static String maskIfSecret(MatchResult found) {
