@@ -440,8 +440,8 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     /**
      * Fails with a {@link TaskTimeoutException} if no element arrives for {@code silence}, whether before the first element, between
      * elements, or after the last one. Backpressure does not count as silence: time is not counted while the stages downstream request no
-     * elements, or while a slow sibling branch or group blocks the input. Reads ahead in its own task, which is interrupted on a timeout to
-     * stop a blocked source.
+     * elements, and the timeout restarts whenever a slow sibling branch or group has blocked the input. Reads ahead in its own task, which
+     * is interrupted on a timeout to stop a blocked source.
      */
     public final Pipeline<T> idleTimeout(Duration silence) {
         return then(IdleTimeoutPull.of(last(), silence));
