@@ -26,7 +26,7 @@ class FailureNoteRaceTest {
     static Stream<Named<Consumer<Throwable>>> notes() {
         return Stream.of(
                 Named.of("the task", thrown -> FailureNote.addTo(thrown, CALL, () -> text("run: task 1"))),
-                Named.of("the call", thrown -> FailureNote.addPlace(thrown, CALL, "run", "called here", new StackTraceElement[0])));
+                Named.of("the call", thrown -> FailureNote.addCallSite(thrown, CALL, "run", "called here", new StackTraceElement[0])));
     }
 
     @ParameterizedTest

@@ -41,7 +41,7 @@ public record PermitRequest(PermitPool pool, int weight, String name) {
      */
     public void requireNoneHeld(ContextNode context) {
         TaskWorker.releaseHeldByCaller();
-        for (HoldingContext around = context.holder(); around != null; around = around.holderAround()) {
+        for (HoldingContext around = context.holder(); around != null; around = around.enclosingHolder()) {
             if (around instanceof PermitContext holder && holder.holds(pool)) {
                 throw new IllegalStateException(this + ": " + holder.weight() + " of " + pool.total()
                         + " held by a task around this call already; if all tasks held some and waited for more, none would ever end."

@@ -23,7 +23,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     private final boolean shielding;
 
     /** The innermost enclosing context whose code holds a resource and waits for the code in this one. */
-    private final @Nullable HoldingContext holderAround;
+    private final @Nullable HoldingContext enclosingHolder;
 
     /** Created when an exception first needs it; written under this object's lock. */
     private volatile @Nullable ContextLineage lineage;
@@ -43,7 +43,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
         super(parent, host, deadline);
         this.around = around;
         this.shielding = shielding;
-        this.holderAround = around == null || isDetached() ? null : around.holder();
+        this.enclosingHolder = around == null || isDetached() ? null : around.holder();
     }
 
     @Override
@@ -88,13 +88,13 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
         return hasNoParent() && !shielding;
     }
 
-    public final @Nullable HoldingContext holderAround() {
-        return holderAround;
+    public final @Nullable HoldingContext enclosingHolder() {
+        return enclosingHolder;
     }
 
     /** Returns the innermost context whose code holds a resource: either this one or an enclosing one. */
     public @Nullable HoldingContext holder() {
-        return holderAround;
+        return enclosingHolder;
     }
 
     final boolean isShielding() {

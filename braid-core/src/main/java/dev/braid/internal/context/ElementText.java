@@ -21,7 +21,7 @@ public final class ElementText {
     private static final int BRIEF = 80;
 
     /** The maximum length of any text, because an element may be a whole file. */
-    private static final int MOST = 1_000;
+    private static final int MAX_LENGTH = 1_000;
 
     /** Joins the parts of an emoji. */
     private static final int ZERO_WIDTH_JOINER = 0x200d;
@@ -56,9 +56,9 @@ public final class ElementText {
         };
     }
 
-    /** Returns the first {@value #MOST} characters of {@code text}. */
+    /** Returns the first {@value #MAX_LENGTH} characters of {@code text}. */
     public static String bounded(String text) {
-        return SafeText.shorten(text, MOST);
+        return SafeText.shorten(text, MAX_LENGTH);
     }
 
     /** Formats {@code text} to follow a task's name or number; returns an empty string if the text is empty. */

@@ -127,7 +127,7 @@ public final class FailureNote extends Throwable {
      * @param run the name of the run, which prefixes the notes about its tasks
      * @param place which method was called
      */
-    public static void addPlace(Throwable thrown, ContextNode call, String run, String place, StackTraceElement[] stack) {
+    public static void addCallSite(Throwable thrown, ContextNode call, String run, String place, StackTraceElement[] stack) {
         ContextLineage lineage = call.lineage();
         synchronized (thrown) {
             FailureNote note = notes(thrown).filter(known -> known.isOpen(run, lineage)).reduce((_, last) -> last).orElse(null);

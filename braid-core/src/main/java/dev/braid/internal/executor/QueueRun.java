@@ -48,7 +48,7 @@ final class QueueRun implements Source, TaskEndListener {
         this.context = gate.context();
         this.queue = new SubmissionQueue<>(plan.elements().limitPerKey() != null);
         TaskFunction<SubmittedTask, @Nullable Object, Exception> function =
-                task -> leaveTaken(task) ? task.perform(TaskWorker.requireCurrent()) : TaskFanIn.REMOVED;
+                task -> removeDeferred(task) ? task.perform(TaskWorker.requireCurrent()) : TaskFanIn.REMOVED;
         this.run = LocalRun.<SubmittedTask, @Nullable Object, @Nullable Object>of(plan, "executor", context, this, function, new TaskFanIn())
                 .finishWhenTasksEnd(() -> gate.onRunClosed(this));
     }
@@ -62,7 +62,7 @@ final class QueueRun implements Source, TaskEndListener {
     }
 
     /** Returns the parent of the tasks' contexts. */
-    ContextNode contextAround() {
+    ContextNode parentContext() {
         return context;
     }
 
@@ -114,7 +114,7 @@ final class QueueRun implements Source, TaskEndListener {
 
     /** Returns how many tasks have not started. */
     int waiting() {
-        return queue.unbegun();
+        return queue.unstarted();
     }
 
     /** Returns whether the run accepts no more tasks, and all have finished. */
@@ -141,8 +141,8 @@ final class QueueRun implements Source, TaskEndListener {
     }
 
     /** Records that a claimed task is starting or will never start; returns false if it was removed in the meantime. */
-    private boolean leaveTaken(SubmittedTask task) {
-        boolean begins = queue.leaveTaken(task);
+    private boolean removeDeferred(SubmittedTask task) {
+        boolean begins = queue.removeDeferred(task);
         gate.onRoom();
         return begins;
     }
@@ -155,14 +155,14 @@ final class QueueRun implements Source, TaskEndListener {
 
     @Override
     public boolean onEnded(Object task) {
-        leaveTaken((SubmittedTask) task); // its key function may have failed
+        removeDeferred((SubmittedTask) task); // its key function may have failed
         queue.countEnded();
         return false;
     }
 
     @Override
     public void onDropped(Object task) {
-        if (leaveTaken((SubmittedTask) task)) {
+        if (removeDeferred((SubmittedTask) task)) {
             ((SubmittedTask) task).fail(cause());
         }
         queue.countEnded();

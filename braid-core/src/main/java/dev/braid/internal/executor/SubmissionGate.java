@@ -85,7 +85,7 @@ final class SubmissionGate {
     void add(SubmittedTask task, boolean waits) throws InterruptedException {
         QueueRun current = run;
         if (window != UNBOUNDED || current == null || !current.add(task)) {
-            current = waits ? addWhenRoom(task) : addWithoutRoom(task);
+            current = waits ? addWhenRoom(task) : addIgnoringCapacity(task);
         }
         current.update();
     }
@@ -93,7 +93,7 @@ final class SubmissionGate {
     private QueueRun addWhenRoom(SubmittedTask task) throws InterruptedException {
         QueueRun current = addIfRoom(task);
         if (current == null && CurrentContext.node().isWithin(context)) {
-            return addWithoutRoom(task); // a task must not wait for room, which may free up only when it finishes
+            return addIgnoringCapacity(task); // a task must not wait for room, which may free up only when it finishes
         }
         while (current == null) {
             awaitRoom();
@@ -103,7 +103,7 @@ final class SubmissionGate {
     }
 
     private synchronized @Nullable QueueRun addIfRoom(SubmittedTask task) {
-        return hasRoom() ? addWithoutRoom(task) : null;
+        return hasRoom() ? addIgnoringCapacity(task) : null;
     }
 
     private boolean hasRoom() {
@@ -111,7 +111,7 @@ final class SubmissionGate {
         return window == UNBOUNDED || current == null || current.waiting() < window || shutdown;
     }
 
-    private synchronized QueueRun addWithoutRoom(SubmittedTask task) {
+    private synchronized QueueRun addIgnoringCapacity(SubmittedTask task) {
         rejectIfEnded();
         QueueRun current = run;
         if (current == null || !current.add(task)) {

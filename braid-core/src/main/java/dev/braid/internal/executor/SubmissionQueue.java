@@ -79,7 +79,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
     }
 
     /** Like {@link #size()}, but includes the tasks that were taken and have not started. */
-    int unbegun() {
+    int unstarted() {
         if (deferred == null) {
             return size();
         }
@@ -108,7 +108,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
     }
 
     /** Records that a taken task is starting or will never start; returns false if {@link #removeAll} has removed it. */
-    boolean leaveTaken(T task) {
+    boolean removeDeferred(T task) {
         if (deferred == null) {
             return true;
         }
@@ -124,7 +124,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
 
     /** Removes a task, which will not run; returns false if it is already starting or was already removed. */
     synchronized boolean remove(T task) {
-        sort(null);
+        drainStack(null);
         boolean removed = inOrder.remove(task);
         sizeInOrder.setRelease(inOrder.size());
         return removed || (deferred != null && deferred.remove(task));
@@ -147,7 +147,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
     @GuardedBy("this")
     private @Nullable T poll() {
         if (inOrder.isEmpty()) {
-            sort(null);
+            drainStack(null);
         }
         T task = (T) inOrder.poll();
         sizeInOrder.setRelease(inOrder.size());
@@ -156,7 +156,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
 
     /** Moves all tasks from the stack to the end of the list, and leaves {@code newTop} in the stack. */
     @GuardedBy("this")
-    private void sort(@Nullable Submission newTop) {
+    private void drainStack(@Nullable Submission newTop) {
         Submission last = inOrder.last();
         Submission task;
         do {
@@ -178,7 +178,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
 
     /** Closes the queue to new tasks. */
     synchronized void close() {
-        sort(CLOSED);
+        drainStack(CLOSED);
     }
 
     /** Closes the queue if it is empty and all tasks have finished. */

@@ -41,7 +41,7 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
     /** Called just before the task is added to the queue of {@code entered}. */
     final void enter(QueueRun entered) {
         run = entered;
-        parent = entered.contextAround();
+        parent = entered.parentContext();
         if (deadline != ContextNode.NO_DEADLINE) {
             cancellable.context().link(); // otherwise nothing would cancel a queued task at its deadline
         }

@@ -143,7 +143,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
         return switch (state) {
             case WAITING, RUNNING, SUCCEEDED -> Optional.empty();
             case FAILED -> Optional.of(failure());
-            case CANCELLED -> Optional.of(cancel().cause());
+            case CANCELLED -> Optional.of(cancelledOutcome().cause());
         };
     }
 
@@ -151,7 +151,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
     public R get() {
         return switch (endState("get")) {
             case FAILED -> throw new IllegalStateException(this + ": there is no result", failure());
-            case CANCELLED -> throw noResult(cancel().cause());
+            case CANCELLED -> throw noResult(cancelledOutcome().cause());
             default -> value("get");
         };
     }
@@ -191,7 +191,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
     private Outcome<R> outcome(State last) {
         return switch (last) {
             case FAILED -> new Outcome.Failure<>(failure(), attempts);
-            case CANCELLED -> cancel();
+            case CANCELLED -> cancelledOutcome();
             default -> new Outcome.Success<>(value("outcome"), attempts);
         };
     }
@@ -223,7 +223,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
     }
 
     @SuppressWarnings("unchecked")
-    private Outcome.Cancelled<R> cancel() {
+    private Outcome.Cancelled<R> cancelledOutcome() {
         Object cancelled = Objects.requireNonNull(end);
         return cancelled instanceof Throwable cause
                 ? new Outcome.Cancelled<>(cause, Optional.empty(), attempts)

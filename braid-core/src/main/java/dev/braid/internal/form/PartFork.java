@@ -115,7 +115,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
 
     /** Waits for the part, and throws if it has no result. */
     void require() throws InterruptedException {
-        if (isThere()) {
+        if (awaitSuccess()) {
             return;
         }
         if (scope.isInBlock() && scope.isCancelled()) {
@@ -128,7 +128,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
     }
 
     /** Waits for the part, and returns whether it succeeded. */
-    boolean isThere() throws InterruptedException {
+    boolean awaitSuccess() throws InterruptedException {
         return awaitEnd().state() == Fork.State.SUCCEEDED;
     }
 

@@ -102,7 +102,7 @@ public final class PartsRun implements Parts {
         scope.requireOwner("Parts.missing");
         List<String> missing = new ArrayList<>();
         for (PartFork<?> part : parts()) {
-            if (part.isOptional() && !part.isThere()) {
+            if (part.isOptional() && !part.awaitSuccess()) {
                 missing.add(part.name());
             }
         }

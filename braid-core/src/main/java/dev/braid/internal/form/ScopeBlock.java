@@ -139,12 +139,12 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
     @Override
     public boolean isCancelled() {
         // Once the scope has cancelled itself, the block's own work continues: only cancelling the enclosing context aborts the wait.
-        return scope.hasUnreportedCancel() || (around != null && around.isCancelled());
+        return scope.hasUnreportedCancellation() || (around != null && around.isCancelled());
     }
 
     @Override
     public void throwIfCancelled() {
-        if (context.isCancelled() && scope.hasUnreportedCancel()) {
+        if (context.isCancelled() && scope.hasUnreportedCancellation()) {
             context.throwIfCancelled();
         } else if (around != null) {
             around.throwIfCancelled();
@@ -161,7 +161,7 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
 
     @GuardedBy("this")
     private void send() {
-        if (due && holds == 0 && !left && scope.hasUnreportedCancel()) {
+        if (due && holds == 0 && !left && scope.hasUnreportedCancellation()) {
             due = false;
             if (!thread.isInterrupted() && !isInterruptedFromOutside()) { // one interrupt serves both; a second would abort the cleanup
                 sent = true;

@@ -220,7 +220,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     /** Returns whether the block threw {@code escaped} only because the scope was cancelled. */
     private boolean isCausedByCancel(Throwable escaped, boolean interrupted) {
         context.applyOverdueCancellation(); // if a cancellation from outside caused the exception, that is the cause
-        return (interrupted && hasUnreportedCancel()) || context.isCauseOf(escaped);
+        return (interrupted && hasUnreportedCancellation()) || context.isCauseOf(escaped);
     }
 
     @SuppressWarnings("NullAway") // the block's own result, which is null only if R allows it
@@ -452,7 +452,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
      * Returns whether the scope was cancelled, other than by {@link #cancel}, and no join has reported that to the block. Called by the
      * block's thread and by the cancelling thread.
      */
-    boolean hasUnreportedCancel() {
+    boolean hasUnreportedCancellation() {
         Throwable cause = context.ownCause();
         return cause != null && cause != reportedCause && !isOwnCancel(cause);
     }

@@ -16,7 +16,7 @@ public abstract class Watchdog {
 
     private final Host host;
 
-    /** Whether the timer is set, or about to be. Written under the lock. */
+    /** Whether the timer is set, or about to be. Set under the lock, and cleared by the thread that stops the timer. */
     private volatile boolean watching;
 
     @GuardedBy("this")
@@ -74,7 +74,7 @@ public abstract class Watchdog {
     protected abstract void onFailed(Throwable thrown);
 
     /** Stops the timer if there is nothing to check. */
-    protected final void rest() {
+    protected final void stopIfIdle() {
         if (watching && check() == IDLE && cancelTimer()) {
             beginUnlessIdle();
         }

@@ -14,8 +14,8 @@ public final class ResourceContext extends HoldingContext {
     }
 
     /** Returns which run holds what while it waits for the code in {@code context}; empty if none does. */
-    public static String holderAround(ContextNode context) {
-        for (HoldingContext around = context.holder(); around != null; around = around.holderAround()) {
+    public static String enclosingHolder(ContextNode context) {
+        for (HoldingContext around = context.holder(); around != null; around = around.enclosingHolder()) {
             if (around instanceof ResourceContext resources) {
                 return resources.holder;
             }

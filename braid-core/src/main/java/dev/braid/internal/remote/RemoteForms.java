@@ -122,7 +122,7 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
 
     /** Returns which run holds resources or a shared limit while these tasks run. At most one does, so they cannot deadlock. */
     private String holder() {
-        String around = ResourceContext.holderAround(CurrentContext.node());
+        String around = ResourceContext.enclosingHolder(CurrentContext.node());
         if (options.held().isEmpty()) {
             return around;
         }

@@ -122,7 +122,7 @@ public final class LocalRun<A extends @Nullable Object> {
         this.context = new RunContext(parent, plan.run().enclosingDeadline(parent), progress, form, observation, this::cancelTasks);
         this.termination = new RunTermination(context, progress, fanIn);
         var runner = new TaskRunner<T, R>(
-                new Inside(),
+                new RunnerOwner(),
                 termination,
                 source == tasks ? function : KeyedTaskFunction.<T, R>of(plan, function),
                 fanIn,
@@ -383,7 +383,7 @@ public final class LocalRun<A extends @Nullable Object> {
     }
 
     /** The run as its runner and its tasks see it. */
-    private final class Inside implements TaskRunner.Owner {
+    private final class RunnerOwner implements TaskRunner.Owner {
 
         private final CrewListener results = fanIn instanceof StreamingFanIn<?, ?> streaming ? streaming : CrewListener.NONE;
 

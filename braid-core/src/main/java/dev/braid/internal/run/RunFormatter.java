@@ -66,7 +66,7 @@ public final class RunFormatter {
             end++;
         }
         for (int last = end; last > 0; last--) {
-            if (StackFrames.isUsers(stack.get(last - 1))) {
+            if (StackFrames.isUserFrame(stack.get(last - 1))) {
                 return stack.subList(0, last);
             }
         }

@@ -287,7 +287,7 @@ public final class RunTermination implements FanIn.Control {
             forwardToCancelledCaller();
             if (!method.isEmpty() && !showsCallSite) { // a scope may be joined many times
                 showsCallSite = true;
-                FailureNote.addPlace(thrown, context, plan.label(), method + " was called here", StackFrames.ofCaller());
+                FailureNote.addCallSite(thrown, context, plan.label(), method + " was called here", StackFrames.ofCaller());
             }
             List<Throwable> leftOut = Failures.suppress(thrown, failures());
             logErrors(laterErrors.all().stream().filter(leftOut::contains).toList());

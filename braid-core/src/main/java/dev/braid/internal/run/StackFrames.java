@@ -66,7 +66,7 @@ public final class StackFrames {
                 .map(StackFrames::method)
                 .orElse(method(stack[0]));
         String caller = known.stream()
-                .filter(StackFrames::isUsers)
+                .filter(StackFrames::isUserFrame)
                 .map(StackFrames::method)
                 .findFirst()
                 .filter(method -> !method.equals(innermost))
@@ -84,7 +84,7 @@ public final class StackFrames {
     }
 
     /** Returns whether the frame belongs neither to the JDK nor to Braid. */
-    static boolean isUsers(StackTraceElement frame) {
+    static boolean isUserFrame(StackTraceElement frame) {
         String module = Objects.requireNonNullElse(frame.getModuleName(), "");
         return !module.startsWith("java.") && !module.startsWith("jdk.") && !isBraidInternal(frame) && !isOfThisJar(frame);
     }
@@ -104,7 +104,7 @@ public final class StackFrames {
 
     /** Returns the stack of the calling thread, from the user's method that called Braid. */
     static StackTraceElement[] ofCaller() {
-        return Arrays.stream(new Throwable().getStackTrace()).dropWhile(frame -> !isUsers(frame)).toArray(StackTraceElement[]::new);
+        return Arrays.stream(new Throwable().getStackTrace()).dropWhile(frame -> !isUserFrame(frame)).toArray(StackTraceElement[]::new);
     }
 
     private static String method(StackTraceElement frame) {

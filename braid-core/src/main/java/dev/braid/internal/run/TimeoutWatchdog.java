@@ -78,7 +78,7 @@ final class TimeoutWatchdog extends Watchdog {
                 return; // a running attempt is usually found early, however many workers there are
             }
         }
-        rest();
+        stopIfIdle();
     }
 
     @Override

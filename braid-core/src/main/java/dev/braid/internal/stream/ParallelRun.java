@@ -60,7 +60,7 @@ public final class ParallelRun extends NestedRun {
     }
 
     /** Returns whether no task is running and none can start until a result is taken. */
-    public boolean isAtRest() {
+    public boolean isBlockedOnReader() {
         // The order of the checks matters: a full window stays full while the reader waits, so no new task can start.
         return !tasks.hasRoom() && !holdsTasks() && runningCount() == 0 && !run().progress().isExhausted();
     }

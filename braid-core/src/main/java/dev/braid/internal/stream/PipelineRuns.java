@@ -132,10 +132,10 @@ public final class PipelineRuns {
      * Creates the run of a parallel stage.
      *
      * @param policy the stage's own policy
-     * @param onTheirWay tracks the stage's results until they are delivered
+     * @param inFlight tracks the stage's results until they are delivered
      */
-    public static ParallelRun parallel(RunPlan policy, ParallelStageSpec stage, UndeliveredResults onTheirWay) {
-        RunPlan plan = planOfStage(policy, stage, onTheirWay.handler());
+    public static ParallelRun parallel(RunPlan policy, ParallelStageSpec stage, UndeliveredResults inFlight) {
+        RunPlan plan = planOfStage(policy, stage, inFlight.handler());
         ContextSnapshot captured = capture(policy);
         StageTimer timer = plan.hasObservers() ? new StageTimer(stage.pipeline(), CurrentContext.node().host()) : null;
         Supplier<@Nullable Object> tasks = timer == null ? stage.tasks() : () -> timer.pull(stage.tasks());
@@ -143,7 +143,7 @@ public final class PipelineRuns {
         Source limited = stage.limit().limit(source);
         var fanIn = new ParallelFanIn(plan.newWindow(), stage);
         Function<ContextNode, LocalRun<?>> factory = parent -> {
-            var function = ofTasks(stage, Forms.<Object, Object>layered(stage.function(), plan, captured, parent, onTheirWay));
+            var function = ofTasks(stage, Forms.<Object, Object>layered(stage.function(), plan, captured, parent, inFlight));
             RunObservation observation = plan.observation(source.size(), captured.observerSnapshot());
             if (observation != null && timer != null) {
                 observation.setStageWaits(timer);

@@ -66,16 +66,16 @@ public final class ElementFailures {
     /** Adds a note that identifies the element, unless {@code thrown} is or wraps the element's earlier failure. */
     private void nameElement(Throwable thrown, Object received) {
         if (received instanceof Signal signal) {
-            if (signal != Signal.END && !passesOn(thrown, signal.failure())) {
+            if (signal != Signal.END && !isOrWraps(thrown, signal.failure())) {
                 FailureNote.addTo(thrown, CurrentContext.node(), () -> describe("", signal.element()));
             }
-        } else if (!(received instanceof Outcome.Failure<?> failed && passesOn(thrown, failed.exception()))) {
+        } else if (!(received instanceof Outcome.Failure<?> failed && isOrWraps(thrown, failed.exception()))) {
             long index = upstream.emitted() - 1;
             FailureNote.addTo(thrown, CurrentContext.node(), () -> describe(index < 0 ? "" : " " + index, received));
         }
     }
 
-    private static boolean passesOn(Throwable thrown, Throwable earlier) {
+    private static boolean isOrWraps(Throwable thrown, Throwable earlier) {
         return thrown == earlier || SafeText.cause(thrown) == earlier;
     }
 

@@ -63,7 +63,7 @@ public record FusedStage(String label, Stage input, boolean handlesFailures, Wit
         UndeliveredResults results = opening.run().results();
         return results == UndeliveredResults.NONE
                 ? factory.create(from, opening.areFailuresHandled())
-                : new FollowedPull(from, results, this, opening.areFailuresHandled());
+                : new DeliveryTrackingPull(from, results, this, opening.areFailuresHandled());
     }
 
     @Override

@@ -245,7 +245,7 @@ public final class GroupByPull extends Pull {
                 if (last != null) {
                     last.awaitEnd();
                 }
-                group = openGroup(key, openGroups, endEldest(openGroups));
+                group = openGroup(key, openGroups, evictEldest(openGroups));
             }
         } catch (Throwable t) {
             return failures.toSignal(t, element);
@@ -255,7 +255,7 @@ public final class GroupByPull extends Pull {
     }
 
     /** Evicts and returns the least recently used group if the maximum number of groups is open; otherwise returns null. */
-    private @Nullable Group endEldest(SequencedMap<Object, Group> openGroups) throws InterruptedException {
+    private @Nullable Group evictEldest(SequencedMap<Object, Group> openGroups) throws InterruptedException {
         if (openGroups.size() < grouping.maxOpen) {
             return null;
         }

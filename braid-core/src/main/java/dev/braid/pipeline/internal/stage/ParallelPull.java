@@ -45,7 +45,7 @@ public final class ParallelPull extends Pull {
         tasks = new UpstreamSource(opening.run(), upstream);
         segment = opening.segment();
         afterWaiting = segment::leaveWait;
-        inputSegment.setIdleWait(Wait.forElement(() -> !run().isAtRest(), List.of(segment))); // while the run's window is full
+        inputSegment.setIdleWait(Wait.forElement(() -> !run().isBlockedOnReader(), List.of(segment))); // while the run's window is full
         wait = Wait.forElement(() -> run().isWorking() || run().isReady(), List.of(inputSegment));
         UndeliveredResults results = stage.order == Order.NONE ? UndeliveredResults.NONE : opening.run().results();
         String name = stage.order.label;

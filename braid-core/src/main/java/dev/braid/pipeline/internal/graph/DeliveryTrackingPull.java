@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks elements through a fused stage, to deliver or discard those that the stage takes and does not pass on. */
-final class FollowedPull extends Pull {
+final class DeliveryTrackingPull extends Pull {
 
     private final UndeliveredResults results;
     private final Withheld withheld;
@@ -15,7 +15,7 @@ final class FollowedPull extends Pull {
     /** The element that the stage took last, or null once it has been accounted for. */
     private @Nullable Object taken;
 
-    FollowedPull(Pull upstream, UndeliveredResults results, FusedStage description, boolean handled) {
+    DeliveryTrackingPull(Pull upstream, UndeliveredResults results, FusedStage description, boolean handled) {
         this.results = results;
         this.withheld = description.withheld();
         this.stage = description.factory().create(new Intake(upstream), handled);
@@ -29,7 +29,7 @@ final class FollowedPull extends Pull {
 
         @Override
         public Object next() throws Exception {
-            decideTaken();
+            deliverOrDiscardTaken();
             Object next = upstream.next();
             taken = next;
             return next;
@@ -42,7 +42,7 @@ final class FollowedPull extends Pull {
     }
 
     /** Accounts for the last element that the stage took, if the stage did not pass it on. */
-    private void decideTaken() {
+    private void deliverOrDiscardTaken() {
         if (taken != null) {
             switch (withheld) {
                 case RECEIVED -> results.deliver(taken);
@@ -59,13 +59,13 @@ final class FollowedPull extends Pull {
         try {
             next = stage.next();
         } catch (Throwable thrown) {
-            decideTaken();
+            deliverOrDiscardTaken();
             throw thrown;
         }
         if (next == taken) {
             taken = null;
         }
-        decideTaken();
+        deliverOrDiscardTaken();
         if (withheld == Withheld.LISTED && next instanceof List<?> list) {
             results.addList(list);
         }
