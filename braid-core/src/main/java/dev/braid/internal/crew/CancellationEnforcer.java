@@ -129,7 +129,7 @@ final class CancellationEnforcer implements Runnable {
         }
         if (!cancelledTask.cleaning) {
             cancelledTask.cleaning = true;
-            return crew.work().cleanupNanos(worker, settings);
+            return crew.work().cleanupNanos(worker);
         }
         worker.interruptAgain(cancelledTask.epoch);
         cancelledTask.cleaning = false;

@@ -11,7 +11,6 @@ import java.util.concurrent.ThreadFactory;
  * @param computing whether tasks may compute for so long that other threads must not wait for their carriers
  * @param batches whether a thread may claim several tasks at once
  * @param interrupts whether a cancelled task is interrupted
- * @param cleanUpNanos how long a task that has taken its interrupt is left alone before the next one
  * @param graceNanos how long after its cancel a running task is reported
  */
 public record CrewSettings(
@@ -22,5 +21,4 @@ public record CrewSettings(
         boolean computing,
         boolean batches,
         boolean interrupts,
-        long cleanUpNanos,
         long graceNanos) {}

@@ -23,9 +23,7 @@ public interface Work extends CrewListener {
     }
 
     /** Returns how long the worker's current code may clean up after consuming an interrupt. May be called by any thread. */
-    default long cleanupNanos(Worker worker, CrewSettings settings) {
-        return settings.cleanUpNanos();
-    }
+    long cleanupNanos(Worker worker);
 
     /** Creates a worker for one more thread. */
     Worker newWorker();

@@ -150,7 +150,6 @@ public final class LocalRun<A extends @Nullable Object> {
                 threads.computing(),
                 batches,
                 interruption.interruptsTasks(),
-                Durations.nanos(interruption.cleanupTime()),
                 Durations.nanos(interruption.grace()));
     }
 

@@ -9,7 +9,6 @@ import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.crew.Claim;
 import dev.braid.internal.crew.CrewListener;
-import dev.braid.internal.crew.CrewSettings;
 import dev.braid.internal.crew.KeyedSource.KeyedTask;
 import dev.braid.internal.crew.Source;
 import dev.braid.internal.crew.TaskEndListener;
@@ -245,7 +244,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     }
 
     @Override
-    public long cleanupNanos(Worker worker, CrewSettings settings) {
+    public long cleanupNanos(Worker worker) {
         return Durations.nanos(((TaskWorker) worker).cleanupTime());
     }
 

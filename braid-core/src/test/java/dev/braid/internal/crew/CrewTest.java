@@ -29,7 +29,7 @@ class CrewTest {
         var crew = Crews.of(
                 work,
                 new CrewSettings(
-                        SystemHost.INSTANCE, Thread.ofVirtual().factory(), 2, false, false, false, true, 1_000_000_000, 1_000_000_000));
+                        SystemHost.INSTANCE, Thread.ofVirtual().factory(), 2, false, false, false, true, 1_000_000_000));
 
         crew.start();
         crew.join();
@@ -105,7 +105,7 @@ class CrewTest {
             }
         };
         var crew = Crews.of(
-                work, new CrewSettings(host, host.threads(""), 1, false, false, false, false, 1_000_000_000, 1_000_000_000));
+                work, new CrewSettings(host, host.threads(""), 1, false, false, false, false, 1_000_000_000));
         crew.start();
         running.await();
         crew.cancel();

@@ -72,7 +72,7 @@ public final class Crews {
 
     /** Returns settings for up to {@code limit} threads on {@code host}. */
     static CrewSettings settings(Host host, ThreadFactory threads, int limit) {
-        return new CrewSettings(host, threads, limit, false, false, true, true, 1_000_000_000, 1_000_000_000);
+        return new CrewSettings(host, threads, limit, false, false, true, true, 1_000_000_000);
     }
 
     /** Waits in a thread that is never interrupted. */

@@ -39,6 +39,11 @@ class NoWork implements Source, Work {
     }
 
     @Override
+    public long cleanupNanos(Worker worker) {
+        return 1_000_000_000;
+    }
+
+    @Override
     public Worker newWorker() {
         return new Worker() {};
     }

@@ -8,7 +8,7 @@ final class CrewFixture {
     private static final int SPINS = 1_000;
 
     private static final CrewSettings SETTINGS = new CrewSettings(
-            SystemHost.INSTANCE, Thread.ofPlatform().factory(), Integer.MAX_VALUE, false, false, true, true, 1_000_000_000, Long.MAX_VALUE);
+            SystemHost.INSTANCE, Thread.ofPlatform().factory(), Integer.MAX_VALUE, false, false, true, true, Long.MAX_VALUE);
 
     private CrewFixture() {}
 

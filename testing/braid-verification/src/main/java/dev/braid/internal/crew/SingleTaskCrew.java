@@ -21,7 +21,6 @@ final class SingleTaskCrew extends NoWork {
                     false,
                     false,
                     true,
-                    1_000_000_000,
                     Long.MAX_VALUE),
             new Roster());
 
