@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The real failures that the cancelled tasks of one run have thrown. A thousand tasks may throw nearly the same thing when a shared
@@ -21,17 +20,14 @@ final class CleanupFailures {
     private final Failures newMessages = new Failures();
     private final Failures repetitions = new Failures();
 
-    /** The stack traces and messages of the failures that were kept. Null until the first one, since most runs have none. */
+    /** The stack traces and messages of the failures that were kept. */
     @GuardedBy("this")
-    private @Nullable Set<Object> seen;
+    private final Set<Object> seen = new HashSet<>();
 
     void add(Throwable failure) {
         List<StackTraceElement> stack = Arrays.asList(SafeText.stack(failure));
         String message = withoutNumbers(SafeText.of(failure));
         synchronized (this) {
-            if (seen == null) {
-                seen = new HashSet<>();
-            }
             Failures rank = !seen.contains(stack) ? newStacks : !seen.contains(message) ? newMessages : repetitions;
             if (!has(failure) && rank.add(failure)) {
                 seen.add(stack);

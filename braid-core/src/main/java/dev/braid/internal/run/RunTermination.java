@@ -1,5 +1,6 @@
 package dev.braid.internal.run;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.CancelledException;
 import dev.braid.DeadlineExceededException;
 import dev.braid.Observer;
@@ -48,7 +49,10 @@ public final class RunTermination implements FanIn.Control {
     private final Failures laterErrors = new Failures();
 
     private final Failures laterFailures = new Failures();
-    private final CleanupFailures cleanupFailures = new CleanupFailures();
+
+    /** Null until it is needed, since most runs have no cancelled task. */
+    @GuardedBy("this")
+    private @Nullable CleanupFailures cleanupFailures;
 
     /** The failure that cancelled the run; written by the thread that won, read after the join. */
     private @Nullable Throwable failure;
@@ -106,12 +110,19 @@ public final class RunTermination implements FanIn.Control {
         try {
             for (Throwable real : CancellationReports.failuresIn(thrown, context.ownCause())) {
                 if (!keepIfError(real)) {
-                    cleanupFailures.add(real);
+                    cleanupFailures().add(real);
                 }
             }
         } catch (OutOfMemoryError full) {
             // The caller still receives the cause of the cancellation.
         }
+    }
+
+    private synchronized CleanupFailures cleanupFailures() {
+        if (cleanupFailures == null) {
+            cleanupFailures = new CleanupFailures();
+        }
+        return cleanupFailures;
     }
 
     private boolean keepIfError(Throwable thrown) {
@@ -176,7 +187,7 @@ public final class RunTermination implements FanIn.Control {
             return;
         }
         for (Throwable real : CancellationReports.failuresIn(thrown, context.ownCause())) {
-            if (laterErrors.has(real) || cleanupFailures.has(real)) {
+            if (laterErrors.has(real) || cleanupFailures().has(real)) {
                 nameTask(real, context, index, element);
             }
         }
@@ -253,7 +264,7 @@ public final class RunTermination implements FanIn.Control {
         if (fanIn instanceof RacingFanIn<?, ?> race) {
             others.addAll(race.failures());
         }
-        all.addAll(cleanupFailures.rankedWith(others));
+        all.addAll(cleanupFailures().rankedWith(others));
         return all;
     }
 
@@ -304,7 +315,7 @@ public final class RunTermination implements FanIn.Control {
     public void forwardToCancelledCaller() {
         TaskWorker caller = TaskWorker.current();
         if (failure == null && caller != null && caller.isCancelled()) {
-            for (Throwable later : cleanupFailures.rankedWith(laterFailures.all())) {
+            for (Throwable later : cleanupFailures().rankedWith(laterFailures.all())) {
                 caller.run().addThrownByCancelled(later);
             }
         }
@@ -336,7 +347,7 @@ public final class RunTermination implements FanIn.Control {
         }
         DeadlineExceededException exceeded = Exceptions.copyOf((DeadlineExceededException) cause);
         Failures.suppress(exceeded, laterErrors.all());
-        Failures.suppress(exceeded, cleanupFailures.rankedWith(laterFailures.all()));
+        Failures.suppress(exceeded, cleanupFailures().rankedWith(laterFailures.all()));
         return exceeded;
     }
 

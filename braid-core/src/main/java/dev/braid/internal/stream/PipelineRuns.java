@@ -54,9 +54,13 @@ public final class PipelineRuns {
      * Wraps the stages upstream of a parallel stage, which run on that stage's threads. They still belong to the pipeline: they see its
      * propagated values and are interrupted only if and when its plan allows.
      */
-    public static <R extends @Nullable Object> Callable<R> wrapUpstream(RunPlan pipeline, ContextSnapshot captured, Callable<R> upstream) {
+    public static <R extends @Nullable Object> Callable<R> wrapUpstream(
+            RunPlan pipeline, RunPlan stage, ContextSnapshot captured, Callable<R> upstream) {
         ContextSnapshot snapshot = captured.betweenTasks(pipeline);
         Callable<R> propagating = snapshot.isEmpty() ? upstream : () -> snapshot.<R, Exception>call(upstream::call);
+        if (pipeline.threads().interruption() == stage.threads().interruption() && pipeline.taskNames().function() == null) {
+            return propagating; // the stage's plan has the same effect, and switching plans for each element is measurably slower
+        }
         return () -> TaskWorker.<R>callUpstream(pipeline, propagating);
     }
 

@@ -193,8 +193,8 @@ public final class PipelineRun {
      * Returns a block that runs {@code block} under the pipeline's policy on the threads of a parallel stage. Called by the task that
      * starts that stage.
      */
-    <R extends @Nullable Object> Callable<R> withContext(Callable<R> block) {
-        return PipelineRuns.wrapUpstream(plan, contextSnapshot, block);
+    <R extends @Nullable Object> Callable<R> wrapUpstream(RunPlan stage, Callable<R> block) {
+        return PipelineRuns.wrapUpstream(plan, stage, contextSnapshot, block);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.braid.pipeline.internal.graph;
 
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.stream.ParallelStageSpec;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -13,19 +14,21 @@ import org.jspecify.annotations.Nullable;
 public final class UpstreamSource implements ParallelStageSpec.Upstream {
 
     private final PipelineRun run;
+    private final RunPlan stagePlan;
     private Callable<Object> pull;
 
-    /** The failure of upstream. Written by the last thread that pulled, read after the nested run. */
+    /** The upstream failure. Written by the last thread that pulled, read after the nested run. */
     private @Nullable Throwable failure;
 
-    public UpstreamSource(PipelineRun run, Pull pull) {
+    public UpstreamSource(PipelineRun run, RunPlan stagePlan, Pull pull) {
         this.run = run;
+        this.stagePlan = stagePlan;
         this.pull = pull::next;
     }
 
-    /** Makes upstream stages find the pipeline's context in the threads of the nested run. Called before these start. */
+    /** Propagates the pipeline's context to upstream stages on the nested run's threads. Called before those threads start. */
     public void captureContext() {
-        pull = run.withContext(pull);
+        pull = run.wrapUpstream(stagePlan, pull);
     }
 
     @Override
@@ -49,12 +52,12 @@ public final class UpstreamSource implements ParallelStageSpec.Upstream {
         return next == Signal.END ? null : next;
     }
 
-    /** Returns the failure of upstream, if any. Called after the nested run. */
+    /** Returns the upstream failure, if any. Called after the nested run. */
     public List<Throwable> failures() {
         return failure == null ? List.of() : List.of(failure);
     }
 
-    /** Throws the failure of upstream, if any. Called after the nested run. */
+    /** Throws the upstream failure, if any. Called after the nested run. */
     public void throwPending() throws Exception {
         if (failure != null) {
             throw StageFailures.sneakyThrow(failure);

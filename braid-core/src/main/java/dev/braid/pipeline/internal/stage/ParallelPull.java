@@ -42,7 +42,6 @@ public final class ParallelPull extends Pull {
     private ParallelPull(OpeningContext opening, Parallelism stage, ParallelStageSpec.@Nullable Arrival arrival) {
         inputSegment = opening.newSegment();
         upstream = opening.withSegment(inputSegment).open(stage.input);
-        tasks = new UpstreamSource(opening.run(), upstream);
         segment = opening.segment();
         afterWaiting = segment::leaveWait;
         inputSegment.setIdleWait(Wait.forElement(() -> !run().isBlockedOnReader(), List.of(segment))); // while the run's window is full
@@ -51,6 +50,7 @@ public final class ParallelPull extends Pull {
         String name = stage.order.label;
         StageFunction.Prepared prepared = stage.function.preparation().prepare();
         afterTasks = prepared.closing();
+        tasks = new UpstreamSource(opening.run(), prepared.plan(), upstream);
         ParallelStageSpec spec = new ParallelStageSpec(
                 opening.run().id(),
                 name,
