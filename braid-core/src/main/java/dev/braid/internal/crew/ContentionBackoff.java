@@ -2,9 +2,9 @@ package dev.braid.internal.crew;
 
 /**
  * Learns whether the other threads of a crew complete short tasks faster without the calling thread. Without this, trivial tasks under a
- * limit of 4 would take several times as long.
+ * limit of 4 take about 1.8 times as long on two cores. It gains nothing under a limit of 64 or more, where batches are large.
  *
- * <p>Threads that claim from the same source and store neighbouring results pass cache lines back and forth; one thread alone can be
+ * <p>Threads that claim from the same source and store neighboring results pass cache lines back and forth; one thread alone can be
  * several times as fast as two. The time of a single task does not show that. So from time to time a thread counts how many tasks are
  * claimed while all threads work, and how many while it pauses. If the pause costs no throughput, the next one is longer; if it does, the
  * next try is far off.
