@@ -143,7 +143,7 @@ class MapKeysTest {
         tasks.put(new byte[] {2}, 2);
         tasks.put(new byte[] {1}, 1);
 
-        for (Map<byte[], Integer> given : List.of(tasks, Collections.unmodifiableMap(tasks), new OpaqueMap<>(tasks))) {
+        for (Map<byte[], Integer> given : List.of(tasks, Collections.unmodifiableMap(tasks), OpaqueMap.of(tasks))) {
             assertThat(run(given).get(new byte[] {2})).isEqualTo(resultOf(2));
         }
     }
@@ -211,8 +211,12 @@ class MapKeysTest {
 
         private final Map<K, V> map;
 
-        OpaqueMap(Map<K, V> map) {
+        private OpaqueMap(Map<K, V> map) {
             this.map = map;
+        }
+
+        static <K, V> Map<K, V> of(Map<K, V> map) {
+            return new OpaqueMap<>(map);
         }
 
         @Override
@@ -236,7 +240,7 @@ class MapKeysTest {
         Map<byte[], Integer> tasks = new TreeMap<>(Arrays::compare);
         tasks.put(new byte[] {1}, 1);
         tasks.put(new byte[] {2}, 1);
-        Map<byte[], ?> results = run(new OpaqueMap<>(tasks));
+        Map<byte[], ?> results = run(OpaqueMap.of(tasks));
 
         assertThatThrownBy(() -> results.get(new byte[] {1}))
                 .isInstanceOf(IllegalStateException.class)
