@@ -276,7 +276,7 @@ class TimedStagesTest {
     @ParameterizedTest
     @MethodSource("stagesThatWaitInTheirOwnWay")
     void idleTimeout_sees_a_slow_sibling_through_other_stages(UnaryOperator<Pipeline<Long>> between) {
-        Simulation.inFewSchedules(_ -> {
+        Simulation.inManySchedules(_ -> {
             Pipeline<Long> all = Split.BROADCAST.apply(
                     Pipeline.range(0, 12), branch -> between.apply(branch).idleTimeout(ofSeconds(5)), TimedStagesTest::slowly);
 

@@ -54,6 +54,9 @@ public final class LaneMerger {
     /** Whether all tasks have finished; written by the last task's thread. */
     private volatile boolean closed;
 
+    /** The segment of the feeder that finished last; written by that feeder before it ends its lane. */
+    private volatile @Nullable Segment lastWriter;
+
     // Used only by the reader: the inputs waiting for a turn, the current input, and how many more elements it may deliver in this turn.
     private final Deque<Input> ready = new ArrayDeque<>();
     private @Nullable Input current;
@@ -146,6 +149,7 @@ public final class LaneMerger {
             try {
                 feeder.feed(element -> lane.put(element));
             } finally {
+                lastWriter = segment;
                 lane.end();
                 segment.end();
             }
@@ -303,13 +307,18 @@ public final class LaneMerger {
         ready.add(input);
     }
 
-    /** Returns the segments that may still produce elements. */
+    /**
+     * Returns the segments that may still produce elements, or the last one if all have finished. The end of the stream is then in flight,
+     * and {@link Backpressure} still has to find out what delayed it.
+     */
     List<Segment> writers() {
-        return inputs.stream()
+        List<Segment> active = inputs.stream()
                 .map(input -> input.lane)
                 .filter(lane -> !lane.hasEnded())
                 .flatMap(lane -> lane.writers().stream())
                 .toList();
+        Segment last = lastWriter;
+        return active.isEmpty() && last != null ? List.of(last) : active;
     }
 
     /** Cancels and joins the tasks. */
