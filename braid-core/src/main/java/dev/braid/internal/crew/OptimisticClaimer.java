@@ -46,16 +46,21 @@ final class OptimisticClaimer extends Claimer {
      */
     private Claim claimFirst(Worker worker) {
         for (int spins = 0; reserved() > 0; spins++) {
-            Worker first = worker;
-            for (Worker next = crew.roster().newest(); next != null; next = next.next()) {
-                first = next.firstRemaining() < first.firstRemaining() ? next : first;
-            }
-            if (worker.takeOver(first)) {
+            if (takeOverFirst(worker)) {
                 return Claim.TASK;
             }
             Spin.once(spins);
         }
         return crew.work().claim(worker, 1); // with a batch, the thread would not leave after one task
+    }
+
+    /** Synchronized, because a batch is invisible while it changes hands, and a second thread would mistake a later one for the first. */
+    private synchronized boolean takeOverFirst(Worker worker) {
+        Worker first = worker;
+        for (Worker next = crew.roster().newest(); next != null; next = next.next()) {
+            first = next.firstRemaining() < first.firstRemaining() ? next : first;
+        }
+        return worker.takeOver(first);
     }
 
     @Override
