@@ -1,11 +1,15 @@
 package dev.braid;
 
 import dev.braid.internal.context.DeadlineProgress;
+import dev.braid.internal.context.DeferredMessage;
 import dev.braid.internal.context.ExceptionAccess;
 import dev.braid.internal.context.ExceptionAccess.DeadlineAccess;
+import dev.braid.internal.context.Exceptions;
+import java.io.Serial;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when a deadline passed before the work was done. The message says how many tasks had ended, which were still running (for how
@@ -24,6 +28,9 @@ public final class DeadlineExceededException extends RuntimeException {
     /** Identifies the deadline: all exceptions about the same deadline share this object. */
     private final transient Object deadline;
 
+    /** Null in a serialized copy, which has an ordinary message. */
+    private final transient @Nullable DeferredMessage deferred;
+
     static {
         ExceptionAccess.DEADLINE_EXCEEDED.provide(new DeadlineAccess() {
             @Override
@@ -35,15 +42,40 @@ public final class DeadlineExceededException extends RuntimeException {
             public Object deadlineOf(DeadlineExceededException exceeded) {
                 return exceeded.deadline;
             }
+
+            @Override
+            public DeadlineExceededException copyOf(DeadlineExceededException cause) {
+                return new DeadlineExceededException(cause, cause.deferred);
+            }
+
+            @Override
+            public @Nullable DeferredMessage messageOf(DeadlineExceededException exceeded) {
+                return exceeded.deferred;
+            }
         });
     }
 
     private DeadlineExceededException(DeadlineProgress progress, Object deadline) {
-        super(progress.message());
+        super(null, null, true, false);
+        this.deferred = progress.message();
         this.deadline = deadline;
         this.done = progress.done();
         this.running = new ArrayList<>(progress.running());
         this.waiting = progress.waiting().orElse(-1);
+    }
+
+    private DeadlineExceededException(DeadlineExceededException original, @Nullable DeferredMessage deferred) {
+        super(deferred == null ? original.getMessage() : null);
+        this.deferred = deferred;
+        this.deadline = original.deadline;
+        this.done = original.done;
+        this.running = original.running;
+        this.waiting = original.waiting;
+    }
+
+    @Override
+    public @Nullable String getMessage() {
+        return deferred == null ? super.getMessage() : deferred.text();
     }
 
     /** Returns how many tasks had ended. */
@@ -62,5 +94,10 @@ public final class DeadlineExceededException extends RuntimeException {
      */
     public OptionalLong waiting() {
         return waiting < 0 ? OptionalLong.empty() : OptionalLong.of(waiting);
+    }
+
+    @Serial
+    private Object writeReplace() {
+        return Exceptions.withDetailsOf(this, new DeadlineExceededException(this, null));
     }
 }

@@ -121,7 +121,8 @@ class ArchitectureTest {
                 "Exceptions.cancelled");
         List<String> join = List.of(
                 "CarrierTurns.await", "ComputingThreads.run", "FullHeap.trySchedule", "Joiners.add", "PipelineSubscription.onRunClosed",
-                "SubscriberInbox.onNext", "TimedPark.park", "UninterruptibleWait.await");
+                "Scheduler.checkProgress", "Scheduler.run", "SubscriberInbox.onNext", "SystemHost.tryExecute",
+                "TimedPark.park", "TimerQueue.sortNewEntries", "UninterruptibleWait.await");
         List<String> release = List.of(
                 "KeyedSource.resolveKey", "PipelineCloser.closeWithRetry", "Segment.tryRunOnEnd", "ShieldedBlock.run",
                 "UndeliveredResults.add");

@@ -141,10 +141,13 @@ public final class RetryLayer implements TaskFunction<Object, @Nullable Object, 
     private static void await(TaskWorker worker, long pause, List<Throwable> earlier) throws Exception {
         worker.endAttempt(); // clears a leftover interrupt, which would abort the backoff; cancellation stays in effect
         try {
-            worker.context().throwIfCancelled(); // checked first, or the wait would report cancellation as an InterruptedException
-            worker.run().onBackoff();
+            if (pause == 0) {
+                worker.yieldIfDue();
+            }
+            ContextNode context = worker.context();
+            context.throwIfCancelledWithoutYield(); // checked first, or the wait would report cancellation as an InterruptedException
             new Waiter().awaitNanos(pause);
-            worker.context().throwIfCancelled(); // the wait does not report a cancellation that arrives just as it finishes
+            context.throwIfCancelledWithoutYield(); // the wait does not report a cancellation that arrives just as it finishes
         } catch (Throwable thrown) {
             Failures.suppress(thrown, earlier);
             throw thrown;

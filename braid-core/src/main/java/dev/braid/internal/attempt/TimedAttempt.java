@@ -2,10 +2,12 @@ package dev.braid.internal.attempt;
 
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.ContextSupplier;
+import dev.braid.internal.context.DeferredMessage;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.run.CancellableTask;
 import dev.braid.internal.run.Expiring;
+import dev.braid.internal.run.TaskLabel;
 import dev.braid.internal.run.TaskWorker;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +70,19 @@ final class TimedAttempt extends CancellableTask implements Expiring {
 
     @Override
     protected Throwable deadlineCause() {
-        String task = worker.run().describeTask(worker, epoch, index);
-        return Exceptions.taskTimeout("task " + task + " exceeded its time-out of " + Durations.text(Durations.nanos(timeout)), timeout);
+        return Exceptions.taskTimeout(new TimeoutMessage(worker.run().labelOf(worker, epoch, index), timeout), timeout);
+    }
+
+    private record TimeoutMessage(TaskLabel task, Duration timeout) implements DeferredMessage {
+
+        @Override
+        public String text() {
+            return "task " + task + " exceeded its time-out of " + Durations.text(Durations.nanos(timeout));
+        }
+
+        @Override
+        public void resolveNames() {
+            task.resolve();
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.braid.internal.attempt;
 import dev.braid.TaskFunction;
 import dev.braid.TaskTimeoutException;
 import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.DeferredMessage;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
@@ -57,6 +58,9 @@ public final class TimeoutLayer implements TaskFunction<Object, @Nullable Object
             return thrown;
         }
         worker.forgetAttempt();
+        if (Exceptions.deferredMessageOf(cause) instanceof DeferredMessage message) {
+            message.resolveNames();
+        }
         StackTraceElement[] stack = SafeText.stack(thrown);
         if (cause instanceof TaskTimeoutException && stack.length > 0) {
             cause.setStackTrace(stack); // the task's stack trace is more useful than the timer's

@@ -25,18 +25,17 @@ import org.jspecify.annotations.Nullable;
 public final class CancellationReports {
 
     /** The complete messages that libraries use to report an interrupt or a cancelled request in a generic exception type. */
-    private static final Pattern KNOWN_MESSAGE = Pattern.compile(
-            String.join(
-                    "|",
-                    "Closed by interrupt", // the JDK's sockets
-                    "(?:sleep |operation |request |thread )?(?:interrupted|cancell?ed)\\.?", // HTTP clients, among others
-                    "(?:ERROR: )?canceling statement due to user request(?:\\n  \\w.*)*", // PostgreSQL; the driver adds lines of details
-                    "Statement cancelled due to client request", // MySQL's driver
-                    "(?:\\(conn=\\d+\\) )?Query execution was interrupted", // MySQL and MariaDB
-                    "(?s:Statement was canceled or the session timed out.* \\[57014-\\d+])", // H2, which adds the statement
-                    "ORA-01013: user requested cancel of current operation\\s*",
-                    "The query was canceled\\."), // SQL Server
-            Pattern.CASE_INSENSITIVE);
+    private static final String KNOWN_MESSAGES = "Closed by interrupt" // the JDK's sockets
+            + "|(?:sleep |operation |request |thread )?(?:interrupted|cancell?ed)\\.?" // HTTP clients, among others
+            + "|(?:ERROR: )?canceling statement due to user request(?:\\n  \\w.*)*" // PostgreSQL; the driver adds lines of details
+            + "|Statement cancelled due to client request" // MySQL's driver
+            + "|(?:\\(conn=\\d+\\) )?Query execution was interrupted" // MySQL and MariaDB
+            + "|(?s:Statement was canceled or the session timed out.* \\[57014-\\d+])" // H2, which adds the statement
+            + "|ORA-01013: user requested cancel of current operation\\s*"
+            + "|The query was canceled\\."; // SQL Server
+
+    /** Compiled by the first thread that needs it. A static initializer could run out of memory, and would then never be retried. */
+    private static volatile @Nullable Pattern knownMessages;
 
     /** A chain of causes may be circular. */
     private static final int MAX_CAUSES = 100;
@@ -46,6 +45,19 @@ public final class CancellationReports {
     /** Returns whether {@code thrown} is an interrupt and nothing else, which is what nearly every cancelled task throws. */
     public static boolean isPlainInterrupt(Throwable thrown) {
         return thrown.getClass() == InterruptedException.class && thrown.getCause() == null && thrown.getSuppressed().length == 0;
+    }
+
+    /** Returns the exception with which the JDK reported an interrupt: {@code thrown} or one of its causes. Null if there is none. */
+    public static @Nullable Throwable interruptIn(Throwable thrown) {
+        if (isPlainInterrupt(thrown)) {
+            return thrown;
+        }
+        for (Throwable link : withCauses(thrown, null).reversed()) {
+            if (link.getClass().getClassLoader() == null && isReport(link)) {
+                return link;
+            }
+        }
+        return null;
     }
 
     /**
@@ -94,7 +106,15 @@ public final class CancellationReports {
             case SocketTimeoutException _ -> false; // extends InterruptedIOException, but does not signal an interrupt
             case InterruptedException _, InterruptedIOException _, ClosedByInterruptException _, FileLockInterruptionException _ -> true;
             case CancellationException _, DeadlineExceededException _ -> true;
-            default -> KNOWN_MESSAGE.matcher(Objects.requireNonNullElse(SafeText.message(thrown), "")).matches();
+            default -> knownMessages().matcher(Objects.requireNonNullElse(SafeText.message(thrown), "")).matches();
         };
+    }
+
+    private static Pattern knownMessages() {
+        Pattern compiled = knownMessages;
+        if (compiled == null) {
+            knownMessages = compiled = Pattern.compile(KNOWN_MESSAGES, Pattern.CASE_INSENSITIVE);
+        }
+        return compiled;
     }
 }

@@ -123,7 +123,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     }
 
     /** As {@link #throwIfCancelled()}, for a thread that is about to park: yielding could use up the unpark that it waits for. */
-    final void throwIfCancelledWithoutYield() {
+    public final void throwIfCancelledWithoutYield() {
         Throwable reason = causeOrNull();
         if (reason != null && isCancelledByDeadline()) {
             throw Exceptions.copyOf((DeadlineExceededException) reason);

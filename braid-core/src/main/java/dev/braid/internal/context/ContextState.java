@@ -3,6 +3,7 @@ package dev.braid.internal.context;
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.internal.host.Host;
+import dev.braid.internal.host.SystemHost;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayDeque;
@@ -150,7 +151,7 @@ abstract class ContextState {
         try {
             cancelFromTop();
         } catch (OutOfMemoryError full) {
-            cancel(ContextEnd.cancelled(full, host.nanoTime()), Runnable::run); // it is cancelled, or about to be
+            cancel(ContextEnd.cancelled(full, host.nanoTime()), SystemHost.OFF_TIMER); // it is cancelled, or about to be
         }
     }
 
@@ -162,7 +163,7 @@ abstract class ContextState {
         for (ContextState node : undecided) { // outermost first
             ContextEnd newEnd = node.pendingEnd();
             if (newEnd != null) {
-                node.cancel(newEnd, Runnable::run);
+                node.cancel(newEnd, newEnd.expired() ? host : SystemHost.OFF_TIMER);
             }
         }
     }

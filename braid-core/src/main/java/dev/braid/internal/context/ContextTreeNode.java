@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.Context;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.IntrusiveList;
+import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.host.Timer;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -38,7 +39,7 @@ public abstract class ContextTreeNode extends ContextState {
     /** Cancels this context and its descendants; returns false if it is already cancelled or completed. */
     public boolean cancel(Throwable reason) {
         Objects.requireNonNull(reason, "cause");
-        return end() == null && cancel(ContextEnd.cancelled(reason, host().nanoTime()), Runnable::run);
+        return end() == null && cancel(ContextEnd.cancelled(reason, host().nanoTime()), SystemHost.OFF_TIMER);
     }
 
     /** As {@link #cancel(Throwable)}, but user actions run on separate threads, so this does not block. */
@@ -140,7 +141,7 @@ public abstract class ContextTreeNode extends ContextState {
             }
         }
         if (late) {
-            CancelPropagation.start(this, Runnable::run).run(listener, Objects.requireNonNull(ownCause()));
+            CancelPropagation.start(this, SystemHost.OFF_TIMER).run(listener, Objects.requireNonNull(ownCause()));
         } else if (over) {
             listener.orphaned();
         }

@@ -11,4 +11,4 @@ import java.util.OptionalLong;
  * @param running the names of running tasks, the oldest first
  * @param waiting the number of tasks that had not started, if known
  */
-public record DeadlineProgress(String message, long done, List<String> running, OptionalLong waiting) {}
+public record DeadlineProgress(DeferredMessage message, long done, List<String> running, OptionalLong waiting) {}

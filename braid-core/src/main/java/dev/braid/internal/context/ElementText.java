@@ -56,6 +56,14 @@ public final class ElementText {
         };
     }
 
+    /** Returns whether the element is a small immutable value for which {@link #of} runs no user code. */
+    public static boolean isPlain(Object element) {
+        return element instanceof String text
+                ? text.length() <= MAX_LENGTH
+                : element instanceof Integer || element instanceof Long || element instanceof Enum || element instanceof UUID
+                        || element instanceof URI;
+    }
+
     /** Returns the first {@value #MAX_LENGTH} characters of {@code text}. */
     public static String bounded(String text) {
         return SafeText.shorten(text, MAX_LENGTH);
@@ -68,7 +76,13 @@ public final class ElementText {
 
     /** Returns the beginning of {@code text}, escaping any characters that could change how the rest of a message is shown. */
     public static String brief(String text) {
-        return SafeText.shorten(text, BRIEF).codePoints().mapToObj(ElementText::printable).collect(Collectors.joining());
+        String shown = SafeText.shorten(text, BRIEF);
+        for (int i = 0; i < shown.length(); i++) {
+            if (shown.charAt(i) < ' ' || shown.charAt(i) > '~') {
+                return shown.codePoints().mapToObj(ElementText::printable).collect(Collectors.joining());
+            }
+        }
+        return shown;
     }
 
     private static String printable(int character) {

@@ -5,6 +5,7 @@ import dev.braid.FanOutException;
 import dev.braid.TaskTimeoutException;
 import java.time.Duration;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Gives Braid's packages the hidden members of the public exceptions: their constructors, and the deadline that one is about. */
 public final class ExceptionAccess {
@@ -15,19 +16,30 @@ public final class ExceptionAccess {
     public static final InternalAccess<BiFunction<String, Throwable, FanOutException>> FAN_OUT =
             new InternalAccess<>(FanOutException.class);
 
-    /** Creates one with a message and the exceeded time-out. */
-    public static final InternalAccess<BiFunction<String, Duration, TaskTimeoutException>> TASK_TIMEOUT =
-            new InternalAccess<>(TaskTimeoutException.class);
+    public static final InternalAccess<TimeoutAccess> TASK_TIMEOUT = new InternalAccess<>(TaskTimeoutException.class);
 
     private ExceptionAccess() {}
 
     /** The hidden members of {@link DeadlineExceededException}. */
     public interface DeadlineAccess {
 
-        /** Creates an exception about {@code deadline}, an object that identifies it. */
+        /** Creates a cancellation cause about {@code deadline}, an object that identifies it. It has no stack trace. */
         DeadlineExceededException create(DeadlineProgress progress, Object deadline);
+
+        /** Returns a copy with the stack trace of the calling thread. */
+        DeadlineExceededException copyOf(DeadlineExceededException cause);
 
         /** Returns the object that identifies the exception's deadline. */
         Object deadlineOf(DeadlineExceededException exceeded);
+
+        @Nullable DeferredMessage messageOf(DeadlineExceededException exceeded);
+    }
+
+    /** The hidden members of {@link TaskTimeoutException}. */
+    public interface TimeoutAccess {
+
+        TaskTimeoutException create(DeferredMessage message, Duration timeout);
+
+        @Nullable DeferredMessage messageOf(TaskTimeoutException timeout);
     }
 }

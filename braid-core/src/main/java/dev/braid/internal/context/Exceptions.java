@@ -7,7 +7,9 @@ import dev.braid.TaskTimeoutException;
 import dev.braid.internal.context.ExceptionAccess.DeadlineAccess;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the exceptions that Braid cancels with and throws, and wraps or rethrows those of users. */
 public final class Exceptions {
@@ -44,8 +46,8 @@ public final class Exceptions {
     }
 
     /** As {@link #deadlineExceeded(DeadlineProgress)}, for a context without tasks. */
-    static DeadlineExceededException deadlineExceeded(String message) {
-        return deadlineExceeded(new DeadlineProgress(message, 0, List.of(), OptionalLong.empty()));
+    public static DeadlineExceededException deadlineExceeded(String message) {
+        return deadlineExceeded(new DeadlineProgress(DeferredMessage.of(message), 0, List.of(), OptionalLong.empty()));
     }
 
     /** Creates an exception about the same deadline as {@code other}, with the progress of another run. */
@@ -56,8 +58,7 @@ public final class Exceptions {
 
     /** Returns a copy of {@code cause} with the stack of the calling thread, which throws it. */
     public static DeadlineExceededException copyOf(DeadlineExceededException cause) {
-        return aboutSameDeadline(
-                cause, new DeadlineProgress(String.valueOf(cause.getMessage()), cause.done(), cause.running(), cause.waiting()));
+        return ExceptionAccess.DEADLINE_EXCEEDED.get().copyOf(cause);
     }
 
     static boolean areAboutSameDeadline(DeadlineExceededException one, DeadlineExceededException other) {
@@ -66,8 +67,38 @@ public final class Exceptions {
     }
 
     /** Creates the failure of a task that has exceeded its own time-out. */
+    public static TaskTimeoutException taskTimeout(DeferredMessage message, Duration timeout) {
+        return ExceptionAccess.TASK_TIMEOUT.get().create(message, timeout);
+    }
+
     public static TaskTimeoutException taskTimeout(String message, Duration timeout) {
-        return ExceptionAccess.TASK_TIMEOUT.get().apply(message, timeout);
+        return taskTimeout(DeferredMessage.of(message), timeout);
+    }
+
+    /** Returns the deferred message of a deadline or a task timeout; null for anything else. */
+    public static @Nullable DeferredMessage deferredMessageOf(@Nullable Throwable thrown) {
+        if (thrown instanceof DeadlineExceededException exceeded) {
+            return ExceptionAccess.DEADLINE_EXCEEDED.get().messageOf(exceeded);
+        }
+        return thrown instanceof TaskTimeoutException timeout ? ExceptionAccess.TASK_TIMEOUT.get().messageOf(timeout) : null;
+    }
+
+    /** Compares two messages, without formatting one that both exceptions share. */
+    public static boolean haveSameMessage(Throwable one, Throwable other) {
+        DeferredMessage deferred = deferredMessageOf(one);
+        return (deferred != null && deferred == deferredMessageOf(other)) || Objects.equals(one.getMessage(), other.getMessage());
+    }
+
+    /** Gives {@code copy} the stack trace, cause and suppressed exceptions of {@code original}, and returns it. */
+    public static Throwable withDetailsOf(Throwable original, Throwable copy) {
+        copy.setStackTrace(original.getStackTrace());
+        if (original.getCause() != null) {
+            copy.initCause(original.getCause());
+        }
+        for (Throwable suppressed : original.getSuppressed()) {
+            copy.addSuppressed(suppressed);
+        }
+        return copy;
     }
 
     // Wrappers for exceptions that must not be thrown as they are

@@ -69,21 +69,28 @@ public final class Failures {
 
     private static List<Throwable> suppressAll(Throwable thrown, List<? extends Throwable> others) {
         List<Throwable> leftOut = new ArrayList<>(0);
-        synchronized (thrown) { // the monitor that addSuppressed itself takes: two runs may throw the same instance
-            for (Throwable other : others) {
-                if (reaches(thrown, other) || reaches(other, thrown)) {
-                    continue;
-                }
-                int before = thrown.getSuppressed().length;
-                if (before < MAX_SUPPRESSED) {
-                    thrown.addSuppressed(other);
-                }
-                if (thrown.getSuppressed().length == before) { // also true if suppression is disabled
-                    leftOut.add(other);
-                }
+        for (Throwable other : others) {
+            if (!reaches(thrown, other) && !reaches(other, thrown) && !trySuppress(thrown, other)) {
+                leftOut.add(other);
             }
         }
         return leftOut;
+    }
+
+    /** Calls no overridable method, because unrelated runs that throw the same instance share its monitor. */
+    private static boolean trySuppress(Throwable thrown, Throwable other) {
+        synchronized (thrown) { // the monitor that addSuppressed itself takes
+            Throwable[] before = thrown.getSuppressed();
+            for (Throwable known : before) {
+                if (known == other) {
+                    return true;
+                }
+            }
+            if (before.length < MAX_SUPPRESSED) {
+                thrown.addSuppressed(other);
+            }
+            return thrown.getSuppressed().length > before.length; // also false if suppression is disabled
+        }
     }
 
     /** Returns whether {@code to} is {@code from}, or is found by following its causes and suppressed exceptions. */
@@ -114,7 +121,7 @@ public final class Failures {
      * after {@value #MAX_VISITED}, because a {@code getCause()} that creates a new exception on each call forms an infinite chain.
      */
     static Set<Throwable> reachable(Throwable from, @Nullable Throwable except) {
-        Set<Throwable> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+        Set<Throwable> visited = Collections.newSetFromMap(new IdentityHashMap<>(4));
         List<Throwable> open = new ArrayList<>(List.of(from));
         while (!open.isEmpty() && visited.size() <= MAX_VISITED) {
             Throwable next = open.removeLast();

@@ -13,7 +13,6 @@ import dev.braid.internal.host.IntrusiveList;
 import dev.braid.internal.plan.LimitOptions;
 import dev.braid.internal.plan.RunPlan;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -85,9 +84,19 @@ final class SubmissionGate {
     void add(SubmittedTask task, boolean waits) throws InterruptedException {
         QueueRun current = run;
         if (window != UNBOUNDED || current == null || !current.add(task)) {
-            current = waits ? addWhenRoom(task) : addIgnoringCapacity(task);
+            try {
+                current = waits ? addWhenRoom(task) : addIgnoringCapacity(task);
+            } catch (RejectedExecutionException rejected) {
+                throw withTextOfCause(rejected);
+            }
         }
         current.update();
+    }
+
+    /** Completes the message outside the lock, because the cause's {@code toString} is user code. */
+    private static RejectedExecutionException withTextOfCause(RejectedExecutionException rejected) {
+        Throwable cause = rejected.getCause();
+        return cause == null ? rejected : new RejectedExecutionException(rejected.getMessage() + ": " + SafeText.of(cause), cause);
     }
 
     private QueueRun addWhenRoom(SubmittedTask task) throws InterruptedException {
@@ -131,9 +140,7 @@ final class SubmissionGate {
         }
         if (context.isCancelled()) {
             wakeSubmitter(); // pass the wakeup on, because this submitter will not use the room
-            Throwable cause = Objects.requireNonNull(context.ownCause());
-            throw new RejectedExecutionException(
-                    policy.label() + ": the base context of the executor was cancelled: " + SafeText.of(cause), cause);
+            throw new RejectedExecutionException(policy.label() + ": the base context of the executor was cancelled", context.ownCause());
         }
     }
 

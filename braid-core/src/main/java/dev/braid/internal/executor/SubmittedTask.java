@@ -1,7 +1,6 @@
 package dev.braid.internal.executor;
 
 import dev.braid.internal.context.ContextNode;
-import dev.braid.internal.context.DeadlineProgress;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.run.CancellableTask;
 import dev.braid.internal.run.ContextSnapshot;
@@ -9,9 +8,7 @@ import dev.braid.internal.run.ForkedTask;
 import dev.braid.internal.run.LiveRun;
 import dev.braid.internal.run.TaskWorker;
 import java.lang.Thread.UncaughtExceptionHandler;
-import java.util.List;
 import java.util.Objects;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** One task of an executor, from submission to completion. */
@@ -135,8 +132,7 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
         @Override
         protected Throwable deadlineCause() {
             String progress = hasStarted() ? "while the task was running" : "before the task began";
-            return Exceptions.deadlineExceeded(
-                    new DeadlineProgress(policy.label() + ": the deadline passed " + progress, 0, List.of(), OptionalLong.empty()));
+            return Exceptions.deadlineExceeded(policy.label() + ": the deadline passed " + progress);
         }
 
         @Override

@@ -237,7 +237,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         if (interrupt == null && escaped == null && (cause == null || cause == reportedCause || isCancelledByItself())) {
             return null;
         }
-        if (begun && escaped == null && termination.deadlineOfPartialAnswer(interrupt) != null) {
+        if (begun && escaped == null && termination.acceptPartialAnswer(interrupt)) {
             return null; // the block has its answer
         }
         boolean causedByCancel = escaped != null && escaped != thrown && !isCancelledByItself() && isCausedByCancel(escaped, interrupted);
@@ -245,7 +245,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
             return termination.withFailures(escaped);
         }
         Throwable exception = termination.exception(form, interrupt);
-        boolean repeated = escaped instanceof DeadlineExceededException && Objects.equals(escaped.getMessage(), exception.getMessage());
+        boolean repeated = escaped instanceof DeadlineExceededException && Exceptions.haveSameMessage(escaped, exception);
         if (escaped != null && !repeated) {
             Failures.suppress(exception, List.of(escaped));
         }
@@ -346,7 +346,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         try {
             InterruptedException interrupt = awaitQuiet();
             if (interrupt != null || context.isCancelled()) {
-                if (termination.deadlineOfPartialAnswer(interrupt) == null) {
+                if (!termination.acceptPartialAnswer(interrupt)) {
                     throw report(interrupt, method);
                 }
                 reportedCause = context.ownCause();
@@ -373,7 +373,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         InterruptedException interrupt = awaitQuiet();
         boolean fromOutside = context.isCancelled() && termination.failure() == null && !isCancelledByItself();
         if (interrupt != null || fromOutside) {
-            if (termination.deadlineOfPartialAnswer(interrupt) == null) {
+            if (!termination.acceptPartialAnswer(interrupt)) {
                 throw report(interrupt, "scope.joinOutcomes");
             }
             reportedCause = context.ownCause();

@@ -8,10 +8,18 @@ public final class BraidLog {
 
     private BraidLog() {}
 
-    /** Logs {@code text} with {@code thrown}, or with the name of its class if it cannot be formatted. */
+    /** Logs {@code text} with {@code thrown}, or with the name of its class if it cannot be formatted. A timer thread does not wait. */
     public static void log(Level level, String text, @Nullable Throwable thrown) {
+        try {
+            SystemHost.runOffTimer(() -> write(level, text, thrown));
+        } catch (Throwable t) {
+            // there is no memory left for logging
+        }
+    }
+
+    private static void write(Level level, String text, @Nullable Throwable thrown) {
         if (thrown != null && !isFormattable(thrown)) {
-            log(level, text + " (a " + thrown.getClass().getName() + " that cannot be written)", null);
+            write(level, text + " (a " + thrown.getClass().getName() + " that cannot be written)", null);
             return;
         }
         try {

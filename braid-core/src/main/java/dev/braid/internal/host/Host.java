@@ -73,6 +73,11 @@ public interface Host extends Executor {
         return false;
     }
 
+    /** Returns whether a report may capture the stack of one more thread. The real machine limits the rate, because that is slow. */
+    default boolean mayCaptureStack() {
+        return true;
+    }
+
     /** Returns the time by which threads measure how long their tasks take. Real time, except in tests where a seed decides it. */
     default long workNanos() {
         return System.nanoTime();

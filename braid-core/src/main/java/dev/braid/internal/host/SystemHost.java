@@ -1,25 +1,43 @@
 package dev.braid.internal.host;
 
-import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** The real machine: the JVM's clocks, virtual threads, and one daemon platform thread for timers. */
+/** The real machine: the JVM's clocks, virtual threads, and daemon platform threads for timers and callbacks. */
 public final class SystemHost implements Host {
 
     public static final Host INSTANCE = new SystemHost();
+
+    /** Calls {@link #runOffTimer}. Not a method reference, because linking one at the first cancellation would need memory. */
+    public static final Executor OFF_TIMER = new Executor() {
+        @Override
+        public void execute(Runnable action) {
+            runOffTimer(action);
+        }
+    };
 
     /** The operating system may park a thread this much longer than it should. */
     private static final long MIN_PLATFORM_PARK_NANOS = 50_000;
 
     private static final ThreadFactory UNNAMED = named(DEFAULT_NAME);
 
-    /** Starts its thread with the first timer. A platform thread, because CPU-bound tasks may hold all carriers for seconds. */
-    private final ScheduledThreadPoolExecutor timers = timers(Duration.ofSeconds(10));
+    private static final long KEEP_ALIVE_NANOS = 10_000_000_000L;
+    private static final Scheduler MONITOR = new Scheduler("braid-monitor", KEEP_ALIVE_NANOS, null, 0);
+    private static final Scheduler CALLBACKS = new Scheduler("braid-callback", KEEP_ALIVE_NANOS, MONITOR, 5_000_000);
+
+    /**
+     * Braid runs no user code on a timer thread, but the JDK may: {@link Thread#interrupt()} closes the channel on which its target is
+     * blocked, and with it any stream that the channel wraps. So the timers are monitored too.
+     */
+    private static final Scheduler TIMERS = new Scheduler("braid-timer", KEEP_ALIVE_NANOS, MONITOR, 50_000_000);
+
+    private static final long SECOND = 1_000_000_000;
+    private static final int STACKS_PER_SECOND = 200;
+
+    /** The time up to which the budget for stack captures is spent; advanced by each thread that captures one. */
+    private final AtomicLong stacksSpentUntil = new AtomicLong(System.nanoTime() - SECOND);
 
     private SystemHost() {
         FullHeap.initialize(CarrierTurns.class);
@@ -37,8 +55,7 @@ public final class SystemHost implements Host {
 
     @Override
     public Timer schedule(long delayNanos, Runnable action) {
-        Future<?> due = timers.schedule(() -> runGuarded(action), delayNanos, TimeUnit.NANOSECONDS);
-        return () -> due.cancel(false);
+        return TIMERS.schedule(delayNanos, action);
     }
 
     @Override
@@ -57,36 +74,37 @@ public final class SystemHost implements Host {
 
     @Override
     public void execute(Runnable action) {
-        // A platform thread, because the action may report that virtual threads get no carrier.
-        daemon("braid-callback").start(() -> runGuarded(action));
+        CALLBACKS.schedule(0, action);
     }
 
     /**
-     * Returns a builder of threads that may outlive the thread that starts them, and so inherit nothing from it: no thread-locals, context
-     * class loader, group or priority.
+     * Runs {@code action}, which may call user code, in the calling thread. A timer thread hands it to a callback thread instead, unless
+     * there is no memory for that.
      */
-    private static Thread.Builder.OfPlatform daemon(String name) {
-        ThreadGroup group = Thread.currentThread().getThreadGroup();
-        for (ThreadGroup around = group; around != null; around = around.getParent()) {
-            group = around;
+    public static void runOffTimer(Runnable action) {
+        if (!TIMERS.ownsCurrentThread() || !tryExecute(action)) {
+            action.run();
         }
-        return Thread.ofPlatform()
-                .group(group)
-                .priority(Thread.NORM_PRIORITY)
-                .daemon()
-                .inheritInheritableThreadLocals(false)
-                .name(name);
     }
 
-    /**
-     * Returns an executor for timers. Its single thread exits when no timer has been set for {@code idle}; the next timer starts a new one.
-     */
-    static ScheduledThreadPoolExecutor timers(Duration idle) {
-        var timers = new ScheduledThreadPoolExecutor(1, daemon("braid-timer").factory());
-        timers.setRemoveOnCancelPolicy(true);
-        timers.setKeepAliveTime(idle.toNanos(), TimeUnit.NANOSECONDS);
-        timers.allowCoreThreadTimeOut(true);
-        return timers;
+    private static boolean tryExecute(Runnable action) {
+        try {
+            INSTANCE.execute(action);
+            return true;
+        } catch (OutOfMemoryError full) {
+            return false;
+        }
+    }
+
+    @Override
+    public boolean mayCaptureStack() {
+        long now = System.nanoTime();
+        long spent = stacksSpentUntil.get();
+        long credit = Math.min(now - spent, SECOND) - SECOND / STACKS_PER_SECOND;
+        if (credit >= 0) {
+            stacksSpentUntil.compareAndSet(spent, now - credit); // the loser of a race gets its stack for free
+        }
+        return credit >= 0;
     }
 
     @Override
@@ -121,14 +139,6 @@ public final class SystemHost implements Host {
             CarrierTurns.await();
         } else {
             Thread.yield();
-        }
-    }
-
-    private static void runGuarded(Runnable action) {
-        try {
-            action.run();
-        } catch (Throwable t) {
-            BraidLog.log(Level.ERROR, "a background action of Braid failed", t);
         }
     }
 }

@@ -6,29 +6,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a periodic check on a single timer, for as long as there is anything to check.
  *
- * <p>The timer stops when it finds nothing to check. Code that creates work publishes it before calling {@link #begin}, and a thread that
- * stops the timer clears {@link #watching} before checking once more. So at least one of the two sees the other.
+ * <p>The timer stops when it finds nothing to check. Code that creates work publishes it before calling {@link #begin}, and the timer
+ * clears {@link #watching} before checking once more. So at least one of the two sees the other.
  */
-public abstract class Watchdog {
+public abstract class Watchdog implements Runnable {
 
     /** Returned by {@link #check()} if there is nothing to check. */
     protected static final long IDLE = Long.MAX_VALUE;
 
     private final Host host;
 
-    /** Whether the timer is set, or about to be. Set under the lock, and cleared by the thread that stops the timer. */
+    /** Whether the timer is set, or about to be. Set under the lock, and cleared by the timer. */
     private volatile boolean watching;
 
     @GuardedBy("this")
     private @Nullable Timer timer;
-
-    /** Whether the timer is going to fire. */
-    @GuardedBy("this")
-    private boolean pending;
-
-    /** Distinguishes the current timer from a cancelled one that fires anyway. */
-    @GuardedBy("this")
-    private int timersSet;
 
     @GuardedBy("this")
     private boolean stopped;
@@ -39,7 +31,12 @@ public abstract class Watchdog {
 
     /** Schedules a check after {@code delayNanos}, unless the timer is already set. Returns whether this call set it. */
     protected final boolean begin(long delayNanos) {
-        return !watching && start(delayNanos);
+        try {
+            return !watching && start(delayNanos);
+        } catch (Throwable thrown) {
+            fail(thrown); // outside the lock, because failing a run calls its onCancel actions
+            return false;
+        }
     }
 
     private synchronized boolean start(long delayNanos) {
@@ -52,15 +49,8 @@ public abstract class Watchdog {
     }
 
     private synchronized void setTimer(long delayNanos) {
-        if (stopped) {
-            return;
-        }
-        pending = true;
-        int number = ++timersSet;
-        try {
-            timer = host.schedule(Math.max(0, delayNanos), () -> run(number));
-        } catch (Throwable thrown) {
-            fail(thrown);
+        if (!stopped) {
+            timer = host.schedule(Math.max(0, delayNanos), this);
         }
     }
 
@@ -73,31 +63,6 @@ public abstract class Watchdog {
     /** Called when a check or timer has failed for lack of memory. The next call to {@link #begin} sets the timer again. */
     protected abstract void onFailed(Throwable thrown);
 
-    /** Stops the timer if there is nothing to check. */
-    protected final void stopIfIdle() {
-        if (watching && check() == IDLE && cancelTimer()) {
-            beginUnlessIdle();
-        }
-    }
-
-    /** Returns false if the timer's own check is running; that check stops the timer if it finds nothing. */
-    private synchronized boolean cancelTimer() {
-        if (!pending || timer == null) {
-            return false;
-        }
-        timer.cancel();
-        pending = false;
-        watching = false;
-        return true;
-    }
-
-    private void beginUnlessIdle() {
-        long next = check();
-        if (next != IDLE) {
-            begin(next);
-        }
-    }
-
     /** Stops this watchdog permanently. */
     public final synchronized void stop() {
         stopped = true;
@@ -106,21 +71,20 @@ public abstract class Watchdog {
         }
     }
 
-    private void run(int number) {
-        synchronized (this) {
-            if (!pending || number != timersSet) {
-                return; // the timer was cancelled just as it fired
-            }
-            pending = false;
-        }
+    /** Called by the timer. */
+    @Override
+    public final void run() {
         try {
             onTimer();
             long next = check();
-            if (next == IDLE) {
-                watching = false;
-                beginUnlessIdle();
-            } else {
+            if (next != IDLE) {
                 setTimer(next);
+                return;
+            }
+            watching = false;
+            next = check();
+            if (next != IDLE) {
+                begin(next);
             }
         } catch (Throwable thrown) {
             fail(thrown);

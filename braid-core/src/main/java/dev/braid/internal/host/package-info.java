@@ -1,10 +1,10 @@
 /**
  * The machine that runs use: clocks, timers and threads ({@link dev.braid.internal.host.Host}). Tests replace it with their own.
  *
- * <p>On the real machine, timers run on one daemon platform thread, because a virtual one would wait for a carrier that CPU-bound tasks may
- * hold; the thread exits when no timer has been set for a while. A timer's action must not block, so whoever needs to call user code from
- * there passes it to {@link dev.braid.internal.host.Host#execute}. Neither kind of thread inherits anything from the thread that starts it;
- * the caller of user code sets the context class loader itself.
+ * <p>On the real machine, timers and callbacks each have a {@code Scheduler}. A timer's action must not block or call user code, which
+ * includes {@code toString}, {@code getMessage} and the logging back end. It passes such work to
+ * {@link dev.braid.internal.host.Host#execute}; code that is only sometimes reached from a timer uses
+ * {@link dev.braid.internal.host.SystemHost#runOffTimer}. The caller of user code sets the context class loader itself.
  *
  * <p>{@code SystemHost} is the real machine. {@code ComputingThreads} runs long CPU-bound tasks; a {@code TimeSlice} tells a busy thread
  * when to yield, and {@code CarrierTurns} lets it do so fairly. A {@code Watchdog} runs a periodic check as long as there is anything to

@@ -2,6 +2,7 @@ package dev.braid.internal.member;
 
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.Host;
+import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.member.ResourcePool.Reservation;
 import dev.braid.internal.wire.Command;
@@ -248,7 +249,7 @@ final class CallerSession {
         int pending = tasks.size() + reservations.size();
         responder.setPending(pending);
         if (pending > 0 && lease == null) {
-            lease = host.schedule(Math.max(0, leaseEnd - host.nanoTime()), this::onLeaseTimer);
+            lease = host.schedule(Math.max(0, leaseEnd - host.nanoTime()), () -> SystemHost.runOffTimer(this::onLeaseTimer));
         } else if (pending == 0) {
             stopLeaseTimer();
         }

@@ -1,5 +1,6 @@
 package dev.braid.internal.member;
 
+import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.Message;
@@ -143,7 +144,8 @@ final class Responder {
         cancel(request.flush);
         var response = new Response(token, member.host().nanoTime(), member.openSlots(), expected, events.take());
         hasUrgent &= events.unsent() > 0;
-        return () -> request.answer.complete(toBytes(response));
+        Runnable complete = () -> request.answer.complete(toBytes(response));
+        return () -> SystemHost.runOffTimer(complete); // completing the future runs the engine's callbacks
     }
 
     private byte[] toBytes(Response response) {

@@ -34,6 +34,11 @@ public record TaskNames(@Nullable Function<Object, ? extends @Nullable Object> f
         return new TaskNames(function, ofValues, false);
     }
 
+    /** Returns whether the element is a small immutable value whose text needs no user code, and so may be computed at any time. */
+    public boolean isPlain(Object element) {
+        return (function == null || function == VERBATIM.function) && ElementText.isPlain(element);
+    }
+
     /** Returns the text of a task with this element as messages show it; empty if it has none. */
     public String brief(Object element) {
         return ElementText.brief(text(element));

@@ -5,6 +5,7 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.SafeText;
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.Host;
+import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.remote.Connection.Outgoing;
@@ -23,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +58,9 @@ public final class Cluster {
     private long nextSession;
     private @Nullable Timer tick; // null when there are no runs and no requests to resend
     private long lastReview;
+
+    /** Set by a tick while it lists the members, so that a blocked engine does not tie up one more thread with each tick. */
+    private final AtomicBoolean refreshing = new AtomicBoolean();
 
     /** Creates a cluster on the machine that the calling code runs on. */
     public Cluster(Transport transport) {
@@ -144,7 +149,17 @@ public final class Cluster {
             tick.cancel(); // the timer may belong to a later run
             tick = host.schedule(TICK_NANOS, this::tick); // scheduled first, so that an exception cannot stop the ticks
         }
-        findMembers();
+        SystemHost.runOffTimer(this::refresh); // the engine is user code
+    }
+
+    private void refresh() {
+        if (refreshing.compareAndSet(false, true)) {
+            try {
+                findMembers();
+            } finally {
+                refreshing.set(false);
+            }
+        }
         change(this::review);
     }
 
@@ -249,8 +264,9 @@ public final class Cluster {
         try {
             return List.copyOf(transport.members());
         } catch (Throwable t) { // the engine was shut down, or is broken
+            String problem = SafeText.of(t);
             synchronized (this) {
-                dispatcher.lastProblem = t;
+                dispatcher.lastProblem = problem;
             }
             return List.of();
         }
@@ -352,12 +368,13 @@ public final class Cluster {
 
     private void onFailed(MemberLink link, Outgoing request, Throwable reason) {
         String defect = reason instanceof IncompatibleException || reason instanceof EngineException ? SafeText.message(reason) : null;
+        String problem = SafeText.of(reason); // user code, so it runs outside the lock
         change(changes -> {
             link.connection.fail(request);
             link.hasFailed = true;
             link.failedAt = clock.now();
             if (defect == null) {
-                dispatcher.lastProblem = reason;
+                dispatcher.lastProblem = problem;
             } else if (link.defect == null) {
                 link.defect = defect;
                 changes.warn("the member " + link.member + " gets no tasks: it " + defect);

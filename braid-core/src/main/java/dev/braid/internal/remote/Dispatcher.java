@@ -1,6 +1,5 @@
 package dev.braid.internal.remote;
 
-import dev.braid.internal.context.SafeText;
 import dev.braid.internal.remote.SentTask.Answer;
 import dev.braid.internal.wire.Event;
 import java.util.ArrayList;
@@ -53,7 +52,7 @@ final class Dispatcher {
     private int kept; // how many of them are kept for members that have not answered yet
 
     /** What the engine threw since the last response, for messages. */
-    @Nullable Throwable lastProblem;
+    @Nullable String lastProblem;
 
     Dispatcher(Collection<MemberLink> links, AwakeClock clock) {
         this.links = links;
@@ -201,7 +200,7 @@ final class Dispatcher {
         return clock.now() - task.run.lastUsable > PATIENCE_NANOS
                 ? "was not run: no member of the cluster has taken tasks for " + PATIENCE_NANOS / 1_000_000_000 + " s"
                         + (reasons.isEmpty() ? "" : "; " + String.join("; ", reasons))
-                        + (lastProblem == null ? "" : "; the last problem was " + SafeText.of(lastProblem))
+                        + (lastProblem == null ? "" : "; the last problem was " + lastProblem)
                 : null;
     }
 

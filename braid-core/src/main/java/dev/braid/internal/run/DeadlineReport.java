@@ -1,70 +1,107 @@
 package dev.braid.internal.run;
 
-import dev.braid.DeadlineExceededException;
 import dev.braid.internal.context.DeadlineProgress;
-import dev.braid.internal.context.Durations;
+import dev.braid.internal.context.DeferredMessage;
 import dev.braid.internal.crew.WorkerSnapshot;
+import dev.braid.internal.host.Host;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 
-/** Describes the progress of a run, for its {@link DeadlineExceededException}. */
-final class DeadlineReport {
+/** The state of a run at its deadline, recorded just before the cancellation, and the message that describes it. */
+final class DeadlineReport implements DeferredMessage {
 
     /** The maximum number of running tasks to list. The message shows the age and location of {@link #MAX_DETAILED} of them. */
     static final int MAX_NAMES = 16;
 
     private static final int MAX_DETAILED = 2;
 
-    private DeadlineReport() {}
+    private final String run;
+    private final Supplier<String> deadline;
+    private final OptionalLong size;
+    private final int running;
+    private final List<LateTask> detailed = new ArrayList<>(MAX_DETAILED);
+    private final DeadlineProgress progress;
 
-    private record LateTask(long index, long startedAt, Thread thread, String text) {}
+    private record AgedTask(TaskWorker worker, WorkerSnapshot snapshot, long age) {}
 
-    /** Describes a run at the time {@code now}; {@code deadline} describes the deadline that has passed. */
-    static DeadlineProgress of(RunProgress run, String deadline, long now) {
+    /** Records the state of a run now; {@code deadline} describes the deadline that has passed. */
+    DeadlineReport(RunProgress run, Supplier<String> deadline, Host host) {
+        long now = host.nanoTime();
         TaskCounts counts = run.counts();
-        long done = counts.done();
-        List<LateTask> running = new ArrayList<>();
+        List<AgedTask> oldest = new ArrayList<>(MAX_DETAILED);
+        int found = 0;
         for (TaskWorker worker : run.workers()) {
             WorkerSnapshot task = worker.snapshot();
             if (task != null && !task.claims()) {
-                String text = run.taskText(worker, task.epoch(), task.index());
-                running.add(new LateTask(task.index(), worker.startOf(task), task.thread(), text));
+                found++;
+                keepIfAmongOldest(oldest, new AgedTask(worker, task, now - worker.startOf(task)));
             }
         }
-        running.sort(Comparator.comparingLong((LateTask task) -> task.startedAt() - now));
-        OptionalLong size = run.size();
-        OptionalLong waiting = run.waiting(counts.ended() + running.size());
-
-        var message = new StringBuilder(run.plan().label() + ": " + deadline)
-                .append(" passed with ")
-                .append(done)
-                .append(size.isPresent() ? " of " + size.getAsLong() + " tasks done" : " tasks done");
-        if (!running.isEmpty()) {
-            message.append("; still running: ").append(describe(run, running, now));
+        List<String> names = new ArrayList<>(oldest.size());
+        for (AgedTask task : oldest) {
+            names.add(run.plan().taskName(task.snapshot.index()));
+            if (detailed.size() < MAX_DETAILED) {
+                detailed.add(new LateTask(run, task.worker, task.snapshot, task.age, host));
+            }
         }
+        this.run = run.plan().label();
+        this.deadline = deadline;
+        this.size = run.size();
+        this.running = found;
+        this.progress = new DeadlineProgress(this, counts.done(), names, run.waiting(counts.ended() + found));
+    }
+
+    private static void keepIfAmongOldest(List<AgedTask> oldest, AgedTask task) {
+        int rank = oldest.size();
+        while (rank > 0 && oldest.get(rank - 1).age < task.age) {
+            rank--;
+        }
+        oldest.add(rank, task);
+        if (oldest.size() > MAX_NAMES) {
+            oldest.removeLast();
+        }
+    }
+
+    DeadlineProgress progress() {
+        return progress;
+    }
+
+    /** Called by the thread of a cancelled task, with what the task has thrown. */
+    void onTaskThrew(long index, Throwable thrown) {
+        for (LateTask task : detailed) {
+            if (task.index() == index) {
+                task.onThrew(thrown);
+            }
+        }
+    }
+
+    @Override
+    public void resolveNames() {
+        for (int i = 0; i < detailed.size(); i++) { // allocates nothing, because the run must conclude even if the heap is full
+            detailed.get(i).resolveName();
+        }
+    }
+
+    @Override
+    public String text() {
+        var message = new StringBuilder(run + ": " + deadline.get() + " passed with " + progress.done())
+                .append(size.isPresent() ? " of " + size.getAsLong() + " tasks done" : " tasks done");
+        String separator = "; still running: ";
+        for (LateTask task : detailed) {
+            message.append(separator).append(task);
+            separator = ", ";
+        }
+        if (running > MAX_DETAILED) {
+            message.append(" and ").append(running - MAX_DETAILED).append(" more");
+        }
+        OptionalLong waiting = progress.waiting();
         if (waiting.isEmpty()) {
             message.append("; the rest not started");
         } else if (waiting.getAsLong() > 0) {
             message.append("; ").append(waiting.getAsLong()).append(" not started");
         }
-        List<String> names = running.stream()
-                .limit(MAX_NAMES)
-                .map(task -> run.plan().taskName(task.index()))
-                .toList();
-        return new DeadlineProgress(message.toString(), done, names, waiting);
-    }
-
-    private static String describe(RunProgress run, List<LateTask> running, long now) {
-        String named = running.stream()
-                .limit(MAX_DETAILED)
-                .map(task -> run.plan().taskName(task.index()) + " (" + (task.text().isEmpty() ? "" : task.text() + ", ")
-                        + Durations.text(now - task.startedAt())
-                        + run.placeOf(task.thread(), task.thread().getStackTrace()) + ")")
-                .collect(Collectors.joining(", "));
-        int more = running.size() - MAX_DETAILED;
-        return more > 0 ? named + " and " + more + " more" : named;
+        return message.toString();
     }
 }

@@ -32,12 +32,9 @@ public interface EnclosingRun {
     /** Starts threads for the tasks that can be claimed. Does not block. */
     void ensureWorkers();
 
-    /** Returns the name and the text of the task that {@code worker} runs in an epoch. */
-    String describeTask(Worker worker, long epoch, long index);
+    /** Returns the label of the task that {@code worker} runs in an epoch. */
+    TaskLabel labelOf(Worker worker, long epoch, long index);
 
     /** Enforces the timeout of an attempt, which the calling task has made its innermost context. */
     void watch(Expiring attempt, long timeoutNanos);
-
-    /** Called when the current task backs off between attempts. */
-    void onBackoff();
 }

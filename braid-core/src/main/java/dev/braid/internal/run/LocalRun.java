@@ -17,6 +17,7 @@ import dev.braid.internal.fanin.RacingFanIn;
 import dev.braid.internal.fanin.StreamingFanIn;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Interrupts;
+import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.observe.ObserverSnapshot;
 import dev.braid.internal.observe.RunObservation;
 import dev.braid.internal.plan.Interruption;
@@ -172,14 +173,15 @@ public final class LocalRun<A extends @Nullable Object> {
      * @param action called by that thread afterward; must not block
      */
     public LocalRun<A> finishWhenTasksEnd(Runnable action) {
-        return whenTasksEnd(() -> {
+        Runnable finish = () -> {
             try {
                 conclude();
                 termination.logErrors();
             } finally {
                 action.run();
             }
-        });
+        };
+        return whenTasksEnd(() -> SystemHost.runOffTimer(finish)); // the timer closes a run that expires before its first task
     }
 
     /**
@@ -333,6 +335,7 @@ public final class LocalRun<A extends @Nullable Object> {
             context.complete();
             LiveRuns.remove(context.live());
         }
+        context.resolveNames();
         if (observation != null) {
             observation.end(termination.summary());
         }
@@ -432,22 +435,14 @@ public final class LocalRun<A extends @Nullable Object> {
         }
 
         @Override
-        public String describeTask(Worker worker, long epoch, long index) {
-            return progress.describeTask(worker, epoch, index);
+        public TaskLabel labelOf(Worker worker, long epoch, long index) {
+            return progress.labelOf(worker, epoch, index);
         }
 
         @Override
         public void watch(Expiring attempt, long timeoutNanos) {
             TimeoutWatchdog watchdog = timeouts;
             (watchdog == null ? createTimeouts() : watchdog).begin(attempt, timeoutNanos);
-        }
-
-        @Override
-        public void onBackoff() {
-            TimeoutWatchdog watchdog = timeouts;
-            if (watchdog != null) {
-                watchdog.onBackoff();
-            }
         }
 
         @Override

@@ -8,6 +8,7 @@ import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.observe.RunObservation;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The context that a run gives to its tasks. Cancelling it cancels the run. */
@@ -54,6 +55,18 @@ final class RunContext extends ContextNode implements LiveRun.Member {
         return parent.isCancelled() && parent.isCancelledByDeadline();
     }
 
+    /** Returns the report on this run if a deadline cancelled it; otherwise null. */
+    @Nullable DeadlineReport deadlineReport() {
+        return isCancelledByDeadline() && Exceptions.deferredMessageOf(ownCause()) instanceof DeadlineReport report ? report : null;
+    }
+
+    /** Names the tasks in the {@link #deadlineReport}, if any. Runs user code, so it is called once no task is running. */
+    void resolveNames() {
+        if (deadlineReport() instanceof DeadlineReport report) {
+            report.resolveNames();
+        }
+    }
+
     LiveRun live() {
         return live;
     }
@@ -85,15 +98,15 @@ final class RunContext extends ContextNode implements LiveRun.Member {
     }
 
     private DeadlineProgress report() {
-        return DeadlineReport.of(progress, describeDeadline(), host().nanoTime());
+        return new DeadlineReport(progress, describeDeadline(), host()).progress();
     }
 
-    private String describeDeadline() {
+    private Supplier<String> describeDeadline() {
         if (hasEnclosingDeadline) {
             long margin = parentDeadlineNanos() - deadlineNanos();
-            return "the surrounding deadline" + (margin == 0 ? "" : ", less a margin of " + Durations.text(margin) + ",");
+            return () -> "the surrounding deadline" + (margin == 0 ? "" : ", less a margin of " + Durations.text(margin) + ",");
         }
         Duration timeout = progress.plan().run().timeout();
-        return timeout == null ? "the deadline" : "deadline of " + Durations.text(Durations.nanos(timeout));
+        return () -> timeout == null ? "the deadline" : "deadline of " + Durations.text(Durations.nanos(timeout));
     }
 }

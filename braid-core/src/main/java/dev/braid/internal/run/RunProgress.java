@@ -1,6 +1,5 @@
 package dev.braid.internal.run;
 
-import dev.braid.internal.context.ElementText;
 import dev.braid.internal.crew.KeyedSource;
 import dev.braid.internal.crew.KeyedSource.KeyedTask;
 import dev.braid.internal.crew.Roster;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /** A view of a run's progress, for reports. Any thread may query it at any time; the values are exact once the run has been joined. */
 public final class RunProgress {
@@ -96,21 +96,16 @@ public final class RunProgress {
         return workers().stream().map(TaskWorker::observation).filter(Objects::nonNull).toList();
     }
 
-    /** Returns the name and the text of the task that {@code worker} runs in an epoch. */
-    String describeTask(Worker worker, long epoch, long index) {
-        return plan.taskName(index) + ElementText.inParentheses(taskText(worker, epoch, index));
-    }
-
-    /** Returns the text of the task that {@code worker} runs in an epoch; empty if it has none or has finished. */
-    String taskText(Worker worker, long epoch, long index) {
+    /** Returns the label of the task that {@code worker} runs in an epoch; it has no element if the task has finished. */
+    TaskLabel labelOf(Worker worker, long epoch, long index) {
         Object task = worker.task(index);
         Object element = task == null ? null : Wrapper.unwrap(KeyedTask.unwrap(task));
         VarHandle.acquireFence(); // read the epoch after the element, to be sure that the element is not a later task's
-        return element != null && worker.epoch() == epoch ? plan.taskNames().brief(element) : "";
+        return new TaskLabel(plan.taskName(index), plan.taskNames(), worker.epoch() == epoch ? element : null);
     }
 
-    /** Describes where a task of this run is executing, given its thread and stack trace; see {@link StackFrames#place}. */
-    String placeOf(Thread thread, StackTraceElement[] stack) {
-        return StackFrames.place(thread, stack, roster.threads());
+    /** Records where a task of this run is executing, given its thread and stack trace; see {@link StackFrames#recordPlace}. */
+    Supplier<String> placeOf(Thread thread, StackTraceElement[] stack) {
+        return StackFrames.recordPlace(thread, stack, roster);
     }
 }

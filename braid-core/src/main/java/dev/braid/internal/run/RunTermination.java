@@ -14,7 +14,6 @@ import dev.braid.internal.context.SafeText;
 import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.fanin.RacingFanIn;
 import dev.braid.internal.fanin.Tolerance;
-import dev.braid.internal.host.FullHeap;
 import dev.braid.internal.host.Interrupts;
 import dev.braid.internal.plan.RunPlan;
 import java.time.Duration;
@@ -34,10 +33,6 @@ import org.jspecify.annotations.Nullable;
  * cancellation can be mistaken for its cause.
  */
 public final class RunTermination implements FanIn.Control {
-
-    static {
-        FullHeap.initialize(FailureNote.class, CancellationReports.class, StackFrames.class);
-    }
 
     private final RunPlan plan;
     private final RunContext context;
@@ -183,6 +178,9 @@ public final class RunTermination implements FanIn.Control {
 
     /** As {@link #nameTask}, for those failures of a cancelled task that the caller gets. */
     void nameCancelledTask(Throwable thrown, long index, @Nullable Object element) {
+        if (context.deadlineReport() instanceof DeadlineReport report) {
+            report.onTaskThrew(index, thrown);
+        }
         if (CancellationReports.isPlainInterrupt(thrown)) {
             return;
         }
@@ -301,7 +299,9 @@ public final class RunTermination implements FanIn.Control {
                 FailureNote.addCallSite(thrown, context, plan.label(), method + " was called here", StackFrames.ofCaller());
             }
             List<Throwable> leftOut = Failures.suppress(thrown, failures());
-            logErrors(laterErrors.all().stream().filter(leftOut::contains).toList());
+            if (!leftOut.isEmpty()) {
+                logErrors(laterErrors.all().stream().filter(leftOut::contains).toList());
+            }
         } catch (OutOfMemoryError full) {
             // the exception itself is enough
         }
@@ -323,6 +323,7 @@ public final class RunTermination implements FanIn.Control {
 
     private RuntimeException cancelledBy(Throwable cause) {
         if (context.isCancelledByDeadline()) {
+            context.resolveNames();
             return Exceptions.copyOf((DeadlineExceededException) cause);
         }
         OptionalLong size = progress.size();
@@ -330,22 +331,30 @@ public final class RunTermination implements FanIn.Control {
         return Exceptions.cancelledBy(plan.label() + " was cancelled with " + done + " tasks done: " + SafeText.of(cause), cause);
     }
 
-    /** Returns the deadline exception if the deadline cancelled the run and the plan allows partial results; otherwise null. */
-    public @Nullable DeadlineExceededException deadlineOfPartialAnswer(@Nullable InterruptedException interrupt) {
-        Throwable cause = context.ownCause();
-        if (!plan.failures().partialOnDeadline() || cause == null || !context.isCancelledByDeadline()) {
-            return null;
+    /** Returns whether the caller gets partial results: the deadline cancelled the run, and the plan allows them. */
+    public boolean acceptPartialAnswer(@Nullable InterruptedException interrupt) {
+        if (!plan.failures().partialOnDeadline() || !context.isCancelledByDeadline()) {
+            return false;
         }
         if (interrupt != null) {
             // Braid interrupts a caller that is itself a task when the enclosing deadline passes. The caller gets its result, and stays
             // interrupted.
             TaskWorker caller = TaskWorker.current();
             if (caller == null || !caller.isCancelled() || !context.isParentPastDeadline()) {
-                return null;
+                return false;
             }
             Thread.currentThread().interrupt();
         }
-        DeadlineExceededException exceeded = Exceptions.copyOf((DeadlineExceededException) cause);
+        context.resolveNames();
+        return true;
+    }
+
+    /** Returns the deadline exception if the caller {@linkplain #acceptPartialAnswer gets partial results}; otherwise null. */
+    public @Nullable DeadlineExceededException deadlineOfPartialAnswer(@Nullable InterruptedException interrupt) {
+        if (!acceptPartialAnswer(interrupt)) {
+            return null;
+        }
+        DeadlineExceededException exceeded = Exceptions.copyOf((DeadlineExceededException) Objects.requireNonNull(context.ownCause()));
         Failures.suppress(exceeded, laterErrors.all());
         Failures.suppress(exceeded, cleanupFailures().rankedWith(laterFailures.all()));
         return exceeded;

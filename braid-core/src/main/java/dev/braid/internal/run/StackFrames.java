@@ -1,22 +1,15 @@
 package dev.braid.internal.run;
 
 import dev.braid.internal.context.Waiter;
+import dev.braid.internal.crew.Roster;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds the stack frames that are meaningful to a user. */
 public final class StackFrames {
-
-    // Name prefixes of the JDK-internal frames above the blocking method.
-    private static final List<String> JDK_INTERNALS = List.of(
-            "java.lang.VirtualThread",
-            "java.lang.Thread.sleepNanos",
-            "java.lang.System$",
-            "java.util.concurrent.locks.",
-            "jdk.internal.",
-            "sun.");
 
     private static final String BRAID = "dev.braid.";
 
@@ -26,17 +19,21 @@ public final class StackFrames {
     private StackFrames() {}
 
     /**
-     * Returns {@code ", in java.net.Socket.read, called by com.acme.Page.load"} for a task in {@code thread}; an empty string for an
-     * empty stack.
-     *
-     * @param others the threads of the task's run, the caller's first
+     * Records the location of a task in {@code thread}. The result formats it as {@code ", in java.net.Socket.read, called by
+     * com.acme.Page.load"}, or as an empty string for an empty stack.
      */
-    static String place(Thread thread, StackTraceElement[] stack, List<Thread> others) {
+    static Supplier<String> recordPlace(Thread thread, StackTraceElement[] stack, Roster run) {
         String elsewhere = Waiter.placeOf(thread);
         if (elsewhere != null) {
-            return ", " + elsewhere;
+            return () -> ", " + elsewhere;
         }
-        return place(stack, others.stream().limit(MAX_OTHERS).map(Thread::getStackTrace));
+        List<StackTraceElement[]> others =
+                mayAwaitInitializer(stack) ? run.threads().stream().limit(MAX_OTHERS).map(Thread::getStackTrace).toList() : List.of();
+        return () -> place(stack, others.stream());
+    }
+
+    private static boolean mayAwaitInitializer(StackTraceElement[] stack) {
+        return stack.length > 0 && stack[0].getClassName().startsWith(BRAID);
     }
 
     /**
@@ -50,7 +47,7 @@ public final class StackFrames {
         if (stack.length == 0) {
             return "";
         }
-        if (stack[0].getClassName().startsWith(BRAID)) {
+        if (mayAwaitInitializer(stack)) {
             var initializer = others.flatMap(Arrays::stream)
                     .filter(frame -> frame.getMethodName().equals("<clinit>"))
                     .findFirst();
@@ -75,8 +72,15 @@ public final class StackFrames {
         return ", in " + innermost + caller;
     }
 
+    /** Returns whether this is one of the JDK's own frames above the blocking method. */
     private static boolean isJdkInternal(StackTraceElement frame) {
-        return JDK_INTERNALS.stream().anyMatch(method(frame)::startsWith);
+        String type = frame.getClassName();
+        return type.startsWith("java.lang.VirtualThread")
+                || (type.equals("java.lang.Thread") && frame.getMethodName().startsWith("sleepNanos"))
+                || type.startsWith("java.lang.System$")
+                || type.startsWith("java.util.concurrent.locks.")
+                || type.startsWith("jdk.internal.")
+                || type.startsWith("sun.");
     }
 
     private static boolean isBraidInternal(StackTraceElement frame) {

@@ -19,21 +19,21 @@ final class StuckTaskReport {
             RunProgress progress, @Nullable RunObservation observation, TaskWorker worker, long epoch, Thread thread, long lateNanos) {
         TaskObservation task = worker.observation();
         List<StackTraceElement> stack = List.of(thread.getStackTrace());
-        String name = progress.plan().taskName(worker.index());
-        String described = progress.describeTask(worker, epoch, worker.index());
+        TaskLabel label = progress.labelOf(worker, epoch, worker.index());
+        label.resolve();
         if (!worker.isRunningCancelled(epoch)) {
             return; // the task has finished, and the stack may belong to the next task
         }
         Observer.Run run = observation == null ? null : observation.run();
         String runName = run == null ? progress.plan().label() : run.name();
-        Flight.recordStuckTask(name, runName, run == null ? 0 : run.id(), lateNanos, thread, stack);
+        Flight.recordStuckTask(label.name(), runName, run == null ? 0 : run.id(), lateNanos, thread, stack);
         System.getLogger("dev.braid")
                 .log(
                         Level.WARNING,
                         "task {0} was cancelled {1} ago and is still running{2}",
-                        described,
+                        label.toString(),
                         Durations.text(lateNanos),
-                        progress.placeOf(thread, stack.toArray(new StackTraceElement[0])));
+                        progress.placeOf(thread, stack.toArray(new StackTraceElement[0])).get());
         if (task != null) {
             task.stuck(() -> worker.isRunningCancelled(epoch), Duration.ofNanos(lateNanos), stack);
         }

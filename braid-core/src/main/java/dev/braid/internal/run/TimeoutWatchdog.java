@@ -70,17 +70,6 @@ final class TimeoutWatchdog extends Watchdog {
         return next == null ? IDLE : Math.max(next.nanosLeft(end), PAUSE_FACTOR * Math.min(end - start, maxCost));
     }
 
-    /** Called when the current task backs off between attempts. Stops the timer if no other attempt is running. */
-    void onBackoff() {
-        long now = host.nanoTime();
-        for (Worker worker = roster.newest(); worker != null; worker = worker.next()) {
-            if (((TaskWorker) worker).innermostContext() instanceof Expiring attempt && attempt.nanosLeft(now) > 0) {
-                return; // a running attempt is usually found early, however many workers there are
-            }
-        }
-        stopIfIdle();
-    }
-
     @Override
     protected void onFailed(Throwable thrown) {
         run.fail(thrown); // no attempt may lose its timeout

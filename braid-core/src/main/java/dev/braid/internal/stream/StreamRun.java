@@ -89,9 +89,9 @@ public final class StreamRun {
     public void abandon() {
         LocalRun<?> lost = run;
         if (lost != null && !lost.isConcluded()) {
-            // Abort on a separate thread, because the cleaner must not wait for tasks, observers or closing actions.
+            // The cleaner thread must not wait for tasks, observers, closing actions or the logging back end.
             SystemHost.INSTANCE.execute(() -> ContextClassLoader.run(loader, () -> abort(lost, " was lost")));
-            LostRunLog.INSTANCE.add(form, name);
+            SystemHost.INSTANCE.execute(() -> LostRunLog.INSTANCE.add(form, name));
         }
     }
 

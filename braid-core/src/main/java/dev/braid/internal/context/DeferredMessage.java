@@ -1,0 +1,22 @@
+package dev.braid.internal.context;
+
+/**
+ * The message of an exception that a timer creates. The timer only records the facts, because formatting them is slow and naming a task
+ * runs user code. Thread-safe.
+ */
+public interface DeferredMessage {
+
+    /** Returns a message that is complete already. */
+    static DeferredMessage of(String text) {
+        return () -> text;
+    }
+
+    /**
+     * Formats the message with the names that are known so far. Runs no user code: an {@code onCancel} action or a sibling may read the
+     * message while the cancelled task still holds a lock that its name function needs.
+     */
+    String text();
+
+    /** Names the tasks in the message, and drops their elements. Runs user code, so it is called once these tasks have finished. */
+    default void resolveNames() {}
+}

@@ -1,0 +1,62 @@
+package dev.braid.internal.run;
+
+import dev.braid.internal.context.CancellationReports;
+import dev.braid.internal.context.Durations;
+import dev.braid.internal.context.Waiter;
+import dev.braid.internal.crew.WorkerSnapshot;
+import dev.braid.internal.host.Host;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A task that a {@link DeadlineReport} shows in detail.
+ *
+ * <p>Capturing another thread's stack costs more than all the rest of a call that times out. So when many deadlines pass at once, the stack
+ * of a parked task is not captured. The interrupt makes nearly every such task throw an exception that shows the same location.
+ */
+final class LateTask {
+
+    private final long index;
+    private final TaskLabel label;
+    private final long age;
+
+    /** Describes the location; null while it is unknown. Written at the deadline, or else by the task's thread. */
+    private volatile @Nullable Supplier<String> place;
+
+    LateTask(RunProgress run, TaskWorker worker, WorkerSnapshot task, long age, Host host) {
+        this.index = task.index();
+        this.label = run.labelOf(worker, task.epoch(), task.index());
+        this.age = age;
+        Thread thread = task.thread();
+        if (!run.plan().interruptsTasks() || !isParkedLocally(thread) || host.mayCaptureStack()) {
+            this.place = run.placeOf(thread, thread.getStackTrace());
+        }
+    }
+
+    private static boolean isParkedLocally(Thread thread) {
+        Thread.State state = thread.getState();
+        return (state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING) && Waiter.placeOf(thread) == null;
+    }
+
+    long index() {
+        return index;
+    }
+
+    void onThrew(Throwable thrown) {
+        if (place == null && CancellationReports.interruptIn(thrown) instanceof Throwable interrupt) {
+            place = () -> StackFrames.place(interrupt.getStackTrace(), Stream.empty());
+        }
+    }
+
+    void resolveName() {
+        label.resolve();
+    }
+
+    @Override
+    public String toString() {
+        String text = label.text();
+        Supplier<String> known = place;
+        return label.name() + " (" + (text.isEmpty() ? "" : text + ", ") + Durations.text(age) + (known == null ? "" : known.get()) + ")";
+    }
+}

@@ -1,0 +1,52 @@
+package dev.braid.internal.run;
+
+import dev.braid.internal.context.ElementText;
+import dev.braid.internal.plan.TaskNames;
+import org.jspecify.annotations.Nullable;
+
+/** The name of a task and the text of its element, for a {@link dev.braid.internal.context.DeferredMessage}. Thread-safe. */
+public final class TaskLabel {
+
+    private final String name;
+    private final TaskNames names;
+
+    /** Null if the task has none, or once {@link #text} is known; cleared by the thread that resolves the label. */
+    private volatile @Nullable Object element;
+
+    /** Written before {@link #element} is cleared. */
+    private String text = "";
+
+    TaskLabel(String name, TaskNames names, @Nullable Object element) {
+        this.name = name;
+        this.names = names;
+        this.element = element;
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** Returns the element's text; empty if it has none, or if that needs user code and {@link #resolve} has not been called. */
+    String text() {
+        Object known = element;
+        return known != null && names.isPlain(known) ? names.brief(known) : text;
+    }
+
+    /** Runs the user code, if any, that the element's text needs. Never throws. */
+    public void resolve() {
+        Object known = element;
+        if (known != null && !names.isPlain(known)) {
+            try {
+                text = names.brief(known);
+            } catch (Throwable _) {
+                // The task is shown without a text.
+            }
+            element = null;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name + ElementText.inParentheses(text());
+    }
+}
