@@ -11,6 +11,7 @@ import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.observe.TaskObservation;
 import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.WorkerFunction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Retries a task according to its {@link Retry}. It is the outermost layer, so the other policies apply to each attempt. */
-public final class RetryLayer implements TaskFunction<Object, @Nullable Object, Exception> {
+public final class RetryLayer extends WorkerFunction {
 
     private final RetryRule retry;
     private final TaskFunction<Object, @Nullable Object, Exception> function;
@@ -30,16 +31,19 @@ public final class RetryLayer implements TaskFunction<Object, @Nullable Object, 
     }
 
     @Override
-    public @Nullable Object apply(Object task) throws Exception {
+    public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
         if (retry.budget() != null) {
             retry.budget().deposit();
         }
-        TaskWorker worker = TaskWorker.requireCurrent();
+        return retryAfter(attempt(worker, task, 1), worker, task);
+    }
+
+    /** The loop has a large frame, so it is not on the stack during the first attempt, which is the only one for most tasks. */
+    private @Nullable Object retryAfter(Outcome<@Nullable Object> first, TaskWorker worker, Object task) throws Exception {
         List<Throwable> earlier = new ArrayList<>(0);
         long pause = 0;
         for (int number = 1; ; number++) {
-            worker.beginAttempt(number);
-            Outcome<@Nullable Object> attempt = attempt(worker, task, number);
+            Outcome<@Nullable Object> attempt = number == 1 ? first : attempt(worker, task, number);
             if (number > retry.times() || worker.isOver() || !ask(() -> retry.isRetried(attempt), worker, attempt, earlier)) {
                 if (attempt instanceof Outcome.Success<?> && !earlier.isEmpty()) {
                     // Nothing else reports what the attempts threw when their timeout cancelled them, so log it here.
@@ -68,13 +72,21 @@ public final class RetryLayer implements TaskFunction<Object, @Nullable Object, 
     }
 
     private Outcome<@Nullable Object> attempt(TaskWorker worker, Object task, int number) {
-        TaskObservation observation = worker.observation();
-        if (observation == null || worker.plan().attempts().hedge() != null) { // the hedge reports its two attempts itself
-            return call(task, number);
+        worker.beginAttempt(number);
+        TaskObservation observation = worker.plan().attempts().hedge() == null ? worker.observation() : null; // a hedge reports its own
+        if (observation != null) {
+            observation.attemptStarted(number);
         }
-        observation.attemptStarted(number);
-        Outcome<@Nullable Object> attempt = call(task, number);
-        observation.recordAttempt(observedOutcome(worker, attempt));
+        Outcome<@Nullable Object> attempt;
+        try {
+            Object result = function instanceof WorkerFunction layer ? layer.apply(worker, task) : function.apply(task);
+            attempt = new Outcome.Success<>(result, number);
+        } catch (Throwable thrown) {
+            attempt = new Outcome.Failure<>(thrown, number);
+        }
+        if (observation != null) {
+            observation.recordAttempt(observedOutcome(worker, attempt));
+        }
         return attempt;
     }
 
@@ -84,14 +96,6 @@ public final class RetryLayer implements TaskFunction<Object, @Nullable Object, 
                         && (worker.isCancelled() || worker.context().isCauseOf(thrown))
                 ? new Outcome.Cancelled<>(worker.context().cause().orElse(thrown), Optional.of(thrown), number)
                 : attempt;
-    }
-
-    private Outcome<@Nullable Object> call(Object task, int number) {
-        try {
-            return new Outcome.Success<>(function.apply(task), number);
-        } catch (Throwable thrown) {
-            return new Outcome.Failure<>(thrown, number);
-        }
     }
 
     /**

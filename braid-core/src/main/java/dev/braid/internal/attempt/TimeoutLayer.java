@@ -9,6 +9,7 @@ import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.SafeText;
 import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.WorkerFunction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Gives each attempt a timeout. Exceeding it cancels only the attempt, not its run. If the timer fires after the attempt has finished, it
  * has no effect.
  */
-public final class TimeoutLayer implements TaskFunction<Object, @Nullable Object, Exception> {
+public final class TimeoutLayer extends WorkerFunction {
 
     private final Duration timeout;
     private final long nanos;
@@ -31,8 +32,7 @@ public final class TimeoutLayer implements TaskFunction<Object, @Nullable Object
     }
 
     @Override
-    public @Nullable Object apply(Object task) throws Exception {
-        TaskWorker worker = TaskWorker.requireCurrent();
+    public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
         TimedAttempt attempt = new TimedAttempt(worker, timeout, worker.run().context().host().nanoTime() + nanos);
         Object result;
         try {

@@ -19,6 +19,9 @@ final class CancellationEnforcer implements Runnable {
 
     private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
 
+    /** About the CPU time that an interrupted task needs to finish. An earlier check would only compete with the tasks. */
+    private static final long NANOS_TO_FINISH = 5_000;
+
     private final Crew crew;
     private final CrewSettings settings;
     private final Joiners joiners;
@@ -41,9 +44,10 @@ final class CancellationEnforcer implements Runnable {
         this.settings = settings;
     }
 
-    /** Starts monitoring tasks that were cancelled just before {@code now}. */
-    synchronized void begin(long now) {
-        scheduleCheck(now + Math.min(CancelledTask.FIRST_PAUSE_NANOS, settings.graceNanos()));
+    /** Starts monitoring this many tasks, which were cancelled just before {@code now}. */
+    synchronized void begin(long now, int tasks) {
+        long pause = Math.max(CancelledTask.FIRST_PAUSE_NANOS, tasks * NANOS_TO_FINISH);
+        scheduleCheck(now + Math.min(pause, settings.graceNanos()));
     }
 
     synchronized void stop() {
@@ -104,12 +108,23 @@ final class CancellationEnforcer implements Runnable {
             long graceLeft = settings.graceNanos() - (now - cancelledTask.cancelledAt);
             if (graceLeft > 0) {
                 wait = Math.min(wait, graceLeft);
+            } else if (mayLackCarrier(worker) && !settings.host().mayCaptureStack()) {
+                wait = Math.min(wait, LONGEST_PAUSE_NANOS);
             } else {
                 settings.host().execute(() -> reportStuck(worker, cancelledTask));
                 cancelledTask.reported = true;
             }
         }
         return wait;
+    }
+
+    /**
+     * Returns whether the task may be late only because the CPUs are overloaded. Reporting thousands of such tasks at once would take the
+     * CPU time that they need to finish, and make still more of them late.
+     */
+    private static boolean mayLackCarrier(Worker worker) {
+        Thread thread = worker.thread();
+        return thread != null && thread.isVirtual() && thread.getState() == Thread.State.RUNNABLE;
     }
 
     private void reportStuck(Worker worker, CancelledTask cancelledTask) {

@@ -177,17 +177,17 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         source.close();
         settings.host().mayYield(); // before any worker is cancelled
         long now = settings.host().nanoTime();
-        boolean any = false;
+        int tasks = 0;
         for (Worker worker = roster.newest(); worker != null; worker = worker.next()) {
-            any |= worker.cancel(worker.epoch(), settings.interrupts(), now);
+            tasks += worker.cancel(worker.epoch(), settings.interrupts(), now) ? 1 : 0;
         }
         absentWorkers.wakeAll();
         closeIfDone();
         if (lacksWorkerToDrain()) {
             ensureWorkers();
         }
-        if (any) {
-            enforceCancellation();
+        if (tasks > 0) {
+            enforceCancellation(tasks);
         }
     }
 
@@ -195,17 +195,17 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     public void cancel(Worker worker, long epoch) {
         settings.host().mayYield();
         if (worker.cancel(epoch, settings.interrupts(), settings.host().nanoTime())) {
-            enforceCancellation();
+            enforceCancellation(1);
         }
     }
 
-    private void enforceCancellation() {
+    private void enforceCancellation(int tasks) {
         if (isClosed()) {
             return;
         }
         enforcing = true;
         settings.host().mayYield(); // between cancelling the workers and cancelling nested runs
-        enforcer.begin(settings.host().nanoTime());
+        enforcer.begin(settings.host().nanoTime(), tasks);
         if (isClosed()) {
             enforcer.stop(); // the crew may have closed in between without seeing the flag
         }
@@ -213,6 +213,15 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
 
     @Override
     public void ensureWorkers() {
+        ensureWorkers(1);
+    }
+
+    /** As {@link #ensureWorkers()}, after a fork. Like {@link #start}, it starts the spare too, so that the first task need not wait. */
+    public void onTaskForked() {
+        ensureWorkers(active(state) == 0 ? 2 : 1);
+    }
+
+    private void ensureWorkers(int minSpares) {
         if (active(state) <= absentWorkers.count()) {
             absentWorkers.wakeAll(); // no other thread is at work, and the tasks may be waiting for the absent ones
         }
@@ -223,7 +232,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
                 work.onLimitReached();
                 return;
             }
-            if (spares >= wantedSpares() || now < 0 || active(now) + spares >= limit()) {
+            if (spares >= wantedSpares(minSpares) || now < 0 || active(now) + spares >= limit()) {
                 return;
             }
             if (spares >= source.available() && spares >= claimer.reserved()) {
@@ -244,8 +253,8 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         return cancelled && now >= 0 && active(now) == 0 && spares(now) == 0 && source.available() > 0;
     }
 
-    private int wantedSpares() {
-        return Math.clamp(Integer.highestOneBit(newWorkerStreak), 1, MAX_SPARES);
+    private int wantedSpares(int min) {
+        return Math.clamp(Integer.highestOneBit(newWorkerStreak), min, MAX_SPARES);
     }
 
     private boolean startThread() {
@@ -287,7 +296,12 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
             if (!isFinished()) {
                 Worker worker = reuse();
                 try {
-                    new WorkerLoop(this, worker).start();
+                    var loop = new WorkerLoop(this, worker);
+                    if (settings.computing()) {
+                        loop.compute();
+                    } else {
+                        loop.attach().run(loop);
+                    }
                 } finally {
                     worker.detach();
                     if (!isFinished()) {

@@ -28,8 +28,8 @@ public interface Work extends CrewListener {
     /** Creates a worker for one more thread. */
     Worker newWorker();
 
-    /** Runs {@code loop} in the calling thread, with the scoped values of its tasks bound. */
-    void bind(WorkerLoop loop);
+    /** Prepares the calling thread to run {@code loop}, and returns the scoped values to bind around it. */
+    ScopedValue.Carrier attach(WorkerLoop loop);
 
     /** Called when a thread could not be started, or when a thread or the stall watchdog failed outside a task. */
     void onThreadFailed(Throwable thrown);

@@ -203,7 +203,7 @@ public abstract class Worker {
         this.thread = thread;
     }
 
-    final void detach() {
+    void detach() {
         if (isBusy()) {
             end(); // an exception left the task open
         }

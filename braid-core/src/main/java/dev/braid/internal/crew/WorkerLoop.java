@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Migration.</b> A long CPU-bound task starves other virtual threads of its carrier. After such a task the loop continues on a
  * platform thread, if one is available, while the virtual thread waits without a carrier.
+ *
+ * <p><b>Stack depth.</b> Each frame below a task takes heap while the task waits, and time in each exception that it throws. So {@link
+ * Crew#run}, {@link #run} and {@link Work#perform} call one another directly, and their helpers return before the task starts.
  */
 public final class WorkerLoop implements Runnable {
 
@@ -51,16 +54,17 @@ public final class WorkerLoop implements Runnable {
         return worker;
     }
 
-    /** Runs the loop, on a thread of the host's choice if tasks are CPU-bound, and returns when it has finished. */
-    void start() {
-        if (crew.settings().computing()) {
-            crew.host().compute(runName, this::runOnCurrentThread);
-        } else {
-            runOnCurrentThread();
-        }
+    /** Runs a loop of CPU-bound tasks on a thread of the host's choice, and returns when it has finished. */
+    void compute() {
+        crew.host().compute(runName, this::runOnCurrentThread);
     }
 
     private void runOnCurrentThread() {
+        attach().run(this);
+    }
+
+    /** Makes the calling thread the worker's, and returns the scoped values with which to {@link #run} the loop. */
+    ScopedValue.Carrier attach() {
         Thread thread = Thread.currentThread();
         worker.attach(thread);
         ContextClassLoader.set(thread, crew.classLoader());
@@ -68,15 +72,22 @@ public final class WorkerLoop implements Runnable {
         claims = 0;
         mayMigrate = crew.settings().computing() && thread.isVirtual();
         migrationDue = false;
-        work.bind(this);
+        return work.attach(this);
     }
 
-    /** The loop itself. Called by {@link Work#bind} only. */
     @Override
     public void run() {
         while (claim()) {
             crew.ensureWorkers();
-            if (!performBatch() || (mayMigrate && migrateIfDue())) {
+            do {
+                beforeTask();
+                work.perform(worker);
+                if (!afterTask()) {
+                    return;
+                }
+            } while (worker.isBusy()); // with the next task of the batch
+            worker.clearStartClock();
+            if (mayMigrate && migrateIfDue()) {
                 return;
             }
         }
@@ -115,28 +126,25 @@ public final class WorkerLoop implements Runnable {
         return true;
     }
 
-    /** Performs the current task and the rest of its batch. Returns false if the thread should leave without another claim. */
-    private boolean performBatch() {
+    private void beforeTask() {
+        worker.setStartClock(now);
+        if (mayTasksBeLong()) {
+            nameAfterTask(Thread.currentThread());
+        }
+    }
+
+    /** Returns false if the thread should leave without another claim. */
+    private boolean afterTask() {
         Thread thread = Thread.currentThread();
-        boolean hasNext;
-        do {
-            worker.setStartClock(now);
-            if (mayTasksBeLong()) {
-                nameAfterTask(thread);
-            }
-            work.perform(worker);
-            if (thread.getName() != runName) { // the task may have renamed it too
-                thread.setName(runName);
-            }
-            hasNext = worker.isBusy();
-            if (!hasNext && isDone()) {
-                return false;
-            }
-            if (slice != null && slice.countStep()) {
-                keepPace(slice);
-            }
-        } while (hasNext);
-        worker.clearStartClock();
+        if (thread.getName() != runName) { // the task may have renamed it too
+            thread.setName(runName);
+        }
+        if (!worker.isBusy() && isDone()) {
+            return false;
+        }
+        if (slice != null && slice.countStep()) {
+            keepPace(slice);
+        }
         return true;
     }
 

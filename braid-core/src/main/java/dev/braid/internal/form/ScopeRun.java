@@ -307,7 +307,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
             cancelDropped(fork);
             return fork;
         }
-        run.ensureWorkers();
+        run.onTaskForked();
         return fork;
     }
 

@@ -15,13 +15,14 @@ import org.jspecify.annotations.Nullable;
  * the other, and a timer that is due later wakes nobody. The last thread exits by the same protocol after the keep-alive time.
  *
  * <p><b>Growing.</b> While all threads are busy, another scheduler, the {@link #monitor}, checks their progress once per period. If the
- * actions of a whole period were slow, it adds threads, and twice as many after each further slow period. So one blocked action delays the
- * others by at most two periods, and n of them by about log n periods.
+ * actions of a whole period were slow, it adds a thread. It adds twice as many each time as long as the threads are blocked, or more of
+ * them get more done; that is not the case if actions are only slow for lack of CPU time. So one blocked action delays the others by at
+ * most two periods, and n of them by about log n periods.
  */
 final class Scheduler {
 
     /** Actions are slow if a thread starts fewer than this many in a period. */
-    private static final int QUICK_ACTIONS_PER_PERIOD = 10;
+    private static final int QUICK_ACTIONS_PER_PERIOD = 40;
 
     /** Keeps the differences between due times from overflowing. */
     private static final long MAX_DELAY_NANOS = Long.MAX_VALUE / 2;
@@ -54,6 +55,9 @@ final class Scheduler {
 
     @GuardedBy("this")
     private int startedSinceCheck;
+
+    @GuardedBy("this")
+    private int startedInLastPeriod;
 
     /** How many threads the last check added. */
     @GuardedBy("this")
@@ -197,7 +201,9 @@ final class Scheduler {
     private synchronized int threadsToAdd() {
         int busy = threads.get();
         boolean isSlow = !caughtUp && startedSinceCheck < QUICK_ACTIONS_PER_PERIOD * busy;
-        growth = isSlow ? Math.clamp(2L * growth, 1, busy) : 0;
+        boolean threadsHelp = startedSinceCheck <= busy || startedSinceCheck > startedInLastPeriod * 1.25;
+        startedInLastPeriod = startedSinceCheck;
+        growth = !isSlow ? 0 : threadsHelp ? Math.clamp(2L * growth, 1, busy) : 1;
         return growth;
     }
 

@@ -25,7 +25,7 @@ public final class SystemHost implements Host {
 
     private static final long KEEP_ALIVE_NANOS = 10_000_000_000L;
     private static final Scheduler MONITOR = new Scheduler("braid-monitor", KEEP_ALIVE_NANOS, null, 0);
-    private static final Scheduler CALLBACKS = new Scheduler("braid-callback", KEEP_ALIVE_NANOS, MONITOR, 5_000_000);
+    private static final Scheduler CALLBACKS = new Scheduler("braid-callback", KEEP_ALIVE_NANOS, MONITOR, 20_000_000);
 
     /**
      * Braid runs no user code on a timer thread, but the JDK may: {@link Thread#interrupt()} closes the channel on which its target is

@@ -104,7 +104,7 @@ public record RunPlan(
     }
 
     public String taskName(long index) {
-        return label() + "/" + index;
+        return index == (int) index ? label() + "/" + (int) index : label() + "/" + index; // the JIT needs no StringBuilder for an int
     }
 
     /** Returns a short description with the name and the concurrency limit. */

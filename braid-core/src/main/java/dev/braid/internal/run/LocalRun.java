@@ -252,6 +252,11 @@ public final class LocalRun<A extends @Nullable Object> {
         crew.ensureWorkers();
     }
 
+    /** As {@link #ensureWorkers()}, after a fork that its owner will wait for. */
+    public void onTaskForked() {
+        crew.onTaskForked();
+    }
+
     /** Lets the run finish if its source has just become exhausted and no thread is left to notice. Does not block. */
     public void closeIfDone() {
         crew.closeIfDone();

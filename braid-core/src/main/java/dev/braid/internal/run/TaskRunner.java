@@ -114,46 +114,47 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
     // Performing
 
+    /** Calls the function directly, to keep the task's stack shallow: see {@link WorkerLoop}. */
     @Override
+    @SuppressWarnings("unchecked")
     public void perform(Worker crewWorker) {
         TaskWorker worker = (TaskWorker) crewWorker;
         long index = worker.index();
-        Object claimed = Objects.requireNonNull(worker.task(index));
+        Object claimed = Objects.requireNonNull(worker.task(index)); // with the slots of its key, if any: see KeyedTaskFunction
+        Object task = KeyedTask.unwrap(claimed);
         try {
-            perform(worker, claimed, index);
+            if (!tryStart(worker, task, index)) {
+                return;
+            }
+            R value;
+            try {
+                value = function instanceof WorkerFunction layer ? (R) layer.apply(worker, claimed) : function.apply((T) claimed);
+            } catch (Throwable thrown) {
+                onThrew(worker, task, index, thrown);
+                return;
+            }
+            onReturned(worker, task, index, value);
         } catch (Throwable thrown) { // from Braid's own code
             if (worker.isBusy()) {
                 worker.end();
             }
             termination.fail(thrown);
         } finally {
-            worker.releaseHeld();
-            worker.forgetTask(index);
-            if (ends.onEnded(claimed)) { // after a failure is recorded, or another task could start before the cancellation
-                run.ensureWorkers();
-            }
+            release(worker, claimed, index);
         }
     }
 
-    @SuppressWarnings("unchecked")
-    private void perform(TaskWorker worker, Object claimed, long index) {
-        Object task = KeyedTask.unwrap(claimed);
+    private boolean tryStart(TaskWorker worker, Object task, long index) {
         if (context.isOver()) { // cancelled since the claim
             if (!run.mustStart(task)) {
                 skip(worker, task, index);
-                return;
+                return false;
             }
             worker.cancelTask(); // the canceller's pass over the workers may have missed this claim
         }
         listener.taskStarted(worker, task, index);
-        R value;
-        try {
-            value = apply(worker, (T) claimed); // with the slots of its key, if any: see KeyedTaskFunction
-        } catch (Throwable thrown) {
-            onThrew(worker, task, index, thrown);
-            return;
-        }
-        onReturned(worker, task, index, value);
+        worker.restoreThread(); // an iterator, a collector or an observer may have run on this thread
+        return true;
     }
 
     private void skip(TaskWorker worker, Object task, long index) {
@@ -162,16 +163,8 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         fanIn.onCancelled(task, index, Objects.requireNonNull(context.ownCause()), null);
     }
 
-    private R apply(TaskWorker worker, T task) throws Exception {
-        worker.restoreThread(); // an iterator, a collector or an observer may have run on this thread
-        try {
-            return function.apply(task);
-        } finally {
-            worker.restoreThread();
-        }
-    }
-
     private void onReturned(TaskWorker worker, Object task, long index, R value) {
+        worker.restoreThread();
         listener.functionReturned(worker, index);
         if (fanIn instanceof RacingFanIn) {
             fanIn.onSucceeded(task, index, value); // this may cancel the run, and no other task may get the permits before that
@@ -188,6 +181,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     }
 
     private void onThrew(TaskWorker worker, Object task, long index, Throwable thrown) {
+        worker.restoreThread();
         worker.setFailing(true);
         try {
             if (context.deadlineNanos() != ContextNode.NO_DEADLINE && !(thrown instanceof TaskTimeoutException)) {
@@ -231,6 +225,14 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         listener.taskAborted(worker, index, new Outcome.Cancelled<>(cause, Optional.of(thrown), worker.attempts()));
     }
 
+    private void release(TaskWorker worker, Object claimed, long index) {
+        worker.releaseHeld();
+        worker.forgetTask(index);
+        if (ends.onEnded(claimed)) { // after a failure is recorded, or another task could start before the cancellation
+            run.ensureWorkers();
+        }
+    }
+
     // Threads
 
     @Override
@@ -254,10 +256,10 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     }
 
     @Override
-    public void bind(WorkerLoop loop) {
+    public ScopedValue.Carrier attach(WorkerLoop loop) {
         TaskWorker worker = (TaskWorker) loop.worker();
         worker.begin(loop);
-        ScopedValue.where(CurrentContext.BINDING, worker).run(loop);
+        return ScopedValue.where(CurrentContext.BINDING, worker);
     }
 
     @Override

@@ -143,9 +143,9 @@ class CarrierYieldTest {
         }
 
         @Override
-        public void bind(WorkerLoop loop) {
+        public ScopedValue.Carrier attach(WorkerLoop loop) {
             loops.put(loop.worker(), loop);
-            loop.run();
+            return super.attach(loop);
         }
 
         @Override

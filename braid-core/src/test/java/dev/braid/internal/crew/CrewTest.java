@@ -219,7 +219,7 @@ class CrewTest {
             private boolean finished;
 
             @Override
-            public void bind(WorkerLoop loop) {
+            public ScopedValue.Carrier attach(WorkerLoop loop) {
                 finished = true;
                 throw error;
             }
@@ -270,9 +270,9 @@ class CrewTest {
             volatile boolean finished;
 
             @Override
-            public void bind(WorkerLoop loop) {
+            public ScopedValue.Carrier attach(WorkerLoop loop) {
                 workers.add(Thread.currentThread());
-                loop.run();
+                return super.attach(loop);
             }
 
             @Override
@@ -331,11 +331,11 @@ class CrewTest {
         private final List<Long> begunTasks = new CopyOnWriteArrayList<>();
 
         @Override
-        public void bind(WorkerLoop loop) {
+        public ScopedValue.Carrier attach(WorkerLoop loop) {
             Crews.settlePace(loop, 2);
             threads.add(Thread.currentThread());
             fourThreads.countDown();
-            loop.run();
+            return super.attach(loop);
         }
 
         @Override
@@ -377,9 +377,9 @@ class CrewTest {
         private int reserved;
 
         @Override
-        public void bind(WorkerLoop loop) {
+        public ScopedValue.Carrier attach(WorkerLoop loop) {
             Crews.settlePace(loop, 100);
-            loop.run();
+            return super.attach(loop);
         }
 
         @Override
@@ -448,12 +448,17 @@ class CrewTest {
         }
 
         @Override
-        public void bind(WorkerLoop loop) {
-            loop.run();
-            if (claims.get() == 2) {
-                secondLeaves.countDown();
-                Crews.await(secondRuns);
-            }
+        public Worker newWorker() {
+            return new Worker() {
+                @Override
+                void detach() {
+                    if (claims.get() == 2) {
+                        secondLeaves.countDown();
+                        Crews.await(secondRuns);
+                    }
+                    super.detach();
+                }
+            };
         }
 
         @Override

@@ -49,8 +49,8 @@ class NoWork implements Source, Work {
     }
 
     @Override
-    public void bind(WorkerLoop loop) {
-        loop.run();
+    public ScopedValue.Carrier attach(WorkerLoop loop) {
+        return ScopedValue.where(ScopedValue.newInstance(), loop);
     }
 
     @Override
