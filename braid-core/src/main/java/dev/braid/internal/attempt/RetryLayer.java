@@ -35,7 +35,8 @@ public final class RetryLayer extends WorkerFunction {
         if (retry.budget() != null) {
             retry.budget().deposit();
         }
-        return retryAfter(attempt(worker, task, 1), worker, task);
+        Outcome<@Nullable Object> first = attempt(worker, task, 1);
+        return first instanceof Outcome.Success<?>(var value, _) && retry.results() == null ? value : retryAfter(first, worker, task);
     }
 
     /** The loop has a large frame, so it is not on the stack during the first attempt, which is the only one for most tasks. */
@@ -150,6 +151,7 @@ public final class RetryLayer extends WorkerFunction {
             }
             ContextNode context = worker.context();
             context.throwIfCancelledWithoutYield(); // checked first, or the wait would report cancellation as an InterruptedException
+            worker.run().onBackoff();
             new Waiter().awaitNanos(pause);
             context.throwIfCancelledWithoutYield(); // the wait does not report a cancellation that arrives just as it finishes
         } catch (Throwable thrown) {

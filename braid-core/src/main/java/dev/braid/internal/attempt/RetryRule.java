@@ -74,11 +74,10 @@ public record RetryRule(
 
     /** Returns whether a task is retried after this outcome, if attempts and budget allow it. */
     boolean isRetried(Outcome<? extends @Nullable Object> attempt) {
-        return switch (attempt) {
-            case Outcome.Success<?>(var value, _) -> results != null && results.test(value);
-            case Outcome.Failure<?>(var exception, _) -> isRetried(exception);
-            case Outcome.Cancelled<?> _ -> false;
-        };
+        if (attempt instanceof Outcome.Success<?>(var value, _)) { // linking a switch would add milliseconds to the first call
+            return results != null && results.test(value);
+        }
+        return attempt instanceof Outcome.Failure<?>(var exception, _) && isRetried(exception);
     }
 
     private boolean isRetried(Throwable thrown) {

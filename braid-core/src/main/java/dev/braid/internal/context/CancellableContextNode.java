@@ -2,6 +2,7 @@ package dev.braid.internal.context;
 
 import dev.braid.CancellableContext;
 import dev.braid.Context;
+import java.util.Objects;
 
 /** The context that {@link Context#withCancel()} returns. */
 public final class CancellableContextNode extends ContextNode implements CancellableContext {
@@ -12,6 +13,7 @@ public final class CancellableContextNode extends ContextNode implements Cancell
 
     @Override
     public boolean cancel(Throwable cause) {
+        Objects.requireNonNull(cause, "cause");
         applyOverdueCancellation(); // an ancestor's earlier cancellation or a deadline wins, even if it has not propagated here yet
         return super.cancel(cause);
     }

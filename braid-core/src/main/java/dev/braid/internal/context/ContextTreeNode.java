@@ -38,7 +38,6 @@ public abstract class ContextTreeNode extends ContextState {
 
     /** Cancels this context and its descendants; returns false if it is already cancelled or completed. */
     public boolean cancel(Throwable reason) {
-        Objects.requireNonNull(reason, "cause");
         return end() == null && cancel(ContextEnd.cancelled(reason, host().nanoTime()), SystemHost.OFF_TIMER);
     }
 

@@ -1,6 +1,7 @@
 package dev.braid.internal.fanin;
 
 import dev.braid.internal.crew.CrewControl;
+import dev.braid.internal.host.PartialResult;
 import java.util.function.BiConsumer;
 import java.util.stream.Collector;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ public final class CollectorFanIn<
     private final ResultRing results;
     private final Collector<? super R, S, ? extends C> collector;
     private final BiConsumer<S, ? super R> accumulator;
-    private final S container;
+    private final PartialResult<S> container;
 
     /** Null if there is no concurrency limit, because no thread then waits for a slot. Written before the first task. */
     private @Nullable CollectorWatchdog watchdog;
@@ -33,7 +34,11 @@ public final class CollectorFanIn<
         this.results.mark(0);
         this.collector = collector;
         this.accumulator = collector.accumulator();
-        this.container = collector.supplier().get();
+        this.container = new PartialResult<>(collector.supplier().get());
+    }
+
+    public PartialResult<S> container() {
+        return container;
     }
 
     @Override
@@ -77,7 +82,7 @@ public final class CollectorFanIn<
             if (next != ResultRing.LEFT_OUT) {
                 @SuppressWarnings("unchecked")
                 R value = next == NULL ? null : (R) next;
-                accumulator.accept(container, value);
+                accumulator.accept(container.get(), value);
             }
             if (window().countDelivered()) {
                 crew().ensureWorkers();
@@ -105,6 +110,6 @@ public final class CollectorFanIn<
 
     @Override
     public C result() {
-        return collector.finisher().apply(container);
+        return collector.finisher().apply(container.get());
     }
 }

@@ -21,7 +21,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FullHeap {
 
+    /** Memory is short if less than a quarter of it is free. That is far more than tasks can fill while a thread leaves its carrier. */
+    private static final int MIN_FREE_DIVISOR = 4;
+
     private FullHeap() {}
+
+    public static boolean isMemoryShort() {
+        Runtime heap = Runtime.getRuntime();
+        long max = heap.maxMemory();
+        return max - heap.totalMemory() + heap.freeMemory() < max / MIN_FREE_DIVISOR;
+    }
 
     /**
      * Initializes classes that a failing run needs, while there is still memory. A class whose static initializer runs out of memory stays

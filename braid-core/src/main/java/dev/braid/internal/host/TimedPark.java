@@ -10,9 +10,6 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class TimedPark {
 
-    /** Memory is short if less than a quarter of it is free. That is far more than tasks can fill while a thread leaves its carrier. */
-    private static final int MIN_FREE_DIVISOR = 4;
-
     private TimedPark() {}
 
     /** Parks for {@code nanos}, or until the thread is interrupted or unparked; not at all if there is no memory for a timer. */
@@ -22,7 +19,7 @@ public final class TimedPark {
 
     /** As {@link #park(long)}; thread dumps show {@code blocker} as the object that the thread waits for. */
     public static void park(Object blocker, long nanos) {
-        if (!isMemoryShort() || !Thread.currentThread().isVirtual()) {
+        if (!FullHeap.isMemoryShort() || !Thread.currentThread().isVirtual()) {
             LockSupport.parkNanos(blocker, nanos);
             return;
         }
@@ -36,11 +33,5 @@ public final class TimedPark {
         }
         LockSupport.park(blocker);
         timer.cancel();
-    }
-
-    private static boolean isMemoryShort() {
-        Runtime heap = Runtime.getRuntime();
-        long max = heap.maxMemory();
-        return max - heap.totalMemory() + heap.freeMemory() < max / MIN_FREE_DIVISOR;
     }
 }

@@ -6,21 +6,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a periodic check on a single timer, for as long as there is anything to check.
  *
- * <p>The timer stops when it finds nothing to check. Code that creates work publishes it before calling {@link #begin}, and the timer
- * clears {@link #watching} before checking once more. So at least one of the two sees the other.
+ * <p>The timer stops when it finds nothing to check. Code that creates work publishes it before calling {@link #begin}, and a thread that
+ * stops the timer clears {@link #watching} before checking once more. So at least one of the two sees the other.
  */
-public abstract class Watchdog implements Runnable {
+public abstract class Watchdog {
 
     /** Returned by {@link #check()} if there is nothing to check. */
     protected static final long IDLE = Long.MAX_VALUE;
 
     private final Host host;
 
-    /** Whether the timer is set, or about to be. Set under the lock, and cleared by the timer. */
+    /** Whether the timer is set, or about to be. Set under the lock, and cleared by the thread that stops the timer. */
     private volatile boolean watching;
 
     @GuardedBy("this")
     private @Nullable Timer timer;
+
+    /** Whether the timer is going to fire. */
+    @GuardedBy("this")
+    private boolean pending;
+
+    /** Distinguishes the current timer from a cancelled one that fires anyway. */
+    @GuardedBy("this")
+    private int timersSet;
 
     @GuardedBy("this")
     private boolean stopped;
@@ -49,9 +57,12 @@ public abstract class Watchdog implements Runnable {
     }
 
     private synchronized void setTimer(long delayNanos) {
-        if (!stopped) {
-            timer = host.schedule(Math.max(0, delayNanos), this);
+        if (stopped) {
+            return;
         }
+        pending = true;
+        int number = ++timersSet;
+        timer = host.schedule(Math.max(0, delayNanos), () -> run(number));
     }
 
     /** Called when the timer fires, before the check. */
@@ -63,6 +74,31 @@ public abstract class Watchdog implements Runnable {
     /** Called when a check or timer has failed for lack of memory. The next call to {@link #begin} sets the timer again. */
     protected abstract void onFailed(Throwable thrown);
 
+    /** Stops the timer if there is nothing to check. */
+    protected final void stopIfIdle() {
+        if (watching && check() == IDLE && cancelTimer()) {
+            beginUnlessIdle();
+        }
+    }
+
+    /** Returns false if the timer's own check is running; that check stops the timer if it finds nothing. */
+    private synchronized boolean cancelTimer() {
+        if (!pending || timer == null) {
+            return false;
+        }
+        timer.cancel();
+        pending = false;
+        watching = false;
+        return true;
+    }
+
+    private void beginUnlessIdle() {
+        long next = check();
+        if (next != IDLE) {
+            begin(next);
+        }
+    }
+
     /** Stops this watchdog permanently. */
     public final synchronized void stop() {
         stopped = true;
@@ -71,20 +107,21 @@ public abstract class Watchdog implements Runnable {
         }
     }
 
-    /** Called by the timer. */
-    @Override
-    public final void run() {
+    private void run(int number) {
+        synchronized (this) {
+            if (!pending || number != timersSet) {
+                return; // the timer was cancelled just as it fired
+            }
+            pending = false;
+        }
         try {
             onTimer();
             long next = check();
-            if (next != IDLE) {
+            if (next == IDLE) {
+                watching = false;
+                beginUnlessIdle();
+            } else {
                 setTimer(next);
-                return;
-            }
-            watching = false;
-            next = check();
-            if (next != IDLE) {
-                begin(next);
             }
         } catch (Throwable thrown) {
             fail(thrown);

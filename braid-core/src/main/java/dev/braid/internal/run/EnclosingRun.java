@@ -3,6 +3,7 @@ package dev.braid.internal.run;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.crew.Source;
 import dev.braid.internal.crew.Worker;
+import dev.braid.internal.host.PartialResult;
 import dev.braid.internal.plan.RunPlan;
 
 /** A run as its own tasks see it. */
@@ -37,4 +38,10 @@ public interface EnclosingRun {
 
     /** Enforces the timeout of an attempt, which the calling task has made its innermost context. */
     void watch(Expiring attempt, long timeoutNanos);
+
+    /** Called when the current task backs off between attempts. */
+    void onBackoff();
+
+    /** Registers the result that the run's only task is building, to be dropped if it fills the heap. */
+    void setPartialResult(PartialResult<?> result);
 }

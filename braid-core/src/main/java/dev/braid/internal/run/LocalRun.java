@@ -12,11 +12,13 @@ import dev.braid.internal.crew.Roster;
 import dev.braid.internal.crew.Source;
 import dev.braid.internal.crew.UninterruptibleWait;
 import dev.braid.internal.crew.Worker;
+import dev.braid.internal.fanin.CollectorFanIn;
 import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.fanin.RacingFanIn;
 import dev.braid.internal.fanin.StreamingFanIn;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Interrupts;
+import dev.braid.internal.host.PartialResult;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.observe.ObserverSnapshot;
 import dev.braid.internal.observe.RunObservation;
@@ -134,6 +136,9 @@ public final class LocalRun<A extends @Nullable Object> {
         if (fanIn instanceof StreamingFanIn<?, ?> streaming) {
             ((ElementSource) tasks).boundBy(streaming.window());
             streaming.attachCrew(crew);
+        }
+        if (fanIn instanceof CollectorFanIn<?, ?, ?, ?> collecting) {
+            context.setPartialResult(collecting.container());
         }
     }
 
@@ -445,9 +450,22 @@ public final class LocalRun<A extends @Nullable Object> {
         }
 
         @Override
+        public void setPartialResult(PartialResult<?> result) {
+            context.setPartialResult(result);
+        }
+
+        @Override
         public void watch(Expiring attempt, long timeoutNanos) {
             TimeoutWatchdog watchdog = timeouts;
             (watchdog == null ? createTimeouts() : watchdog).begin(attempt, timeoutNanos);
+        }
+
+        @Override
+        public void onBackoff() {
+            TimeoutWatchdog watchdog = timeouts;
+            if (watchdog != null) {
+                watchdog.onBackoff();
+            }
         }
 
         @Override

@@ -5,6 +5,7 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.DeadlineProgress;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.host.PartialResult;
 import dev.braid.internal.observe.RunObservation;
 import java.time.Duration;
 import java.util.Objects;
@@ -20,6 +21,12 @@ final class RunContext extends ContextNode implements LiveRun.Member {
 
     /** Whether the deadline, if there is one, is the enclosing one minus a margin. */
     private final boolean hasEnclosingDeadline;
+
+    /** Whether the run is part of another, such as a stage of a pipeline, so that no user code can catch its errors. */
+    private final boolean isPart;
+
+    /** What the run's collector or sink is building, if anything. Written before the threads that produce its elements start. */
+    private @Nullable PartialResult<?> partialResult;
 
     /**
      * Creates the context of a run that starts now.
@@ -38,6 +45,7 @@ final class RunContext extends ContextNode implements LiveRun.Member {
         this.progress = progress;
         this.cancelTasks = cancelTasks;
         this.hasEnclosingDeadline = deadlineNanos() == enclosingDeadline;
+        this.isPart = form.isEmpty();
         this.live = new LiveRun(this, progress, form, observation);
     }
 
@@ -64,6 +72,22 @@ final class RunContext extends ContextNode implements LiveRun.Member {
     void resolveNames() {
         if (deadlineReport() instanceof DeadlineReport report) {
             report.resolveNames();
+        }
+    }
+
+    void setPartialResult(PartialResult<?> result) {
+        partialResult = result;
+    }
+
+    /** Drops the partial result of the call that this run belongs to. Allocates nothing. */
+    void dropPartialResult(OutOfMemoryError full) {
+        for (ContextNode node = this; node != null; node = node.around()) {
+            if (node instanceof RunContext run && !run.isPart) {
+                if (run.partialResult != null) {
+                    run.partialResult.drop(full);
+                }
+                return;
+            }
         }
     }
 

@@ -14,6 +14,7 @@ import dev.braid.internal.context.SafeText;
 import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.fanin.RacingFanIn;
 import dev.braid.internal.fanin.Tolerance;
+import dev.braid.internal.host.FullHeap;
 import dev.braid.internal.host.Interrupts;
 import dev.braid.internal.plan.RunPlan;
 import java.time.Duration;
@@ -79,6 +80,9 @@ public final class RunTermination implements FanIn.Control {
      */
     @Override
     public void fail(Throwable thrown) {
+        if (thrown instanceof OutOfMemoryError full && FullHeap.isMemoryShort()) {
+            context.dropPartialResult(full);
+        }
         if (!plan.failures().partialOnDeadline()) {
             fanIn.discard();
         }

@@ -173,7 +173,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
             worker.endRecordedAttempt(); // first, because a collector or a reader may need the permits
             fanIn.onSucceeded(task, index, value);
         }
-        worker.counts().addSuccess();
+        worker.countSuccess();
         if (!worker.advance()) {
             worker.end();
         }

@@ -41,8 +41,11 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
      */
     private @Nullable RunPlan upstreamPlan;
 
-    /** Created by the worker's thread when its first task finishes; other threads read it at any time. */
+    /** Created by the worker's thread when it finishes a second task, or one that did not succeed; other threads read it at any time. */
     private @Nullable TaskCounts counts;
+
+    /** Counts the first success, so that a thread with only one task needs no {@link #counts}. Written and read like that field. */
+    private boolean hasSucceeded;
 
     /**
      * Created by the worker's thread when its first task starts, if the run records times or has per-attempt policies; other threads read
@@ -231,8 +234,19 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         return known;
     }
 
+    void countSuccess() {
+        if (hasSucceeded) {
+            counts().addSuccess();
+        } else {
+            hasSucceeded = true;
+        }
+    }
+
     /** Adds this worker's counts to {@code sum}. */
     void addTo(TaskCounts sum) {
+        if (hasSucceeded) {
+            sum.addSuccess();
+        }
         TaskCounts known = counts;
         if (known != null) {
             sum.add(known);

@@ -70,6 +70,16 @@ final class TimeoutWatchdog extends Watchdog {
         return next == null ? IDLE : Math.max(next.nanosLeft(end), PAUSE_FACTOR * Math.min(end - start, maxCost));
     }
 
+    /**
+     * Called when the current task backs off between attempts. Stops the timer if the run has no other worker. Otherwise the timer stops
+     * when it fires, because scanning the workers at each backoff would take quadratic time in an outage.
+     */
+    void onBackoff() {
+        if (roster.newest() instanceof Worker newest && newest.next() == null) {
+            stopIfIdle();
+        }
+    }
+
     @Override
     protected void onFailed(Throwable thrown) {
         run.fail(thrown); // no attempt may lose its timeout

@@ -12,6 +12,7 @@ import dev.braid.internal.crew.Source;
 import dev.braid.internal.fanin.ListFanIn;
 import dev.braid.internal.fanin.NoResultFanIn;
 import dev.braid.internal.form.Forms;
+import dev.braid.internal.host.PartialResult;
 import dev.braid.internal.observe.RunObservation;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ElementOptions;
@@ -81,6 +82,13 @@ public final class PipelineRuns {
         } catch (Exception e) {
             throw Exceptions.unchecked(e);
         }
+    }
+
+    /** Holds the result that the calling sink builds, so that its run can drop the result if it fills the heap. */
+    public static <S extends @Nullable Object> PartialResult<S> hold(S container) {
+        var result = new PartialResult<S>(container);
+        TaskWorker.requireCurrent().run().setPartialResult(result);
+        return result;
     }
 
     /**

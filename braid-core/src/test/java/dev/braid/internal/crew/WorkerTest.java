@@ -183,7 +183,7 @@ class WorkerTest {
     void P11_a_thread_gets_the_class_loader_of_the_run() throws InterruptedException {
         var loader = new ClassLoader() {};
         Crew crew = ContextClassLoader.call(loader, () -> Crews.idle(SystemHost.INSTANCE));
-        var thread = new Thread(new WorkerLoop(crew, workerOf(crew))::start);
+        var thread = new Thread(new WorkerLoop(crew, workerOf(crew))::attach);
 
         thread.start();
         thread.join();

@@ -2,6 +2,7 @@ package dev.braid.pipeline.internal.sink;
 
 import dev.braid.Combiner.Of2;
 import dev.braid.TaskConsumer;
+import dev.braid.internal.stream.PipelineRuns;
 import dev.braid.pipeline.internal.graph.Downstream;
 import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.Pull;
@@ -45,26 +46,28 @@ public final class FoldingSinks {
     /** Returns all elements. */
     @SuppressWarnings("unchecked")
     public static <T> List<T> toList(Pull pull) throws Exception {
-        List<Object> all = new ArrayList<>();
-        pull.pushTo(all::add);
-        return (List<T>) Collections.unmodifiableList(all);
+        try (var all = PipelineRuns.<List<Object>>hold(new ArrayList<>())) {
+            pull.pushTo(element -> all.get().add(element));
+            return (List<T>) Collections.unmodifiableList(all.get());
+        }
     }
 
     /** Returns the result of {@code collector} for all elements. */
     @SuppressWarnings("unchecked")
     public static <A, C extends @Nullable Object> C collect(Pull pull, Collector<?, A, ? extends C> collector) throws Exception {
-        A container = collector.supplier().get();
-        BiConsumer<A, Object> accumulator = (BiConsumer<A, Object>) collector.accumulator();
-        ElementFailures failures = ElementFailures.ofSink("collect", pull);
-        pull.pushTo(element -> {
-            try {
-                accumulator.accept(container, element);
-                return true;
-            } catch (Throwable t) {
-                throw failures.rethrow(t, element);
-            }
-        });
-        return collector.finisher().apply(container);
+        try (var container = PipelineRuns.<A>hold(collector.supplier().get())) {
+            BiConsumer<A, Object> accumulator = (BiConsumer<A, Object>) collector.accumulator();
+            ElementFailures failures = ElementFailures.ofSink("collect", pull);
+            pull.pushTo(element -> {
+                try {
+                    accumulator.accept(container.get(), element);
+                    return true;
+                } catch (Throwable t) {
+                    throw failures.rethrow(t, element);
+                }
+            });
+            return collector.finisher().apply(container.get());
+        }
     }
 
     /** Returns the first element, if any. */

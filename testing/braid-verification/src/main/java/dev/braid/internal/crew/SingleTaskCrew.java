@@ -71,14 +71,12 @@ final class SingleTaskCrew extends NoWork {
     }
 
     @Override
-    public void bind(WorkerLoop loop) {
-        ExclusiveWorker exclusive = (ExclusiveWorker) loop.worker();
-        if (exclusive.inUse.getAndSet(true)) {
+    public ScopedValue.Carrier attach(WorkerLoop loop) {
+        if (((ExclusiveWorker) loop.worker()).inUse.getAndSet(true)) {
             collisions.incrementAndGet();
-            return; // two threads that share a worker might never terminate
+            throw new IllegalStateException("two threads share a worker"); // they might never terminate
         }
-        loop.run();
-        exclusive.inUse.set(false);
+        return super.attach(loop);
     }
 
     @Override
@@ -88,5 +86,11 @@ final class SingleTaskCrew extends NoWork {
 
     private static final class ExclusiveWorker extends Worker {
         private final AtomicBoolean inUse = new AtomicBoolean();
+
+        @Override
+        void detach() {
+            inUse.set(false);
+            super.detach();
+        }
     }
 }
