@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,7 +45,7 @@ public record Summary(Path file, Path results) {
         }
         var text = new StringBuilder("\n| work | Braid | best peer | Braid / best | usual peer | Braid / usual | targets |\n");
         text.append("|---|---|---|---|---|---|---|\n");
-        for (Page page : Page.values()) {
+        for (Page page : measuredPages()) {
             for (Section section : page.sections(Size.FULL)) {
                 for (Row row : section.rows()) {
                     for (Claim claim : Claim.of(row)) {
@@ -55,6 +56,10 @@ public record Summary(Path file, Path results) {
         }
         text.append('\n').append(machines()).append('\n');
         return before.substring(0, begin) + BEGIN + text + before.substring(end);
+    }
+
+    private List<Page> measuredPages() {
+        return Arrays.stream(Page.values()).filter(page -> Files.exists(page(page).file())).toList();
     }
 
     private static String line(Claim claim, String link, String unit, List<ResultsPage.Line> table) {
@@ -91,7 +96,7 @@ public record Summary(Path file, Path results) {
     /** Returns a line for each run, with links to its pages of results. */
     private String machines() throws IOException {
         Map<String, String> pagesOf = new LinkedHashMap<>();
-        for (Page page : Page.values()) {
+        for (Page page : measuredPages()) {
             pagesOf.merge(page(page).machine(), "[%s](%s)".formatted(page.id(), link(page)), (some, more) -> some + ", " + more);
         }
         var text = new StringBuilder();

@@ -1,8 +1,10 @@
 package dev.braid.benchmarks.row;
 
+import com.sun.management.ThreadMXBean;
 import dev.braid.benchmarks.measure.Candidate;
 import dev.braid.benchmarks.peer.Body;
 import dev.braid.benchmarks.peer.Peer;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -36,6 +38,16 @@ record MapMeasurement(List<Integer> tasks, Body body, int calls) {
     /** Measures the average time of a call, less that of its longest task. */
     Candidate microsPerCall(Peer peer, double longestTaskMicros) {
         return new Candidate(peer.name(), () -> nanos(peer) / 1e3 / calls - longestTaskMicros);
+    }
+
+    /** Measures the average bytes that a call allocates on all threads. The JVM charges a virtual thread's bytes to its carrier. */
+    Candidate bytesPerCall(Peer peer) {
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        return new Candidate(peer.name(), () -> {
+            long before = threads.getTotalThreadAllocatedBytes();
+            nanos(peer);
+            return (double) (threads.getTotalThreadAllocatedBytes() - before) / calls;
+        });
     }
 
     /** Returns the time of all calls. Checks the results of the last one only, after the measurement. */

@@ -8,6 +8,8 @@ import java.util.stream.Collectors;
 /** A page of results, whose comparisons are all measured in one run on one machine. */
 public enum Page {
     FAN_OUT("fan-out", Sections::fanOut),
+    FAILURES("failures", Sections::failures),
+    OVERHEAD("overhead", Sections::overhead),
     CHANNELS("channels", Sections::channels),
     PIPELINES("pipelines", Sections::pipelines),
     TELEMETRY("telemetry", Sections::telemetry),

@@ -29,6 +29,15 @@ public final class Sections {
                 Lateness.section(size));
     }
 
+    static List<Section> failures(Size size) {
+        var deadlines = new Deadlines(size);
+        return List.of(Outage.section(size), deadlines.cpu(), deadlines.lateness(), deadlines.scaling());
+    }
+
+    static List<Section> overhead(Size size) {
+        return List.of(Allocation.section(size), FirstCall.section(size));
+    }
+
     static List<Section> channels(Size size) {
         return List.of(
                 Channels.rendezvous(size),

@@ -35,6 +35,11 @@ class SummaryTest {
     }
 
     @Test
+    void pages_that_have_not_been_measured_are_left_out(@TempDir Path noResults) throws IOException {
+        assertThat(new Summary(Path.of("../../docs/benchmarks.md"), noResults).text()).doesNotContain("- [fan-out]");
+    }
+
+    @Test
     void a_page_without_markers_is_left_unchanged(@TempDir Path folder) throws IOException {
         Path page = Files.writeString(folder.resolve("benchmarks.md"), "# By hand\n");
 

@@ -1,0 +1,38 @@
+package dev.braid.benchmarks.row;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.benchmarks.measure.Candidate;
+import dev.braid.benchmarks.measure.Row;
+import dev.braid.benchmarks.measure.Target;
+import dev.braid.benchmarks.peer.Braid;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class FailuresAndOverheadTest {
+
+    @ParameterizedTest
+    @MethodSource("rows")
+    void every_candidate_completes_its_work(Row row) throws Exception {
+        for (Candidate candidate : row.candidates().get()) {
+            assertThat(candidate.measurement().call()).as(candidate.name()).isFinite().isNotNegative();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("rows")
+    void the_peers_of_all_targets_and_claims_take_part(Row row) {
+        assertThat(row.candidates().get())
+                .extracting(Candidate::name)
+                .contains(Braid.NAME)
+                .containsAll(row.targets().stream().map(Target::candidate).toList())
+                .containsAll(Claim.of(row).stream().map(Claim::usualPeer).toList());
+    }
+
+    static Stream<Row> rows() {
+        return Stream.of(Page.FAILURES, Page.OVERHEAD)
+                .flatMap(page -> page.sections(Size.QUICK).stream())
+                .flatMap(section -> section.rows().stream());
+    }
+}
