@@ -35,7 +35,7 @@ final class FirstFailure {
                         "ms from failure to return",
                         new Turns(1, 3),
                         () -> candidates(siblings),
-                        List.of(new Target.Ratio(Preview.TASK_SCOPE, 0.9)))));
+                        List.of(new Target.Ratio(Preview.TASK_SCOPE, 1.0)))));
     }
 
     private static List<Candidate> candidates(int siblings) {

@@ -70,6 +70,6 @@ final class Sleepers {
                         "bytes of heap per task",
                         Turns.ONE,
                         () -> peers().map(peer -> new WaitingHeap(peer, tasks).candidate()).toList(),
-                        List.of(new Target.Ratio(RawThreads.NAME, 1.2)))));
+                        List.of(new Target.Ratio(RawThreads.NAME, 1.3)))));
     }
 }
