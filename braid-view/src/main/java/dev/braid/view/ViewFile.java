@@ -2,6 +2,7 @@ package dev.braid.view;
 
 import dev.braid.Observer;
 import dev.braid.view.internal.file.FileFormat;
+import dev.braid.view.internal.file.OutputFile;
 import dev.braid.view.internal.file.PrivateFile;
 import dev.braid.view.internal.model.Recorder;
 import dev.braid.view.internal.model.RunView;
@@ -12,6 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Creates observers that write runs to a file. */
 final class ViewFile {
@@ -27,11 +30,24 @@ final class ViewFile {
     static Observer observe(String method, Path file, FileFormat format) {
         Objects.requireNonNull(file, "file");
         try {
-            RunView view = format.begin(PrivateFile.replace(file), failure -> LOG.log(Level.WARNING, file + " is incomplete", failure));
-            view.flush();
-            return new Recorder(INTERVAL, List.of(view));
+            return recordTo(PrivateFile.replace(file), file.toString(), format);
         } catch (IOException e) {
             throw new UncheckedIOException(method + "(" + file + "): " + e.getMessage(), e);
         }
+    }
+
+    static Observer recordTo(OutputFile file, String name, FileFormat format) throws IOException {
+        // Writes fail under the recorder's lock, where a slow logging back end would block every call that shares the file.
+        Queue<IOException> unlogged = new ConcurrentLinkedQueue<>();
+        Runnable logFailure = () -> {
+            IOException failure = unlogged.poll();
+            if (failure != null) {
+                LOG.log(Level.WARNING, name + " is incomplete", failure);
+            }
+        };
+        RunView view = format.begin(file, unlogged::add);
+        view.flush();
+        logFailure.run();
+        return Recorder.withFollowUp(INTERVAL, List.of(view), logFailure);
     }
 }

@@ -31,6 +31,7 @@ public final class Recorder implements Observer {
     private final Duration interval;
     private final LongSupplier clock;
     private final boolean callersShowEnds;
+    private final Runnable followUp;
 
     /** What the thread's code belongs to, as this recorder knows it: there may be others. */
     @SuppressWarnings("ThreadLocalUsage")
@@ -61,19 +62,25 @@ public final class Recorder implements Observer {
 
     /** Creates a recorder that costs callers as little as possible. Whoever reads a view calls {@link #update} before. */
     public static Recorder inBackground(Duration interval, List<RunView> views) {
-        return new Recorder(interval, views, System::nanoTime, false);
+        return new Recorder(interval, views, System::nanoTime, false, () -> {});
+    }
+
+    /** Creates a recorder that runs {@code followUp} each time it has called the views, without its lock and possibly concurrently. */
+    public static Recorder withFollowUp(Duration interval, List<RunView> views, Runnable followUp) {
+        return new Recorder(interval, views, System::nanoTime, true, followUp);
     }
 
     /** @param clock like {@link System#nanoTime} */
     public Recorder(Duration interval, List<RunView> views, LongSupplier clock) {
-        this(interval, views, clock, true);
+        this(interval, views, clock, true, () -> {});
     }
 
-    private Recorder(Duration interval, List<RunView> views, LongSupplier clock, boolean callersShowEnds) {
+    private Recorder(Duration interval, List<RunView> views, LongSupplier clock, boolean callersShowEnds, Runnable followUp) {
         this.callersShowEnds = callersShowEnds;
         this.interval = interval;
         this.views = List.copyOf(views);
         this.clock = clock;
+        this.followUp = followUp;
     }
 
     long nanoTime() {
@@ -140,7 +147,7 @@ public final class Recorder implements Observer {
             try {
                 showRunEvents();
             } finally {
-                viewing.unlock();
+                unlockAndFollowUp();
             }
         } catch (InterruptedException e) {
             wasInterrupted = true;
@@ -157,7 +164,7 @@ public final class Recorder implements Observer {
         try {
             updateViews();
         } finally {
-            viewing.unlock();
+            unlockAndFollowUp();
         }
     }
 
@@ -167,9 +174,14 @@ public final class Recorder implements Observer {
             try {
                 updateViews();
             } finally {
-                viewing.unlock();
+                unlockAndFollowUp();
             }
         }
+    }
+
+    private void unlockAndFollowUp() {
+        viewing.unlock();
+        followUp.run();
     }
 
     // Calling the views
