@@ -47,6 +47,7 @@ public final class MicrometerMetrics implements Observer {
 
     @Override
     public OfRun observe(Run run) {
+        // Registration must be atomic: if two threads raced, the registry could keep the gauges of the discarded RunMeters.
         return RunMetrics.begin(meters.computeIfAbsent(run.name(), name -> RunMeters.register(registry, name)), run);
     }
 

@@ -99,8 +99,13 @@ final class RunMeters {
     }
 
     private static <K, M> M getOrCreate(K key, ConcurrentMap<K, M> meters, Function<K, M> factory) {
-        M found = meters.get(key); // get() takes no lock; computeIfAbsent() may
-        return found == null ? meters.computeIfAbsent(key, factory) : found;
+        M meter = meters.get(key);
+        if (meter == null) {
+            // computeIfAbsent() would run users' filters and listeners under the map's lock. Racing threads get the same registered meter.
+            meter = factory.apply(key);
+            meters.putIfAbsent(key, meter);
+        }
+        return meter;
     }
 
     /** Returns the canonical name of the exception's class, or the binary name for local and anonymous classes, which have no other. */
