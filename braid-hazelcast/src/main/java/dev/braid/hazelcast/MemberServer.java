@@ -10,6 +10,7 @@ import dev.braid.engine.TaskServer;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,9 @@ record MemberServer(MemberProfile profile, @Nullable ClassLoader classes, TaskSe
 
     /** Returns the server of a member, drained or not; creates it if nobody has. */
     static TaskServer of(HazelcastInstance member) {
-        return ((MemberServer) member.getUserContext().computeIfAbsent(KEY, _ -> startFirst(member, DEFAULT_PROFILE))).tasks;
+        return member.getUserContext().get(KEY) instanceof MemberServer server
+                ? server.tasks
+                : update(member, DEFAULT_PROFILE, UnaryOperator.identity()).tasks;
     }
 
     /** Sets the profile of a member. If its server has another or is drained, it is replaced; callers then send their tasks to the new one. */
@@ -54,18 +57,24 @@ record MemberServer(MemberProfile profile, @Nullable ClassLoader classes, TaskSe
 
     /** Changes the server of a member atomically. A member without a server first gets one with {@code profile}. */
     private static MemberServer update(HazelcastInstance member, MemberProfile profile, UnaryOperator<MemberServer> change) {
-        return (MemberServer) member.getUserContext()
-                .compute(KEY, (_, known) -> change.apply(known instanceof MemberServer server ? server : startFirst(member, profile)));
+        var isFirst = new AtomicBoolean();
+        var updated = (MemberServer) member.getUserContext().compute(KEY, (_, known) -> {
+            isFirst.set(known == null);
+            return change.apply(known instanceof MemberServer server ? server : startFirst(member, profile));
+        });
+        if (isFirst.get()) {
+            warnOfShutdownHook(member); // outside compute(), where a slow logging back end would block every request
+        }
+        return updated;
     }
 
     private MemberServer replace(HazelcastInstance member, MemberProfile newProfile, @Nullable ClassLoader newClasses) {
-        tasks.close();
+        tasks.close(); // safe inside compute(): onCancel actions run on other threads
         return start(member, newProfile, newClasses);
     }
 
     /** Starts the first server of a member, with one listener for it and all that replace it. */
     private static MemberServer startFirst(HazelcastInstance member, MemberProfile profile) {
-        warnOfShutdownHook(member);
         Map<String, Object> context = member.getUserContext();
         member.getLifecycleService().addLifecycleListener(event -> {
             if (event.getState() == LifecycleState.SHUTTING_DOWN && context.get(KEY) instanceof MemberServer server) {
