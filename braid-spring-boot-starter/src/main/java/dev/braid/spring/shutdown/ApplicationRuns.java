@@ -40,7 +40,13 @@ public final class ApplicationRuns {
     }
 
     void cancel() {
-        all.cancel(new CancelledException(REASON));
+        cancellation().run();
+    }
+
+    /** Returns an action that cancels the current runs. It does not affect those that start after a later {@link #reopen}. */
+    Runnable cancellation() {
+        CancellableContext current = all;
+        return () -> current.cancel(new CancelledException(REASON));
     }
 
     /** Waits until all runs have ended; returns those that are left after {@code timeout}. */

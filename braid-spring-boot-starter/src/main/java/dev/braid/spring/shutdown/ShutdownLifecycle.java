@@ -61,13 +61,21 @@ final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
     }
 
     @Override
-    public synchronized void start() {
-        if (runs.base().isCancelled()) { // it was stopped before
-            destroy();
-            runs.reopen();
-            member.resume();
+    public void start() {
+        Runnable cancelOldRuns = () -> {};
+        try {
+            synchronized (this) {
+                if (runs.base().isCancelled()) { // it was stopped before
+                    timer.close();
+                    cancelOldRuns = runs.cancellation();
+                    runs.reopen();
+                    member.resume();
+                }
+                running = true;
+            }
+        } finally {
+            cancelOldRuns.run(); // outside the monitor, because it runs users' onCancel actions
         }
-        running = true;
     }
 
     @Override
@@ -123,8 +131,10 @@ final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
     }
 
     @Override
-    public synchronized void destroy() {
-        timer.close();
-        runs.cancel();
+    public void destroy() {
+        synchronized (this) {
+            timer.close();
+        }
+        runs.cancel(); // outside the monitor, because it runs users' onCancel actions
     }
 }

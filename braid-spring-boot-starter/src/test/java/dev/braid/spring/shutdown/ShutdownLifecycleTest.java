@@ -1,0 +1,39 @@
+package dev.braid.spring.shutdown;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class ShutdownLifecycleTest {
+
+    private final ApplicationRuns runs = new ApplicationRuns();
+    private final ShutdownLifecycle lifecycle = new ShutdownLifecycle(runs, MemberDrain.NONE, Duration.ofDays(2), Duration.ofDays(1));
+
+    @Test
+    void destroy_runs_onCancel_actions_outside_the_monitor() {
+        CompletableFuture<Boolean> heldMonitor = heldMonitorOnCancel();
+
+        lifecycle.destroy();
+
+        assertThat(heldMonitor).isCompletedWithValue(false);
+    }
+
+    @Test
+    void a_restart_runs_onCancel_actions_outside_the_monitor() {
+        CompletableFuture<Boolean> heldMonitor = heldMonitorOnCancel();
+        lifecycle.stop();
+
+        lifecycle.start();
+
+        assertThat(heldMonitor).isCompletedWithValue(false);
+        assertThat(runs.base().isCancelled()).isFalse();
+    }
+
+    private CompletableFuture<Boolean> heldMonitorOnCancel() {
+        var held = new CompletableFuture<Boolean>();
+        var _ = runs.base().onCancel(_ -> held.complete(Thread.holdsLock(lifecycle)));
+        return held;
+    }
+}
