@@ -17,6 +17,7 @@ import java.io.InvalidObjectException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** The function of a run at a member. It is read by the first task, because users' classes may take long to load. */
@@ -42,7 +43,10 @@ final class RunFunction {
     private final RunSettings settings;
     private final Payload bytes;
 
-    /** Written once, under the lock of this. */
+    /** Not a monitor: deserialization runs users' code, and the tasks that wait for it must respond to cancellation. */
+    private final ReentrantLock loading = new ReentrantLock();
+
+    /** Written once, by the task that holds {@link #loading}. */
     private volatile @Nullable Loaded loaded;
 
     /** That of the last task: most tasks have the same. */
@@ -60,7 +64,7 @@ final class RunFunction {
     }
 
     /** Returns a call of the function for {@code task}, with the caller's state set. */
-    Callable<@Nullable Object> prepare(MemberTask task) throws RefusedException {
+    Callable<@Nullable Object> prepare(MemberTask task) throws RefusedException, InterruptedException {
         Loaded known = load();
         ContextSnapshot observed;
         Object argument;
@@ -77,16 +81,25 @@ final class RunFunction {
                         () -> observed.<@Nullable Object, Exception>call(() -> known.function.apply(argument))));
     }
 
-    private Loaded load() throws RefusedException {
+    private Loaded load() throws RefusedException, InterruptedException {
         Loaded known = loaded;
         return known == null ? loadOnce() : known;
     }
 
-    private synchronized Loaded loadOnce() throws RefusedException {
-        Loaded known = loaded;
-        if (known != null) {
+    private Loaded loadOnce() throws RefusedException, InterruptedException {
+        loading.lockInterruptibly();
+        try {
+            Loaded known = loaded;
+            if (known == null) {
+                loaded = known = readFunction();
+            }
             return known;
+        } finally {
+            loading.unlock();
         }
+    }
+
+    private Loaded readFunction() throws RefusedException {
         for (ClassVersion version : settings.classes()) {
             String problem = version.problemIn(member.loader());
             if (problem != null) {
@@ -96,8 +109,7 @@ final class RunFunction {
         try {
             List<Payload> parts = bytes.split();
             Object function = Objects.requireNonNull(read(parts.getFirst()));
-            loaded = known = new Loaded(typed(function), readContext(parts.getLast()));
-            return known;
+            return new Loaded(typed(function), readContext(parts.getLast()));
         } catch (IOException | RuntimeException e) {
             throw new RefusedException("cannot read the function: " + SafeText.of(e), e);
         } catch (OutOfMemoryError e) {
