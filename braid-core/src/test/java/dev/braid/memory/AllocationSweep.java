@@ -1,15 +1,15 @@
 package dev.braid.memory;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Calls a {@link SmallRun} or {@link SmallPipeline} repeatedly; each time, a later allocation in Braid fails as if the heap were full. */
@@ -83,16 +83,12 @@ final class AllocationSweep {
     private @Nullable Throwable callAndCatch() throws InterruptedException {
         var result = new FutureTask<>(call::call);
         Thread caller = Thread.ofPlatform().daemon().name("caller").start(result);
-        try {
-            result.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            return null;
-        } catch (ExecutionException e) {
-            return e.getCause();
-        } catch (TimeoutException e) {
-            var stuck = new AssertionError("the call does not return");
-            stuck.setStackTrace(caller.getStackTrace());
-            return stuck;
+        if (caller.join(Duration.ofSeconds(TIMEOUT_SECONDS))) {
+            return result.state() == Future.State.FAILED ? result.exceptionNow() : null; // get() would format the message, which allocates
         }
+        var stuck = new AssertionError("the call does not return");
+        stuck.setStackTrace(caller.getStackTrace());
+        return stuck;
     }
 
     /**

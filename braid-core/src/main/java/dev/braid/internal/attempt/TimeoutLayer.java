@@ -58,7 +58,8 @@ public final class TimeoutLayer extends WorkerFunction {
             return thrown;
         }
         worker.forgetAttempt();
-        if (Exceptions.deferredMessageOf(cause) instanceof DeferredMessage message) {
+        DeferredMessage message = Exceptions.deferredMessageOf(cause);
+        if (message != null) {
             message.resolveNames();
         }
         StackTraceElement[] stack = SafeText.stack(thrown);

@@ -22,8 +22,8 @@ public final class PartialResult<S extends @Nullable Object> implements AutoClos
     @SuppressWarnings("NullAway") // null only if S allows it
     public S get() {
         S known = value;
-        if (known == null && error instanceof OutOfMemoryError full) {
-            throw full;
+        if (known == null && error != null) {
+            throw error;
         }
         return known;
     }

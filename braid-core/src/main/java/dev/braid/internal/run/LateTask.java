@@ -44,7 +44,8 @@ final class LateTask {
     }
 
     void onThrew(Throwable thrown) {
-        if (place == null && CancellationReports.interruptIn(thrown) instanceof Throwable interrupt) {
+        Throwable interrupt = place == null ? CancellationReports.interruptIn(thrown) : null;
+        if (interrupt != null) {
             place = () -> StackFrames.place(interrupt.getStackTrace(), Stream.empty());
         }
     }

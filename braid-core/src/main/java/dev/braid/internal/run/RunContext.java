@@ -70,7 +70,8 @@ final class RunContext extends ContextNode implements LiveRun.Member {
 
     /** Names the tasks in the {@link #deadlineReport}, if any. Runs user code, so it is called once no task is running. */
     void resolveNames() {
-        if (deadlineReport() instanceof DeadlineReport report) {
+        DeadlineReport report = deadlineReport();
+        if (report != null) {
             report.resolveNames();
         }
     }

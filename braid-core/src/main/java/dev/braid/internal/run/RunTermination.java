@@ -182,7 +182,8 @@ public final class RunTermination implements FanIn.Control {
 
     /** As {@link #nameTask}, for those failures of a cancelled task that the caller gets. */
     void nameCancelledTask(Throwable thrown, long index, @Nullable Object element) {
-        if (context.deadlineReport() instanceof DeadlineReport report) {
+        DeadlineReport report = context.deadlineReport();
+        if (report != null) {
             report.onTaskThrew(index, thrown);
         }
         if (CancellationReports.isPlainInterrupt(thrown)) {

@@ -116,7 +116,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
     /** Calls the function directly, to keep the task's stack shallow: see {@link WorkerLoop}. */
     @Override
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings({"unchecked", "NullAway"}) // a layer returns what the function returns, which is an R
     public void perform(Worker crewWorker) {
         TaskWorker worker = (TaskWorker) crewWorker;
         long index = worker.index();

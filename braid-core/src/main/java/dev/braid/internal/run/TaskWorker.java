@@ -11,6 +11,7 @@ import dev.braid.internal.crew.WorkerLoop;
 import dev.braid.internal.crew.WorkerSnapshot;
 import dev.braid.internal.host.Cancellation;
 import dev.braid.internal.host.ContextClassLoader;
+import dev.braid.internal.host.FullHeap;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.TimeSlice;
 import dev.braid.internal.observe.TaskObservation;
@@ -27,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * small: state that only some runs need is created on demand.
  */
 public final class TaskWorker extends Worker implements ThreadContext, RunningTask {
+
+    static {
+        FullHeap.initialize(TaskCounts.class); // a failure may be the first to need it
+    }
 
     private final EnclosingRun run;
 

@@ -6,6 +6,7 @@ import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Watchdog;
 import java.lang.invoke.VarHandle;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,7 +76,7 @@ final class TimeoutWatchdog extends Watchdog {
      * when it fires, because scanning the workers at each backoff would take quadratic time in an outage.
      */
     void onBackoff() {
-        if (roster.newest() instanceof Worker newest && newest.next() == null) {
+        if (Objects.requireNonNull(roster.newest()).next() == null) {
             stopIfIdle();
         }
     }
