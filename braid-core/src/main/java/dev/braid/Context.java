@@ -194,7 +194,8 @@ public sealed interface Context permits CancellableContext, ContextNode {
      * thread calls it at once. If the run of this context {@linkplain #isEnded() ends} without having been cancelled, it is never called.
      *
      * <p>After a deadline, or a cancel from outside of the run, the run does not wait for the action, which may outlast the call. Clean-up that
-     * must be over by then belongs in the task's {@code finally}.
+     * must be over by then belongs in the task's {@code finally}. After a deadline, actions share a few threads, so they must remove any
+     * thread-locals that they set. An action that blocks delays the others only briefly.
      *
      * <p>The action runs in a {@linkplain #shielded() shield}, so it may clean up with runs of its own, and with the context class loader
      * of the thread that registered it. The values that a policy {@linkplain FanOut#withPropagator passes on} to tasks are not set for it.

@@ -449,6 +449,10 @@ public sealed interface FanOut extends CallForms permits Policy {
      * <p>This option does not propagate to nested calls. To turn element text off for the whole process, set the system property
      * {@code braid.element-text} to {@code false}. If unrelated calls throw the same exception instance, its notes lose their text too.
      *
+     * <p>A timeout or deadline never waits for {@code name}: the function is called after the cancelled task has finished, by the task's
+     * thread or the caller's. Until then, the message of the cancellation cause lacks this text. The function should be quick, and must not
+     * need a lock that the caller holds.
+     *
      * <p>Messages show the first 80 characters, with control characters escaped. Thread names, span names and metric tags never contain
      * this text.
      *

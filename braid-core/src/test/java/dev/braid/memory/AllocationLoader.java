@@ -47,7 +47,7 @@ final class AllocationLoader extends ClassLoader {
             "getPriority",
             "isEmpty", "isPresent", "size", "length", "get", "getFirst", "getLast", "getAsLong", "orElse", "poll", "remove", "removeFirst",
             "removeLast", "clear", "contains", "intValue", "longValue", "equals", "getCause", "isBound", "cancel", "getKey", "getValue",
-            "isDone", "peek", "highestOneBit", "yield");
+            "isDone", "peek", "highestOneBit", "signum", "yield");
 
     private final ClassFile classFile = ClassFile.of(ClassHierarchyResolverOption.of(
             ClassHierarchyResolver.ofResourceParsing(getParent()).orElse(ClassHierarchyResolver.defaultResolver())));

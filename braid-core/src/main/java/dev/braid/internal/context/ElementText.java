@@ -58,10 +58,13 @@ public final class ElementText {
 
     /** Returns whether the element is a small immutable value for which {@link #of} runs no user code. */
     public static boolean isPlain(Object element) {
-        return element instanceof String text
-                ? text.length() <= MAX_LENGTH
-                : element instanceof Integer || element instanceof Long || element instanceof Enum || element instanceof UUID
-                        || element instanceof URI;
+        if (element instanceof String text) {
+            return text.length() <= MAX_LENGTH;
+        }
+        boolean isValue = element instanceof Number || element instanceof Path || element instanceof URI || element instanceof UUID
+                || element instanceof TemporalAccessor || element instanceof TemporalAmount || element instanceof File;
+        boolean isOfJdk = element.getClass().getClassLoader() == null;
+        return element instanceof Enum || (isValue && isOfJdk && element instanceof Comparable); // atomic numbers are not comparable
     }
 
     /** Returns the first {@value #MAX_LENGTH} characters of {@code text}. */

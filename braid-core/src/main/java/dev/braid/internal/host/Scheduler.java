@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Growing.</b> While all threads are busy, another scheduler, the {@link #monitor}, checks their progress once per period. If the
  * actions of a whole period were slow, it adds a thread. It adds twice as many each time as long as the threads are blocked, or more of
- * them get more done; that is not the case if actions are only slow for lack of CPU time. So one blocked action delays the others by at
+ * them get more done; they do not if actions compete for the CPU or for a lock. So one blocked action delays the others by at
  * most two periods, and n of them by about log n periods.
  */
 final class Scheduler {
 
-    /** Actions are slow if a thread starts fewer than this many in a period. */
+    /** Actions are slow if a thread finishes fewer than this many in a period. */
     private static final int QUICK_ACTIONS_PER_PERIOD = 40;
 
     /** Keeps the differences between due times from overflowing. */
@@ -39,7 +39,7 @@ final class Scheduler {
     /** Held while the first thread is started. Callers never take this object's own lock, so they cannot delay its threads. */
     private final Object starting = new Object();
 
-    /** The thread that waits for the next action; null if all are busy. Written by that thread, under the lock. */
+    /** The thread that waits for the next action; null if all are busy. Set by that thread under the lock, and cleared by it. */
     private volatile @Nullable Thread waiter;
 
     /** When the waiter wakes up by itself; written before {@link #waiter}. */
@@ -54,10 +54,13 @@ final class Scheduler {
     private boolean caughtUp;
 
     @GuardedBy("this")
-    private int startedSinceCheck;
+    private int running;
 
     @GuardedBy("this")
-    private int startedInLastPeriod;
+    private int finishedSinceCheck;
+
+    @GuardedBy("this")
+    private int finishedInLastPeriod;
 
     /** How many threads the last check added. */
     @GuardedBy("this")
@@ -122,6 +125,8 @@ final class Scheduler {
             action.run();
         } catch (Throwable thrown) {
             BraidLog.log(Level.ERROR, "a background action of Braid failed", thrown);
+        } finally {
+            onActionFinished();
         }
         return true;
     }
@@ -140,10 +145,11 @@ final class Scheduler {
             wakeAt = now + Math.min(nanos, keepAliveNanos);
             waiter = Thread.currentThread();
         }
-        if (!queue.hasNewEntries() && queue.nanosToNext(now) == nanos) { // a busy thread may have sorted the new entries
-            LockSupport.parkNanos(this, wakeAt - now);
-        }
-        synchronized (this) {
+        try {
+            if (!queue.hasNewEntries() && queue.nanosToNext(now) == nanos) { // a busy thread may have sorted the new entries
+                LockSupport.parkNanos(this, wakeAt - now);
+            }
+        } finally {
             waiter = null;
         }
         return System.nanoTime() - now < keepAliveNanos || !tryRetire();
@@ -159,16 +165,21 @@ final class Scheduler {
     }
 
     private synchronized void onActionStarting() {
-        startedSinceCheck++;
+        running++;
         if (!monitored) {
             scheduleCheck();
         }
     }
 
+    private synchronized void onActionFinished() {
+        running--;
+        finishedSinceCheck++;
+    }
+
     @GuardedBy("this")
     private void scheduleCheck() {
         caughtUp = false;
-        startedSinceCheck = 0;
+        finishedSinceCheck = 0;
         try {
             if (monitor != null) {
                 monitor.schedule(periodNanos, this::checkProgress);
@@ -190,7 +201,7 @@ final class Scheduler {
         }
         synchronized (this) {
             monitored = false;
-            if (waiter == null && threads.get() > 0) {
+            if (waiter == null && running > 0) {
                 scheduleCheck();
             } else {
                 growth = 0;
@@ -199,11 +210,15 @@ final class Scheduler {
     }
 
     private synchronized int threadsToAdd() {
-        int busy = threads.get();
-        boolean isSlow = !caughtUp && startedSinceCheck < QUICK_ACTIONS_PER_PERIOD * busy;
-        boolean threadsHelp = startedSinceCheck <= busy || startedSinceCheck > startedInLastPeriod * 1.25;
-        startedInLastPeriod = startedSinceCheck;
-        growth = !isSlow ? 0 : threadsHelp ? Math.clamp(2L * growth, 1, busy) : 1;
+        boolean threadsHelp = finishedSinceCheck == 0 || finishedSinceCheck > finishedInLastPeriod * 1.25;
+        finishedInLastPeriod = finishedSinceCheck;
+        if (caughtUp || finishedSinceCheck >= QUICK_ACTIONS_PER_PERIOD * running) {
+            growth = 0;
+        } else if (threadsHelp || growth == 1) { // the second step probes whether they help
+            growth = Math.clamp(2L * growth, 1, running);
+        } else {
+            growth = 1;
+        }
         return growth;
     }
 
@@ -232,13 +247,22 @@ final class Scheduler {
         public void run() {
             while (true) {
                 try {
-                    Thread.interrupted(); // an interrupt that an action left behind must not reach the next one
+                    reset();
                     if (!runNext() && !awaitNext()) {
                         return;
                     }
                 } catch (OutOfMemoryError full) {
                     // Even logging failed. This thread is still counted, so no other would replace it.
                 }
+            }
+        }
+
+        /** Undoes what the last action may have done to this thread. */
+        private void reset() {
+            Thread.interrupted();
+            if (!name.equals(getName()) || getPriority() != NORM_PRIORITY) {
+                setName(name);
+                setPriority(NORM_PRIORITY);
             }
         }
     }

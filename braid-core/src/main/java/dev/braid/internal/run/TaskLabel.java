@@ -8,18 +8,18 @@ import org.jspecify.annotations.Nullable;
 public final class TaskLabel {
 
     private final String name;
-    private final TaskNames names;
+
+    private record UnnamedElement(Object value, TaskNames names) {}
 
     /** Null if the task has none, or once {@link #text} is known; cleared by the thread that resolves the label. */
-    private volatile @Nullable Object element;
+    private volatile @Nullable UnnamedElement element;
 
     /** Written before {@link #element} is cleared. */
     private String text = "";
 
     TaskLabel(String name, TaskNames names, @Nullable Object element) {
         this.name = name;
-        this.names = names;
-        this.element = element;
+        this.element = element == null ? null : new UnnamedElement(element, names);
     }
 
     String name() {
@@ -28,16 +28,16 @@ public final class TaskLabel {
 
     /** Returns the element's text; empty if it has none, or if that needs user code and {@link #resolve} has not been called. */
     String text() {
-        Object known = element;
-        return known != null && names.isPlain(known) ? names.brief(known) : text;
+        UnnamedElement known = element;
+        return known != null && known.names.isPlain(known.value) ? known.names.brief(known.value) : text;
     }
 
     /** Runs the user code, if any, that the element's text needs. Never throws. */
     public void resolve() {
-        Object known = element;
-        if (known != null && !names.isPlain(known)) {
+        UnnamedElement known = element;
+        if (known != null && !known.names.isPlain(known.value)) {
             try {
-                text = names.brief(known);
+                text = known.names.brief(known.value);
             } catch (Throwable _) {
                 // The task is shown without a text.
             }

@@ -104,15 +104,16 @@ class SchedulerTest {
     }
 
     @Test
-    void an_action_that_throws_or_leaves_an_interrupt_does_not_affect_the_next() {
-        var interrupted = new CompletableFuture<Boolean>();
+    void an_action_that_throws_or_changes_its_thread_does_not_affect_the_next() {
+        var seen = new CompletableFuture<String>();
 
         scheduler.schedule(0, () -> {
-            scheduler.schedule(0, () -> interrupted.complete(Thread.interrupted()));
+            scheduler.schedule(0, () -> seen.complete(Thread.currentThread().getName() + " " + Thread.interrupted()));
+            Thread.currentThread().setName("renamed");
             Thread.currentThread().interrupt();
             throw new StackOverflowError();
         });
 
-        assertThat(interrupted.join()).isFalse();
+        assertThat(seen.join()).isEqualTo("test false");
     }
 }
