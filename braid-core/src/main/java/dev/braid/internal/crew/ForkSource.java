@@ -27,6 +27,9 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
 
     private static final int SPINS = 1 << 7;
 
+    /** A block that has forked fewer tasks is probably about to join, and would then have to wait for the spinning thread. */
+    private static final int MIN_FORKS_TO_SPIN = 8;
+
     /** A flag in {@link #added}, set once no more tasks are counted. */
     private static final long OVER = Long.MIN_VALUE;
 
@@ -178,7 +181,7 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
         for (int spins = 0; task == null && spins < SPINS && !closed; spins++) {
             task = waiting.poll();
             if (task == null) {
-                if (waiter != null || sealed) {
+                if (waiter != null || sealed || claimed.get() < MIN_FORKS_TO_SPIN) {
                     break;
                 }
                 Thread.onSpinWait();
