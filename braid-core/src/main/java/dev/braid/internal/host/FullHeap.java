@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <li><b>Reports.</b> Thread names, notes and suppressed exceptions are left out.
  * </ul>
  *
+ * <p>A {@link PartialResult} is dropped by whichever thread runs out of memory.
+ *
  * <p>Between these boundaries, steps that must not fail allocate nothing: see {@link IntrusiveList}. {@code ArchitectureTest} lists the
  * methods that catch the error. They cannot share a helper that takes a lambda, because creating or linking the lambda needs memory too.
  */
