@@ -218,7 +218,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
 
     /** As {@link #ensureWorkers()}, after a fork. Like {@link #start}, it starts the spare too, so that the first task need not wait. */
     public void onTaskForked() {
-        ensureWorkers(active(state) == 0 ? 2 : 1);
+        ensureWorkers(roster.newest() == null ? 2 : 1); // later forks are faster with fewer threads
     }
 
     private void ensureWorkers(int minSpares) {
