@@ -66,7 +66,7 @@ final class Outage {
         return cpu / 1e3 / tasks.size();
     }
 
-    /** A failure without a stack trace, whose cost would hide that of the timeout. */
+    /** Has no stack trace, because filling one in would hide the timeout's cost. */
     private static final class RefusedException extends IOException {
 
         private static final long serialVersionUID = 1;
