@@ -117,14 +117,15 @@ class KilledIT {
     void no_finished_line_runs_again_and_no_output_is_lost(int round) throws Exception {
         int ended = new Random(round).nextInt(1, 90);
         int untilPrinted = 1 + new Random(round).nextInt(0, 60); // from there on, outputs are printed and not only stored
-        Files.writeString(folder.resolve(forever), "[ $1 != 1 ] || until [ $(wc -l < runs) -ge " + untilPrinted + " ]; do sleep 0.01; done; echo $1 >> runs; echo out $1\n");
+        // Each run has its own file: a job that is inside exec at the kill has no command line yet, so awaitEndOf can miss it.
+        Files.writeString(folder.resolve(forever), "[ $1 != 1 ] ||" + untilRan(untilPrinted) + " echo $1 >> $RUNS; echo out $1\n");
         String run = "seq 100 | braid run -j 4 --joblog jobs.log ";
 
-        shell.run("touch runs; " + run + "sh " + forever + " > first & p=$!;" + until("[ $(wc -l < runs) -ge " + ended + " ]") + " kill -KILL $p; wait $p");
+        shell.run("export RUNS=first-runs; touch $RUNS; " + run + "sh " + forever + " > first & p=$!;" + untilRan(ended)
+                + " kill -KILL $p; wait $p");
         awaitEndOf(forever);
         List<String> logged = Files.readAllLines(folder.resolve("jobs.log")).stream().skip(1).filter(line -> line.contains(forever)).map(line -> line.split("\t")[0]).toList();
-        Files.move(folder.resolve("runs"), folder.resolve("first-runs"));
-        Result second = shell.run("seq 1000 > runs; " + run + "--resume sh " + forever + " > second");
+        Result second = shell.run("export RUNS=runs; seq 1000 > $RUNS; " + run + "--resume sh " + forever + " > second");
 
         assertThat(second.status()).as(second.err()).isZero();
         List<String> again = Files.readAllLines(folder.resolve("runs")).stream().skip(1000).toList();
@@ -164,6 +165,10 @@ class KilledIT {
                 process.onExit().get(5, TimeUnit.MINUTES);
             }
         }
+    }
+
+    private static String untilRan(int jobs) {
+        return until("[ $(wc -l < $RUNS) -ge " + jobs + " ]");
     }
 
     /** Returns shell code that waits until a command succeeds. */
