@@ -9,7 +9,6 @@ import dev.braid.Observer.StageWaits;
 import dev.braid.Observer.Summary;
 import dev.braid.view.internal.log.FailureCauses.Cause;
 import dev.braid.view.internal.log.FailureCauses.Failure;
-import dev.braid.view.internal.model.FailureText;
 import dev.braid.view.internal.model.RecordedRun;
 import dev.braid.view.internal.model.RecordedTask;
 import java.io.IOException;
@@ -214,8 +213,8 @@ final class RunLines {
         json.writeNumberField("end", micros.applyAsLong(run.start() + summary.elapsed().toNanos()));
         writeStage(json);
         json.writeStringField("outcome", outcome(summary.end()));
-        if (summary.cause().isPresent()) {
-            json.writeStringField("cause", FailureText.describe(summary.cause().get()));
+        if (run.cause().isPresent()) {
+            json.writeStringField("cause", run.cause().get());
         }
         json.writeNumberField("succeeded", summary.succeeded());
         json.writeNumberField("failed", summary.failed());

@@ -1,6 +1,6 @@
 package dev.braid.view.internal.model;
 
-/** Says in a few words what an exception is. Does not throw, though the methods of a user's exception may. */
+/** Summarizes a recorded exception, which is an {@link ExceptionSnapshot} or has {@link FailureDetails}. */
 public final class FailureText {
 
     /** Stands between a message and that of its root cause. */
@@ -15,17 +15,14 @@ public final class FailureText {
 
     /** Returns the exception's class, or what stands in its place. */
     public static String kind(Throwable thrown) {
-        return thrown instanceof FailureDetails details ? details.kind() : thrown.getClass().getName();
+        Throwable original = thrown instanceof ExceptionSnapshot snapshot ? snapshot.original() : thrown;
+        return original instanceof FailureDetails details ? details.kind() : original.getClass().getName();
     }
 
     /** Returns the message; empty if there is none. */
     public static String message(Throwable thrown) {
-        try {
-            String message = thrown.getMessage();
-            return message == null ? "" : ShortText.of(message, MAX_LENGTH);
-        } catch (RuntimeException | StackOverflowError | LinkageError e) {
-            return "";
-        }
+        String message = thrown.getMessage();
+        return message == null ? "" : ShortText.of(message, MAX_LENGTH);
     }
 
     /** Returns the message, or the kind if there is none. */
@@ -46,16 +43,8 @@ public final class FailureText {
 
     private static Throwable rootCause(Throwable thrown) {
         Throwable root = thrown;
-        try {
-            for (int depth = 0; depth < MAX_CAUSES; depth++) {
-                Throwable cause = root.getCause();
-                if (cause == null) {
-                    break;
-                }
-                root = cause;
-            }
-        } catch (RuntimeException | StackOverflowError | LinkageError e) {
-            // the last one that could be found
+        for (int depth = 0; depth < MAX_CAUSES && root.getCause() != null; depth++) {
+            root = root.getCause();
         }
         return root;
     }

@@ -47,6 +47,9 @@ public final class RecordedRun implements OfRun {
     /** Written by the thread that ends the run, which then calls the recorder. */
     private volatile @Nullable Summary summary;
 
+    /** Written before {@link #summary}. */
+    private @Nullable String cause;
+
     RecordedRun(Recorder recorder, Run run, @Nullable RecordedTask around, long called, long start) {
         this.recorder = recorder;
         this.run = run;
@@ -97,6 +100,7 @@ public final class RecordedRun implements OfRun {
     @Override
     public void ended(Summary numbers) {
         stageWaits = stageWaits().map(StageTimes::of).orElse(null);
+        cause = numbers.cause().map(ExceptionSnapshot::of).map(FailureText::describe).orElse(null);
         summary = numbers;
         recorder.end(this);
     }
@@ -200,5 +204,10 @@ public final class RecordedRun implements OfRun {
     /** Returns the numbers of the whole run, if it has ended. */
     public Optional<Summary> summary() {
         return Optional.ofNullable(summary);
+    }
+
+    /** Returns the text of the summary's cause, if any. Views must not call the cause itself: see {@link ExceptionSnapshot}. */
+    public Optional<String> cause() {
+        return Optional.ofNullable(cause);
     }
 }

@@ -70,7 +70,7 @@ public final class RecordedTask implements OfTask {
         this.lane = lane;
         this.hasBegun = true;
         this.endTime = start + Math.max(0, elapsed.toNanos());
-        setEnd(outcome);
+        setEnd(outcome, TaskEnd.thrown(outcome));
     }
 
     /** The function is about to be called. */
@@ -143,17 +143,18 @@ public final class RecordedTask implements OfTask {
 
     @Override
     public void ended(Outcome<?> outcome, Duration elapsed) {
+        Throwable snapshot = TaskEnd.thrown(outcome);
         synchronized (this) {
             if (!hasReturned) {
                 finish();
             }
-            setEnd(outcome);
+            setEnd(outcome, snapshot);
         }
         run.addEnded(this);
     }
 
-    private void setEnd(Outcome<?> outcome) {
-        thrown = TaskEnd.thrown(outcome);
+    private void setEnd(Outcome<?> outcome, @Nullable Throwable snapshot) {
+        thrown = snapshot;
         end = TaskEnd.of(outcome);
         hasEnded = true;
     }

@@ -17,12 +17,12 @@ public enum TaskEnd {
         };
     }
 
-    /** Returns the exception with which a failed or cancelled task ended; null if there is none. */
+    /** Returns a snapshot of what a failed or cancelled task threw, or null. Runs user code, so the caller must hold no lock. */
     static @Nullable Throwable thrown(Outcome<?> outcome) {
         return switch (outcome) {
             case Outcome.Success<?> _ -> null;
-            case Outcome.Failure<?>(Throwable thrown, _) -> thrown;
-            case Outcome.Cancelled<?> cancelled -> cancelled.thrown().orElse(null);
+            case Outcome.Failure<?>(Throwable thrown, _) -> ExceptionSnapshot.of(thrown);
+            case Outcome.Cancelled<?> cancelled -> cancelled.thrown().map(ExceptionSnapshot::of).orElse(null);
         };
     }
 }
