@@ -82,7 +82,7 @@ public final class FailureNote extends Throwable {
             boolean isOwn = tryAdoptAll(thrown, call);
             if (text != null && hasRoom(thrown)) {
                 String note = isOwn ? text.full : text.anonymous;
-                if (notes(thrown).noneMatch(known -> known.hasText(note))) {
+                if (!hasNote(thrown, note)) {
                     thrown.addSuppressed(new FailureNote(note, text.anonymous, call));
                 }
             }
@@ -149,7 +149,10 @@ public final class FailureNote extends Throwable {
     private static boolean tryAdoptAll(Throwable thrown, ContextLineage call) {
         boolean all = true;
         synchronized (thrown) {
-            for (FailureNote note : notes(thrown).toList()) {
+            for (Throwable suppressed : thrown.getSuppressed()) { // not a stream, because this runs several times for each failure
+                if (!(suppressed instanceof FailureNote note)) {
+                    continue;
+                }
                 if (note.call == null || note.call.isWithin(call)) {
                     note.call = call; // keeps the next search short, however deeply calls are nested
                 } else {
@@ -170,8 +173,13 @@ public final class FailureNote extends Throwable {
         return thrown.getSuppressed().length < Failures.MAX_SUPPRESSED;
     }
 
-    private boolean hasText(String other) {
-        return other.equals(text) || other.equals(anonymousText);
+    private static boolean hasNote(Throwable thrown, String text) {
+        for (Throwable suppressed : thrown.getSuppressed()) {
+            if (suppressed instanceof FailureNote note && (text.equals(note.text) || text.equals(note.anonymousText))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean isOpen(String run, ContextLineage owner) {

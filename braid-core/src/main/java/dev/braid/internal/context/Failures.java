@@ -3,7 +3,6 @@ package dev.braid.internal.context;
 import dev.braid.internal.host.BraidLog;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -95,6 +94,9 @@ public final class Failures {
 
     /** Returns whether {@code to} is {@code from}, or is found by following its causes and suppressed exceptions. */
     private static boolean reaches(Throwable from, Throwable to) {
+        if (SafeText.cause(from) == null && from.getSuppressed().length == 0) {
+            return from == to;
+        }
         Set<Throwable> reached = reachable(from, null);
         return reached.contains(to) || reached.size() > MAX_VISITED; // the latter is treated as a cycle
     }
@@ -122,7 +124,8 @@ public final class Failures {
      */
     static Set<Throwable> reachable(Throwable from, @Nullable Throwable except) {
         Set<Throwable> visited = Collections.newSetFromMap(new IdentityHashMap<>(4));
-        List<Throwable> open = new ArrayList<>(List.of(from));
+        List<Throwable> open = new ArrayList<>(4);
+        open.add(from);
         while (!open.isEmpty() && visited.size() <= MAX_VISITED) {
             Throwable next = open.removeLast();
             if (next != except && visited.add(next)) {
@@ -130,7 +133,7 @@ public final class Failures {
                 if (cause != null) {
                     open.add(cause);
                 }
-                open.addAll(Arrays.asList(next.getSuppressed()));
+                Collections.addAll(open, next.getSuppressed());
             }
         }
         return visited;
