@@ -3,18 +3,24 @@ package dev.braid;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Failures;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** The methods of users' exceptions never run under a lock that unrelated calls need. */
+/** User code never runs under a lock that unrelated calls need. */
 class SharedLockTest {
 
     /** Records whether its thread holds one of Braid's monitors when an overridable method is called. */
@@ -66,5 +72,45 @@ class SharedLockTest {
             assertThat(catchThrowable(() -> executor.execute(() -> {}))).hasMessageEndingWith("probe");
         }
         assertThat(probe.calls).containsOnly("unlocked");
+    }
+
+    /** A submitter that notices a cancellation in progress finishes it, and so runs the actions of the executor's other tasks. */
+    @ParameterizedTest
+    @MethodSource("boundedQueues")
+    void an_executor_does_not_run_onCancel_actions_under_its_lock(FanOut policy) throws Exception {
+        CancellableContext base = Context.current().withCancel();
+        var registered = new CompletableFuture<Boolean>();
+        var cancelling = new CompletableFuture<Boolean>();
+        var submitted = new CompletableFuture<Boolean>();
+        ((ContextNode) base).onCancelled(() -> { // holds the cancellation back from the executor
+            cancelling.complete(true);
+            submitted.join();
+        });
+        Propagator cancelsSecondSubmission = () -> {
+            if (registered.isDone()) {
+                Thread.ofPlatform().start(() -> base.cancel(new IOException("stopped")));
+                cancelling.join();
+            }
+            return () -> () -> {};
+        };
+        try (ExecutorService executor = policy.withPropagator(cancelsSecondSubmission).withBaseContext(() -> base).executor()) {
+            executor.execute(() -> {
+                Context.current().onCancel(_ -> probe.record());
+                registered.complete(true);
+                submitted.join();
+            });
+            registered.get();
+
+            Throwable thrown = catchThrowable(() -> executor.execute(() -> {}));
+            submitted.complete(true);
+
+            assertThat(thrown).isInstanceOf(RejectedExecutionException.class).hasRootCauseMessage("stopped");
+        }
+        assertThat(probe.calls).containsExactly("unlocked");
+    }
+
+    static List<FanOut> boundedQueues() {
+        FanOut bounded = FanOut.limit(1).withWindow(2);
+        return List.of(bounded, bounded.withTimeout(Duration.ofDays(1)));
     }
 }

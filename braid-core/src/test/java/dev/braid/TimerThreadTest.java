@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.engine.Engine;
 import dev.braid.engine.TaskServer;
+import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.stream.PipelineRuns;
 import java.io.File;
 import java.io.InputStream;
@@ -19,6 +21,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.SynchronousQueue;
@@ -149,6 +152,26 @@ class TimerThreadTest {
         onTimerThread(() -> context.cancel(new OutOfMemoryError("no more threads")));
 
         assertThat(threads.take()).isEqualTo("braid-callback");
+    }
+
+    @Test
+    void the_uncaught_exception_handler_does_not_run_on_a_timer_that_fails_an_executor() throws Exception {
+        var run = new CompletableFuture<ContextNode>();
+        Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
+        Thread.setDefaultUncaughtExceptionHandler((_, _) -> userCode());
+        try (ExecutorService executor = FanOut.limit(1).executor()) {
+            var _ = executor.submit(() -> {
+                run.complete(TaskWorker.requireCurrent().run().context());
+                return new SynchronousQueue<>().take();
+            });
+            executor.execute(() -> {});
+
+            onTimerThread(() -> run.join().cancel(new OutOfMemoryError("no more threads")));
+
+            assertThat(threads.take()).isEqualTo("braid-callback");
+        } finally {
+            Thread.setDefaultUncaughtExceptionHandler(before);
+        }
     }
 
     @Test

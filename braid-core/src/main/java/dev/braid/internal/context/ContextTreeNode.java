@@ -41,7 +41,7 @@ public abstract class ContextTreeNode extends ContextState {
         return end() == null && cancel(ContextEnd.cancelled(reason, host().nanoTime()), SystemHost.OFF_TIMER);
     }
 
-    /** As {@link #cancel(Throwable)}, but user actions run on separate threads, so this does not block. */
+    /** As {@link #cancel(Throwable)}, but user actions run on callback threads, so this does not block. */
     public final void cancelWithoutWaiting(Throwable reason) {
         if (end() == null) {
             cancel(ContextEnd.cancelled(reason, host().nanoTime()), host());

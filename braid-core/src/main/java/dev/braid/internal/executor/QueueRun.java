@@ -7,6 +7,7 @@ import dev.braid.internal.crew.Source;
 import dev.braid.internal.crew.TaskEndListener;
 import dev.braid.internal.crew.Worker;
 import dev.braid.internal.fanin.SpinBudget;
+import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.LiveRun;
 import dev.braid.internal.run.LocalRun;
@@ -192,7 +193,7 @@ final class QueueRun implements Source, TaskEndListener {
         queue.close();
         if (!context.isCancelled()) {
             for (SubmittedTask task : queue.removeAll()) {
-                task.fail(cause());
+                SystemHost.runOffTimer(() -> task.fail(cause())); // may call an uncaught exception handler
             }
         }
     }

@@ -82,21 +82,18 @@ final class SubmissionGate {
      * @throws RejectedExecutionException if the executor was shut down, or its base context was cancelled
      */
     void add(SubmittedTask task, boolean waits) throws InterruptedException {
+        task.watchDeadline();
         QueueRun current = run;
         if (window != UNBOUNDED || current == null || !current.add(task)) {
             try {
                 current = waits ? addWhenRoom(task) : addIgnoringCapacity(task);
-            } catch (RejectedExecutionException rejected) {
-                throw withTextOfCause(rejected);
+            } catch (BaseCancelledException e) {
+                Throwable cause = e.context.cause().orElseThrow();
+                throw new RejectedExecutionException(
+                        policy.label() + ": the base context of the executor was cancelled: " + SafeText.of(cause), cause);
             }
         }
         current.update();
-    }
-
-    /** Completes the message outside the lock, because the cause's {@code toString} is user code. */
-    private static RejectedExecutionException withTextOfCause(RejectedExecutionException rejected) {
-        Throwable cause = rejected.getCause();
-        return cause == null ? rejected : new RejectedExecutionException(rejected.getMessage() + ": " + SafeText.of(cause), cause);
     }
 
     private QueueRun addWhenRoom(SubmittedTask task) throws InterruptedException {
@@ -138,9 +135,9 @@ final class SubmissionGate {
         if (shutdown) {
             throw new RejectedExecutionException(policy.label() + ": the executor was shut down; submit the task to another one");
         }
-        if (context.isCancelled()) {
+        if (context.isCancelledHereOrAbove()) {
             wakeSubmitter(); // pass the wakeup on, because this submitter will not use the room
-            throw new RejectedExecutionException(policy.label() + ": the base context of the executor was cancelled", context.ownCause());
+            throw new BaseCancelledException(context);
         }
     }
 
@@ -249,5 +246,17 @@ final class SubmissionGate {
     public String toString() {
         QueueRun current = run;
         return (current == null ? 0 : current.waiting()) + " tasks waiting" + (isTerminated() ? ", terminated" : shutdown ? ", shut down" : "");
+    }
+
+    /** Carries a rejection out of the lock. Getting the cause may run {@code onCancel} actions, and its text is user code too. */
+    @SuppressWarnings("serial") // never leaves this class
+    private static final class BaseCancelledException extends RuntimeException {
+
+        private final ContextNode context;
+
+        BaseCancelledException(ContextNode context) {
+            super(null, null, false, false);
+            this.context = context;
+        }
     }
 }

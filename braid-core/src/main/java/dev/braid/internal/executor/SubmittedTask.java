@@ -23,7 +23,10 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
     /** The task's parent context; replaced by the parent of its run when it is queued. */
     private ContextNode parent;
 
-    /** The run in whose queue the task is, or was; written before it is added there. */
+    /**
+     * The run in whose queue the task is, or was; written before it is added there. If the deadline passes before that, the task fails but
+     * is still queued, and is then performed in its cancelled context.
+     */
     private @Nullable QueueRun run;
 
     /** Creates a task on the submitting thread; {@code parent} is the enclosing context. */
@@ -39,6 +42,10 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
     final void enter(QueueRun entered) {
         run = entered;
         parent = entered.parentContext();
+    }
+
+    /** Starts the timer for the task's deadline, if any. May finish a pending cancellation, so the caller must hold no lock. */
+    final void watchDeadline() {
         if (deadline != ContextNode.NO_DEADLINE) {
             cancellable.context().link(); // otherwise nothing would cancel a queued task at its deadline
         }
