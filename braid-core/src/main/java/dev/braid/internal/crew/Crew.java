@@ -29,6 +29,8 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
 
     private static final int MAX_SPARES = 64;
 
+    private static final int SMALL_SCOPE_FORKS = 3;
+
     /** A few microseconds. */
     private static final int SHORT_RUN_SPINS = 200;
 
@@ -216,9 +218,14 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         ensureWorkers(1);
     }
 
-    /** As {@link #ensureWorkers()}, after a fork. Like {@link #start}, it starts the spare too, so that the first task need not wait. */
-    public void onTaskForked() {
-        ensureWorkers(roster.newest() == null ? 2 : 1); // later forks are faster with fewer threads
+    /**
+     * Called when a scope's owner is about to wait for its forks. If none has started yet, the owner starts the spare, as {@link #start}
+     * does, so that the first worker need not. Larger scopes are faster without this.
+     */
+    public void beforeJoiningForks() {
+        if (roster.newest() == null && source.available() <= SMALL_SCOPE_FORKS) {
+            ensureWorkers(2);
+        }
     }
 
     private void ensureWorkers(int minSpares) {

@@ -307,7 +307,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
             cancelDropped(fork);
             return fork;
         }
-        run.onTaskForked();
+        run.ensureWorkers();
         return fork;
     }
 
@@ -410,6 +410,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
 
     /** Waits until no fork runs. An interrupt of the caller cancels them, and is returned. */
     private @Nullable InterruptedException awaitQuiet() {
+        run.beforeJoiningForks();
         InterruptedException interrupt = null;
         while (true) {
             try {

@@ -257,9 +257,9 @@ public final class LocalRun<A extends @Nullable Object> {
         crew.ensureWorkers();
     }
 
-    /** As {@link #ensureWorkers()}, after a fork that its owner will wait for. */
-    public void onTaskForked() {
-        crew.onTaskForked();
+    /** Called when a scope's owner is about to wait for its forks. Does not block. */
+    public void beforeJoiningForks() {
+        crew.beforeJoiningForks();
     }
 
     /** Lets the run finish if its source has just become exhausted and no thread is left to notice. Does not block. */
