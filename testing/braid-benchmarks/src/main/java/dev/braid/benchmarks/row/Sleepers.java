@@ -20,6 +20,12 @@ import java.util.stream.Stream;
 /** Measures the time and the memory of very many tasks that sleep at once. */
 final class Sleepers {
 
+    /**
+     * The JIT compiles the JDK's {@code sleep} before any thread has woken up. For up to four runs, the first candidate then pays for a
+     * deoptimization in each thread that wakes, so one warm-up run is not enough.
+     */
+    private static final Turns TURNS = new Turns(2, 1);
+
     private Sleepers() {}
 
     static Integer sleep(Integer task, long millis) throws InterruptedException {
@@ -37,7 +43,7 @@ final class Sleepers {
                         "sleepers",
                         "%,d tasks that each sleep 1 s, unlimited".formatted(tasks),
                         "ms in all",
-                        Turns.ONE,
+                        size == Size.FULL ? TURNS : Turns.ONE,
                         () -> candidates(tasks),
                         List.of(new Target.Ratio(RawThreads.NAME, 1.05)))));
     }
