@@ -286,8 +286,25 @@ public sealed interface FanOut extends CallForms permits Policy {
      */
     FanOut withPermits(Permits permits);
 
+    /**
+     * Like {@link #withPermits(Permits)}, with several pools at once, such as connections and bytes. Together they replace any earlier
+     * ones. Whatever the order of the arguments, an attempt takes the pools in the order in which they were created, so policies cannot
+     * deadlock each other. It holds the permits of the earlier pools while it waits for a later one.
+     *
+     * @throws IllegalArgumentException if two arguments belong to the same pool
+     */
+    FanOut withPermits(Permits first, Permits... others);
+
     /** Returns this policy with a rate limit, which replaces any earlier one: each attempt of a task waits for a token. */
     FanOut withRate(Rate rate);
+
+    /**
+     * Like {@link #withRate(Rate)}, with several rate limits at once, such as requests and tokens per minute. Together they replace any
+     * earlier ones. An attempt starts when all of them allow it, and counts in each from that moment. Their order does not matter.
+     *
+     * @throws IllegalArgumentException if two arguments are the same rate, even with different costs
+     */
+    FanOut withRate(Rate first, Rate... others);
 
     /**
      * Returns this policy with a window: how many results {@code collect} and {@code stream} may buffer to preserve order or for a slow

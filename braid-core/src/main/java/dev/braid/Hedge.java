@@ -13,8 +13,8 @@ import java.time.Duration;
  *
  * <p>If the first attempt fails before the second starts, the task fails. Once both run, the task fails only when both have failed, with
  * the earlier failure, in which the later one is suppressed. Each attempt has its own permits, rate limit token, timeout and thread; the
- * second attempt does not count toward the run's concurrency limit. The delay includes waiting for permits and for a token, so it should be
- * longer than these waits.
+ * second attempt does not count toward the run's concurrency limit. The delay, and the durations that {@link #afterP95} measures, count
+ * from the start of the first attempt's function. So an attempt that is only waiting for permits or a token is never hedged.
  */
 public final class Hedge {
 

@@ -169,6 +169,14 @@ public interface Observer {
          */
         default void keyed(String key) {}
 
+        /**
+         * An attempt cannot start yet, because it lacks {@linkplain Permits permits} or the tokens of a {@link Rate}. Called by the
+         * attempt's thread, before each such wait.
+         *
+         * @param reason for example, {@code waiting for permits of database (20 in use, 143 waiting)}
+         */
+        default void queued(String reason) {}
+
         /** See {@link Observer#taskRetried}. */
         default void retried(Outcome<?> attempt, Duration backOff) {}
 

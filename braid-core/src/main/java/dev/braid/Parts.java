@@ -24,6 +24,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Each part is a task and starts immediately. {@code get}, {@code or} and {@code missing} block until the parts they need have finished.
  * A part may itself wait for another part, unless the policy's concurrency limit keeps that part from running.
  *
+ * <p><b>Permits.</b> A part that waits for another one lends it the policy's {@link Permits} if none are free, so such waits cannot
+ * deadlock a pool. Wait first, and only then take the resource that the permits protect: a connection that is held during the wait is not
+ * covered by a permit. The waiting part's task timeout keeps running. Unless that part is cancelled, its wait lasts until the permits are
+ * back.
+ *
  * <p><b>Failures.</b> The first failure of a required part cancels all others and is thrown by the next call that waits, or at the end of
  * the block. So a {@code try} around {@link #required} catches nothing; put it around the whole call. An optional part that fails is
  * missing, but an {@link Error} fails the answer. Observers and traces see every failure.

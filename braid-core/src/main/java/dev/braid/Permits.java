@@ -1,12 +1,15 @@
 package dev.braid;
 
 import dev.braid.internal.attempt.AttemptAccess;
-import dev.braid.internal.attempt.PermitContext;
-import dev.braid.internal.attempt.PermitPool;
-import dev.braid.internal.attempt.PermitRequest;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.limit.Cost;
+import dev.braid.internal.limit.PermitContext;
+import dev.braid.internal.limit.PermitPool;
+import dev.braid.internal.limit.PermitRequest;
+import dev.braid.internal.plan.LimitOrder;
 import java.util.Objects;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,10 @@ import org.jspecify.annotations.Nullable;
  * its context is cancelled or its thread interrupted; it has then taken no permit, and the next request gets its turn. If a permit is
  * granted at the same moment, it is returned to the pool.
  *
+ * <p><b>Overload</b> is the one exception to that order. While attempts are missing their deadlines, the pool skips waiters that have too
+ * little time left to finish, so that its permits go to those that can. A skipped attempt keeps waiting until its deadline, and one without
+ * a deadline is never skipped. To fail fast instead, {@linkplain #withMaxWaiting bound the queue}.
+ *
  * <p>Code that holds permits must not wait for code that needs permits of the same pool: otherwise each could hold some and wait for more,
  * a deadlock. So a run under the same permits, called by a task that holds some, is rejected with an {@link IllegalStateException}, as is
  * {@link #call}; {@link #tryCall} does not wait, so it is allowed. Braid sees this by the {@link Context}, so not in threads that a task
@@ -34,6 +41,7 @@ public final class Permits {
 
     static {
         AttemptAccess.PERMITS.provide(permits -> permits.request);
+        LimitOrder.POOL_ID.provide(permits -> permits.request.pool().id());
     }
 
     private Permits(PermitRequest request) {
@@ -49,7 +57,7 @@ public final class Permits {
         if (permits < 1) {
             throw new IllegalArgumentException("Permits.of(" + permits + "): there must be at least 1 permit");
         }
-        return new Permits(new PermitRequest(new PermitPool(permits), 1, ""));
+        return new Permits(PermitRequest.of(new PermitPool(permits)));
     }
 
     /**
@@ -59,9 +67,9 @@ public final class Permits {
      * after 16 attempts, so a {@code least} close to what the service can always handle saves time.
      *
      * <p>The latency is the time for which an attempt holds its permits, including its wait for a {@linkplain FanOut#withRate rate}.
-     * Attempts that fail or exceed their time-out make the pool shrink; cancelled ones do not count. A pool that is not used up does not
-     * grow. After every 50 changes, and when the size has halved, the pool works at half of its size for a moment, to measure the latency
-     * without a queue.
+     * Attempts that fail or time out make the pool shrink, and so do results that {@link Retry#onResult} rejects; cancelled attempts do
+     * not count. A pool that is not used up does not grow. After every 50 changes, and when the size has halved, the pool works at half of
+     * its size for a moment, to measure the latency without a queue.
      *
      * <p>The size follows the gradient rule of <a
      * href="https://www.envoyproxy.io/docs/envoy/latest/configuration/http/http_filters/adaptive_concurrency_filter">Envoy</a> and
@@ -75,7 +83,7 @@ public final class Permits {
             throw new IllegalArgumentException("Permits.adaptive(" + least + ", " + most
                     + "): the least must be at least 1, and the most not less than that");
         }
-        return new Permits(new PermitRequest(PermitPool.adaptive(least, most), 1, ""));
+        return new Permits(PermitRequest.of(PermitPool.adaptive(least, most)));
     }
 
     /**
@@ -87,7 +95,7 @@ public final class Permits {
         if (Objects.requireNonNull(name, "name").isBlank()) {
             throw new IllegalArgumentException("Permits.withName(\"" + name + "\"): a name must not be blank");
         }
-        return new Permits(new PermitRequest(request.pool(), request.weight(), name));
+        return new Permits(request.withName(name));
     }
 
     /**
@@ -102,7 +110,37 @@ public final class Permits {
             throw new IllegalArgumentException(
                     "Permits.weighing(" + weight + "): a weight must be within 1 to " + largest + ", the largest size of the pool");
         }
-        return new Permits(new PermitRequest(request.pool(), weight, request.name()));
+        return new Permits(request.withCost(new Cost.Fixed(weight)));
+    }
+
+    /**
+     * Returns the same pool with a cost per task, which replaces any earlier weight: each attempt takes as many permits as {@code cost}
+     * returns. An attempt that costs 0 never waits, and one that costs more than the whole pool runs alone.
+     *
+     * <pre>{@code
+     * static final Permits MEMORY = Permits.of(500_000_000).weighing(Blob::size);
+     * }</pre>
+     *
+     * @param cost called before each attempt with the task's element; for tasks in a map, with the value; for a fork, with its argument.
+     *     Calls that have no element, such as {@link #call} and {@link FanOut#parts}, need a function that ignores its argument. If the
+     *     function throws or returns a negative number, the attempt fails
+     */
+    public <T> Permits weighing(ToLongFunction<? super T> cost) {
+        return new Permits(request.withCost(Cost.computedBy(cost, "Permits.weighing")));
+    }
+
+    /**
+     * Returns the same pool with load shedding: an attempt that would have to wait while {@code attempts} others are waiting fails at once
+     * with a {@link QueueFullException}. All waiters of the pool count, but only users of the returned object are rejected.
+     *
+     * @throws IllegalArgumentException if {@code attempts} is negative
+     */
+    public Permits withMaxWaiting(int attempts) {
+        if (attempts < 0) {
+            throw new IllegalArgumentException("Permits.withMaxWaiting(" + attempts
+                    + "): the bound must not be negative; use 0 to reject every attempt that would have to wait");
+        }
+        return new Permits(request.withMaxWaiting(attempts));
     }
 
     /**
@@ -144,20 +182,35 @@ public final class Permits {
         return request.pool().waiting();
     }
 
+    /** Returns how many attempts and calls this pool has skipped under overload. One counts when it gives up without its permits. */
+    public long skipped() {
+        return request.pool().skipped();
+    }
+
+    /** Returns how many attempts and calls this pool has rejected because its queue was {@linkplain #withMaxWaiting full}. */
+    public long rejected() {
+        return request.pool().rejected();
+    }
+
     /**
      * Waits for permits, runs {@code block} in the calling thread, and returns the permits.
      *
      * @throws IllegalStateException if the calling code already holds permits of this pool
+     * @throws QueueFullException if {@linkplain #withMaxWaiting too many} are waiting
      * @throws DeadlineExceededException if the deadline passed before the block began
      * @throws CancelledException if the context was cancelled otherwise before the block began
      * @throws InterruptedException if the calling thread was interrupted before the block began
      */
     public <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> block)
             throws X, InterruptedException {
+        return callWith(acquire(block), block);
+    }
+
+    private PermitContext acquire(Object block) throws InterruptedException {
         Objects.requireNonNull(block, "block");
         ContextNode context = CurrentContext.node();
         request.requireNoneHeld(context);
-        return callWith(request.acquire(context), block);
+        return request.acquire(context, block, block.getClass()); // without a policy, durations are estimated per call site
     }
 
     private static <R extends @Nullable Object, X extends Exception> R callWith(PermitContext held, TaskCallable<? extends R, X> block)
@@ -173,11 +226,11 @@ public final class Permits {
 
     /** Like {@link #call}, without a result. */
     public <X extends Exception> void run(TaskRunnable<X> block) throws X, InterruptedException {
-        Objects.requireNonNull(block, "block");
-        this.<@Nullable Object, X>call(() -> {
+        TaskCallable<@Nullable Object, X> withoutResult = () -> {
             block.run();
             return null;
-        });
+        };
+        Permits.<@Nullable Object, X>callWith(acquire(block), withoutResult);
     }
 
     /**
@@ -195,7 +248,7 @@ public final class Permits {
             throws X1, X2, InterruptedException {
         Objects.requireNonNull(block, "block");
         Objects.requireNonNull(otherwise, "otherwise");
-        PermitContext held = request.tryAcquire(CurrentContext.node());
+        PermitContext held = request.tryAcquire(CurrentContext.node(), block);
         return held == null ? otherwise.call() : callWith(held, block);
     }
 

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>By default a task is retried at once after any exception. Never retried are a cancelled task, one that ended with an {@link
- * InterruptedException} or a {@link CancellationException}, and, unless {@link #on} names it, one that ended with an {@link Error}.
+ * InterruptedException} or a {@link CancellationException}, and, unless {@link #on} names it, one that ended with an {@link Error} or a
+ * {@link QueueFullException}.
  *
  * <p>A task without further retries fails with the exception of its last attempt, in which at most 16 exceptions of earlier attempts are
  * suppressed, if it allows that. While a task waits for a retry, it keeps its slot but holds no permits. The wait ends when the run is
@@ -47,14 +48,14 @@ public final class Retry {
     }
 
     /**
-     * Returns a rule for up to {@code times} more attempts after the first: {@code times(3)} allows four attempts in all.
+     * Returns a rule for up to {@code times} more attempts after the first: {@code times(3)} allows four attempts in all, and
+     * {@code times(0)} means no retry.
      *
-     * @throws IllegalArgumentException if {@code times} is less than 1
+     * @throws IllegalArgumentException if {@code times} is negative
      */
     public static Retry times(int times) {
-        if (times < 1) {
-            throw new IllegalArgumentException("Retry.times(" + times
-                    + "): there must be at least 1 retry; leave FanOut.withRetry away for a single attempt");
+        if (times < 0) {
+            throw new IllegalArgumentException("Retry.times(" + times + "): the number must not be negative; use 0 for no retry");
         }
         return new Retry(RetryRule.ofTimes(times));
     }
@@ -142,7 +143,8 @@ public final class Retry {
 
     /**
      * Returns this rule with random variation: each delay becomes longer or shorter by up to this fraction of it. With 0.2, 100 ms become
-     * 80 to 120 ms. A delay from {@link #delayFrom} becomes only longer: 100 to 120 ms.
+     * 80 to 120 ms. The range stops at the longest backoff: if that is 100 ms, they become 80 to 100 ms. A delay from {@link #delayFrom}
+     * is not capped, and becomes only longer: 100 to 120 ms.
      *
      * @throws IllegalArgumentException if {@code fraction} is not within 0 to 1
      */
@@ -242,6 +244,8 @@ public final class Retry {
     /**
      * Returns this rule with retries also after results, null included, that {@code predicate} accepts. When no retries remain, such a
      * result is returned like any other. If the predicate throws, the task fails with that exception, and is not retried.
+     *
+     * <p>To {@linkplain Permits#adaptive adaptive permits}, such a result is a failure.
      */
     public Retry onResult(Predicate<@Nullable Object> predicate) {
         Objects.requireNonNull(predicate, "predicate");

@@ -1,6 +1,7 @@
 package dev.braid;
 
 import dev.braid.internal.run.RunFormatter;
+import dev.braid.internal.run.WaitingStack;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,10 +54,19 @@ public record RunInfo(
     public record TaskInfo(
             long index, String name, Duration age, boolean cancelled, Thread thread, List<StackTraceElement> stack) {
 
+        /**
+         * Returns what the task was waiting for, if that was permits, a rate limit or a retry: for example, {@code waiting for permits of
+         * database (20 in use, 143 waiting)}.
+         */
+        public Optional<String> waitingFor() {
+            return stack instanceof WaitingStack waiting ? Optional.of(waiting.reason()) : Optional.empty();
+        }
+
         /** Returns several lines: the name, the age and the thread; then the stack, without the frames that all tasks have in common. */
         @Override
         public String toString() {
-            return name + ", " + RunFormatter.age(age) + (cancelled ? ", cancelled" : "") + RunFormatter.thread(thread, stack);
+            String state = (cancelled ? ", cancelled" : "") + waitingFor().map(wait -> ", " + wait).orElse("");
+            return name + ", " + RunFormatter.age(age) + state + RunFormatter.thread(thread, stack);
         }
     }
 

@@ -31,7 +31,7 @@ final class AttemptNestingChecks {
     /** Returns a rate of one turn in five seconds, whose first turn is used up. */
     private static Rate usedRate() throws InterruptedException {
         Rate rate = Rate.of(1, ofSeconds(5));
-        limiter(rate).acquire();
+        rate.run(() -> {});
         return rate;
     }
 

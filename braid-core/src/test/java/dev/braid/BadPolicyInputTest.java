@@ -255,7 +255,6 @@ class BadPolicyInputTest {
             assertThatThrownBy(() -> Rate.of(1, ofSeconds(1)).burst(none))
                     .hasMessage("Rate.burst(" + none + "): a burst must be at least 1");
             assertThatThrownBy(() -> Permits.of(none)).hasMessage("Permits.of(" + none + "): there must be at least 1 permit");
-            assertThatThrownBy(() -> Retry.times(none)).hasMessageStartingWith("Retry.times(" + none + "): there must be at least 1 retry");
             assertThatThrownBy(() -> ONE.withLimitPer(task -> 1, none)).hasMessageStartingWith("FanOut.withLimitPer(…, " + none + "): ");
         }
     }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.internal.attempt.AttemptAccess;
-import dev.braid.internal.attempt.PermitContext;
 import dev.braid.internal.context.CancellableContextNode;
 import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.limit.PermitContext;
 import dev.braid.test.internal.Seeds;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -171,7 +171,7 @@ class PermitsTest {
     void P4_a_permit_given_to_a_waiter_that_is_being_cancelled_is_returned() throws InterruptedException {
         Permits permits = Permits.of(1);
         var context = new CancellableContextNode(CurrentContext.node());
-        PermitContext held = AttemptAccess.PERMITS.get().apply(permits).acquire(CurrentContext.node());
+        PermitContext held = AttemptAccess.PERMITS.get().apply(permits).acquire(CurrentContext.node(), "task", "policy");
         // Runs in the cancelling thread when the context has its cause and before any wait has ended.
         Context.Registration given = context.onCancelled(held::close);
 

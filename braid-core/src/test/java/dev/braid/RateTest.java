@@ -53,7 +53,7 @@ class RateTest {
         return Thread.ofVirtual().start(() -> {
             try {
                 context.run(() -> {
-                    limiter(rate).acquire();
+                    rate.run(() -> {});
                     begunAt.add(context.host().nanoTime());
                 });
             } catch (InterruptedException e) {
@@ -131,7 +131,7 @@ class RateTest {
             begunAt.clear();
             assertThatThrownBy(() -> host.run(() -> Context.current().withTimeout(ofNanos(1)).run(() -> {
                 host.advance(ofNanos(1));
-                limiter(rate).acquire();
+                rate.run(() -> {});
             }))).isInstanceOf(DeadlineExceededException.class);
         }
     }
@@ -149,7 +149,7 @@ class RateTest {
         List<Thread> threads = new ArrayList<>();
 
         host.run(() -> {
-            limiter(rate).acquire();
+            rate.run(() -> {});
             for (int i = 1; i <= 5; i++) {
                 threads.add(start(rate));
                 awaitWaiting(rate, i);
@@ -176,7 +176,7 @@ class RateTest {
         List<Thread> threads = new ArrayList<>();
 
         host.run(() -> {
-            limiter(rate).acquire();
+            rate.run(() -> {});
             for (int i = 1; i <= 50; i++) {
                 threads.add(start(rate));
                 awaitWaiting(rate, i);
@@ -219,12 +219,12 @@ class RateTest {
     void P4_a_turn_given_to_a_waiter_that_is_being_cancelled_is_returned() throws Exception {
         Rate rate = Rate.of(1, ofSeconds(1));
         CancellableContextNode context = host.call(() -> new CancellableContextNode(CurrentContext.node()));
-        host.run(limiter(rate)::acquire);
+        host.run(() -> rate.run(() -> {}));
         // Runs in the cancelling thread when the context has its cause and before any wait has ended.
         Context.Registration registration = context.onCancelled(() -> host.advance(ofSeconds(1)));
 
         Thread waiter = Thread.ofVirtual().start(() -> {
-            if (catchThrowable(() -> context.run(limiter(rate)::acquire)) instanceof CancelledException) {
+            if (catchThrowable(() -> context.run(() -> rate.run(() -> {}))) instanceof CancelledException) {
                 begunAt.add(-1L);
             }
         });
@@ -263,7 +263,7 @@ class RateTest {
     private List<Thread> startWaiting(Rate rate, ManualHost on, int attempts) throws InterruptedException {
         List<Thread> threads = new ArrayList<>();
         on.run(() -> {
-            limiter(rate).acquire();
+            rate.run(() -> {});
             for (int i = 1; i <= attempts; i++) {
                 threads.add(start(rate));
                 awaitWaiting(rate, i);
@@ -294,7 +294,7 @@ class RateTest {
     @Test
     void after_a_late_timer_no_more_attempts_begin_at_once_than_the_burst_allows() throws InterruptedException {
         Rate rate = Rate.of(10, ofSeconds(1)).burst(2);
-        host.run(limiter(rate)::acquire);
+        host.run(() -> rate.run(() -> {}));
         List<Thread> threads = startWaiting(rate, host, 5);
 
         synchronized (limiter(rate)) {
@@ -330,7 +330,7 @@ class RateTest {
         var jumping = new SkewedHost();
         jumping.skew(ofDays(300));
         jumping.run(() -> {
-            limiter(rate).acquire();
+            rate.run(() -> {});
             jumping.skew(ofDays(-200));
             Thread attempt = start(rate);
             awaitWaiting(rate, 1);
@@ -366,7 +366,7 @@ class RateTest {
                 Rate.of(Integer.MAX_VALUE, huge).burst(Integer.MAX_VALUE),
                 Rate.of(1, ofNanos(1)).burst(Integer.MAX_VALUE))) {
             host.run(() -> {
-                limiter(rate).acquire();
+                rate.run(() -> {});
             });
         }
 

@@ -99,7 +99,7 @@ class SlidingWindowRateTest {
         List<Long> begunAt = Collections.synchronizedList(new ArrayList<>());
         List<Thread> threads = new ArrayList<>();
         host.run(() -> {
-            limiter(rate).acquire();
+            rate.run(() -> {});
             for (int i = 1; i <= 2; i++) {
                 threads.add(start(rate, begunAt));
                 awaitWaiting(rate, i);
@@ -124,7 +124,7 @@ class SlidingWindowRateTest {
         return Thread.ofVirtual().start(() -> {
             try {
                 context.run(() -> {
-                    limiter(rate).acquire();
+                    rate.run(() -> {});
                     begunAt.add(context.host().nanoTime());
                 });
             } catch (InterruptedException e) {
@@ -149,7 +149,7 @@ class SlidingWindowRateTest {
                 Rate.slidingWindow(3, huge))) {
             host.run(() -> {
                 for (int i = 0; i < 3; i++) {
-                    limiter(rate).acquire();
+                    rate.run(() -> {});
                 }
             });
         }

@@ -1,10 +1,10 @@
 package dev.braid;
 
 import dev.braid.internal.attempt.AttemptAccess;
-import dev.braid.internal.attempt.RateLimiter;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.crew.Crews;
 import dev.braid.internal.host.Host;
+import dev.braid.internal.limit.RateLimiter;
 import dev.braid.internal.run.TaskWorker;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ public final class TestInternals {
 
     /** Returns the limiter behind {@code rate}. */
     static RateLimiter limiter(Rate rate) {
-        return AttemptAccess.RATE.get().apply(rate);
+        return AttemptAccess.RATE.get().apply(rate).limiter();
     }
 
     /** Makes the worker of the calling task claim {@code batchSize} tasks at once from now on, without reading the real clock. */

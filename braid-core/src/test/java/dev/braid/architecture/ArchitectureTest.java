@@ -59,8 +59,8 @@ class ArchitectureTest {
     /** The layers of {@code dev.braid.internal}: each uses those before it in this list, and no other. */
     private static final List<String> LAYERS =
             List.of(
-                    "host", "crew", "flight", "context", "observe", "fanin", "plan", "run", "attempt", "form", "executor", "stream", "wire",
-                    "member", "remote");
+                    "host", "crew", "flight", "context", "observe", "fanin", "plan", "run", "limit", "attempt", "form", "executor",
+                    "stream", "wire", "member", "remote");
 
     /** The layers that do not use the public types of {@code dev.braid}. */
     private static final Set<String> BELOW_THE_API = Set.of("host", "crew", "flight");
@@ -125,7 +125,7 @@ class ArchitectureTest {
                 "TimedPark.park", "TimerQueue.sortNewEntries", "UninterruptibleWait.await");
         List<String> release = List.of(
                 "KeyedSource.resolveKey", "PipelineCloser.closeWithRetry", "Segment.tryRunOnEnd", "ShieldedBlock.run",
-                "UndeliveredResults.add");
+                "UndeliveredResults.add", "WaitQueue.select");
         List<String> reports = List.of(
                 "Failures.suppress", "PipelineSubscription.toSignalledFailure", "RunTermination.addThrownByCancelled",
                 "RunTermination.fail", "RunTermination.withFailures", "WorkerLoop.nameAfterTask");

@@ -16,6 +16,9 @@ public sealed interface Backoff {
      */
     long nanos(int retry, long previous, RandomGenerator random);
 
+    /** Returns the longest pause in nanoseconds. */
+    long longest();
+
     /** Starts at {@code first} and multiplies by {@code factor} each time, up to {@code longest}. */
     record Exponential(long first, double factor, long longest) implements Backoff {
 

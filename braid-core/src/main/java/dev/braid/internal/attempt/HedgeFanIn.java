@@ -1,6 +1,7 @@
 package dev.braid.internal.attempt;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.braid.QueueFullException;
 import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.fanin.RacingFanIn;
 import dev.braid.internal.run.TaskWorker;
@@ -15,8 +16,8 @@ public final class HedgeFanIn extends RacingFanIn<@Nullable Object, @Nullable Ob
 
     private final HedgeSource attempts;
 
-    /** Whether this task's success may cancel other tasks. */
-    private final boolean successEndsRun;
+    /** True if this task's success may cancel other tasks, or if its pool needs the retry rule's verdict on the result. */
+    private final boolean winnerKeepsPermits;
 
     @GuardedBy("this")
     private final List<Throwable> failures = new ArrayList<>(1);
@@ -40,9 +41,9 @@ public final class HedgeFanIn extends RacingFanIn<@Nullable Object, @Nullable Ob
     @GuardedBy("this")
     private @Nullable HoldingContext held;
 
-    HedgeFanIn(HedgeSource attempts, boolean successEndsRun) {
+    HedgeFanIn(HedgeSource attempts, boolean winnerKeepsPermits) {
         this.attempts = attempts;
-        this.successEndsRun = successEndsRun;
+        this.winnerKeepsPermits = winnerKeepsPermits;
     }
 
     @Override
@@ -55,7 +56,7 @@ public final class HedgeFanIn extends RacingFanIn<@Nullable Object, @Nullable Ob
             }
             succeeded = true;
             value = result;
-            if (successEndsRun) {
+            if (winnerKeepsPermits) {
                 held = TaskWorker.requireCurrent().takeHeld();
             }
         }
@@ -66,7 +67,8 @@ public final class HedgeFanIn extends RacingFanIn<@Nullable Object, @Nullable Ob
     public void onFailed(Object task, long index, Throwable failure) {
         synchronized (this) {
             begun = true;
-            failures.add(failure);
+            // A second attempt that was rejected must not mask the real failure of the first.
+            failures.add(!failures.isEmpty() && failures.getFirst() instanceof QueueFullException ? 0 : failures.size(), failure);
             if (failures.size() < BOTH && !attempts.cancelSecond()) {
                 return; // the other attempt may still succeed
             }

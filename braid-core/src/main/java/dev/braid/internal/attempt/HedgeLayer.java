@@ -25,6 +25,17 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
         this.function = function;
     }
 
+    /** Wraps the function that attempts call once they have their permits and tokens, so that the hedge delay counts from there. */
+    static TaskFunction<Object, @Nullable Object, Exception> startingTimer(TaskFunction<Object, @Nullable Object, Exception> function) {
+        return task -> {
+            TaskWorker worker = TaskWorker.requireCurrent();
+            if (worker.index() == 0 && worker.run().source() instanceof HedgeSource source) {
+                source.startTimer(worker.run().context().host());
+            }
+            return function.apply(task);
+        };
+    }
+
     @Override
     public @Nullable Object apply(Object task) throws Exception {
         TaskWorker worker = TaskWorker.requireCurrent();
@@ -33,12 +44,11 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
             return function.apply(task);
         }
         ContextNode context = worker.context();
-        long start = context.host().nanoTime();
         long delay = hedge.nanos();
         TaskObservation observed = worker.observation();
         worker.setQueued(true);
         HedgeSource source = new HedgeSource(task, worker.index());
-        HedgeFanIn fanIn = new HedgeFanIn(source, worker.run().isRace());
+        HedgeFanIn fanIn = new HedgeFanIn(source, worker.run().isRace() || PermitsLayer.needsVerdictOnResults(worker.plan().attempts()));
         var attempts = LocalRun.<Object, @Nullable Object, @Nullable Object>observedAs(
                 RunPlan.insideOf(worker.plan(), worker.plan().taskName(worker.index())),
                 "hedge",
@@ -47,16 +57,18 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
                 function,
                 fanIn,
                 observed == null ? null : observed.observeHedge(worker.attempts(), Duration.ofNanos(delay), context));
-        source.onFirstClaimed(() -> context.host().schedule(delay, () -> {
+        source.setTimerFactory(() -> context.host().schedule(delay, () -> {
             if (source.releaseSecond()) {
                 attempts.ensureWorkers();
             }
         }));
+        worker.setWait(source::waitOfFirst);
         try {
             attempts.startAndFinish();
         } catch (InterruptedException e) {
             attempts.onCallerInterrupted(e);
         } finally {
+            worker.setWait(null);
             source.cancelTimer();
             worker.setQueued(!fanIn.hasBegun());
             HoldingContext held = fanIn.held();
@@ -71,7 +83,7 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
             return function.apply(task);
         }
         if (fanIn.isSatisfied()) {
-            hedge.recordSuccess(context.host(), start);
+            hedge.recordSuccess(context.host(), source.startedAt());
             attempts.termination().logErrors();
             worker.discard(fanIn.slowerResult());
             return fanIn.result();

@@ -3,7 +3,9 @@ package dev.braid.internal.attempt;
 import dev.braid.internal.crew.Claim;
 import dev.braid.internal.crew.Source;
 import dev.braid.internal.crew.Worker;
+import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Timer;
+import dev.braid.internal.run.TaskWorker;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -24,11 +26,15 @@ public final class HedgeSource implements Source {
     /** Changed by CAS by claiming threads, the timer and a failed first attempt; set by the thread that closes the source. */
     private final AtomicInteger state = new AtomicInteger(FIRST_READY);
 
-    /** Schedules {@link #releaseSecond()}; written before the run, called by the thread that claims the first attempt. */
-    private Supplier<Timer> startTimer = () -> () -> {};
+    /** Schedules {@link #releaseSecond()}; written before the run, called by the thread of the first attempt. */
+    private Supplier<Timer> timerFactory = () -> () -> {};
 
-    /** Written by the thread that claims the first attempt, read after the run. */
+    // Written by the thread of the first attempt when its function starts, read after the run.
     private @Nullable Timer timer;
+    private long startedAt;
+
+    /** The worker of the first attempt; written by its thread, read by reports. */
+    private volatile @Nullable Worker first;
 
     HedgeSource(Object task, long taskIndex) {
         this.task = task;
@@ -40,9 +46,23 @@ public final class HedgeSource implements Source {
         return taskIndex;
     }
 
-    /** Sets how to start the timer. It starts when the first attempt is claimed, because that may have to wait for a thread. */
-    void onFirstClaimed(Supplier<Timer> schedule) {
-        startTimer = schedule;
+    void setTimerFactory(Supplier<Timer> schedule) {
+        timerFactory = schedule;
+    }
+
+    /** Called when the function of the first attempt starts. */
+    void startTimer(Host host) {
+        startedAt = host.nanoTime();
+        timer = timerFactory.get();
+    }
+
+    long startedAt() {
+        return startedAt;
+    }
+
+    /** Returns what the first attempt is waiting for, as {@link TaskWorker#waitingFor()} does. */
+    @Nullable String waitOfFirst() {
+        return first instanceof TaskWorker worker ? worker.waitingFor() : null;
     }
 
     /** Cancels the timer, if one was started. Called after the run. */
@@ -66,7 +86,7 @@ public final class HedgeSource implements Source {
     public Claim claim(Worker worker, int maxTasks) {
         if (state.compareAndSet(FIRST_READY, FIRST_ALONE)) {
             worker.assign(0, task);
-            timer = startTimer.get();
+            first = worker;
             return Claim.TASK;
         }
         if (state.compareAndSet(SECOND_READY, CLOSED)) {

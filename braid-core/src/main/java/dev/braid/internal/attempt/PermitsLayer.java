@@ -2,25 +2,37 @@ package dev.braid.internal.attempt;
 
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextSupplier;
+import dev.braid.internal.limit.PermitContext;
+import dev.braid.internal.limit.PermitRequest;
+import dev.braid.internal.plan.AttemptOptions;
 import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.WorkerFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Makes each attempt wait for permits, and hold them until its outcome is recorded: if that cancels others, they must not begin. */
-public final class PermitsLayer implements TaskFunction<Object, @Nullable Object, Exception> {
+public final class PermitsLayer extends WorkerFunction {
 
     private final PermitRequest permits;
+    private final UnaryOperator<Object> elementOf;
+    private final Object policy;
     private final TaskFunction<Object, @Nullable Object, Exception> function;
 
-    PermitsLayer(PermitRequest permits, TaskFunction<Object, @Nullable Object, Exception> function) {
+    PermitsLayer(
+            PermitRequest permits,
+            UnaryOperator<Object> elementOf,
+            Object policy,
+            TaskFunction<Object, @Nullable Object, Exception> function) {
         this.permits = permits;
+        this.elementOf = elementOf;
+        this.policy = policy;
         this.function = function;
     }
 
     @Override
-    public @Nullable Object apply(Object task) throws Exception {
-        TaskWorker worker = TaskWorker.requireCurrent();
+    public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
         worker.setQueued(true); // also creates what holding needs, so that the permits are not lost for lack of memory
-        PermitContext held = permits.acquire(worker.context());
+        PermitContext held = permits.acquire(worker.context(), elementOf.apply(task), policy);
         worker.setQueued(false);
         ContextSupplier outer = worker.innermostContext();
         worker.enter(held);
@@ -30,8 +42,16 @@ public final class PermitsLayer implements TaskFunction<Object, @Nullable Object
             return result;
         } finally {
             worker.leave(outer);
+            held.adopt(worker.takeHeld());
             worker.releaseWhenRecorded(held);
             held.end();
         }
+    }
+
+    /** Returns whether a policy has an adaptive pool that must learn which results the policy's retry rule rejects. */
+    static boolean needsVerdictOnResults(AttemptOptions options) {
+        return options.retry() != null
+                && AttemptAccess.RETRY.get().apply(options.retry()).results() != null
+                && options.shared().permits().stream().map(AttemptAccess.PERMITS.get()).anyMatch(request -> request.pool().isAdaptive());
     }
 }

@@ -1,26 +1,54 @@
 package dev.braid.internal.attempt;
 
 import dev.braid.TaskFunction;
+import dev.braid.internal.context.ContextSupplier;
+import dev.braid.internal.limit.RateAcquisition;
+import dev.braid.internal.limit.RateRequest;
 import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.WorkerFunction;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Makes each attempt wait for its turn in a rate. */
-public final class RateLayer implements TaskFunction<Object, @Nullable Object, Exception> {
+/** Makes each attempt wait for its tokens in all of the policy's rates. */
+public final class RateLayer extends WorkerFunction {
 
-    private final RateLimiter rate;
+    private final List<RateRequest> rates;
+    private final UnaryOperator<Object> elementOf;
+    private final Object policy;
     private final TaskFunction<Object, @Nullable Object, Exception> function;
 
-    RateLayer(RateLimiter rate, TaskFunction<Object, @Nullable Object, Exception> function) {
-        this.rate = rate;
+    RateLayer(
+            List<RateRequest> rates,
+            UnaryOperator<Object> elementOf,
+            Object policy,
+            TaskFunction<Object, @Nullable Object, Exception> function) {
+        this.rates = rates;
+        this.elementOf = elementOf;
+        this.policy = policy;
         this.function = function;
     }
 
     @Override
-    public @Nullable Object apply(Object task) throws Exception {
-        TaskWorker worker = TaskWorker.requireCurrent();
+    public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
         worker.setQueued(true);
-        rate.acquire();
-        worker.setQueued(false);
-        return function.apply(task);
+        var tokens = new RateAcquisition(rates, elementOf.apply(task), worker.context());
+        ContextSupplier outer = worker.innermostContext();
+        Object result;
+        try {
+            tokens.acquire(policy);
+            worker.setQueued(false);
+            if (tokens.settlementContext() != null) {
+                worker.enter(tokens.settlementContext());
+            }
+            result = function.apply(task);
+        } catch (Throwable thrown) {
+            tokens.onThrew();
+            throw thrown;
+        } finally {
+            worker.leave(outer);
+        }
+        tokens.onSucceeded();
+        return result;
     }
 }

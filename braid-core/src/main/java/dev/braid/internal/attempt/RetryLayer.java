@@ -9,6 +9,7 @@ import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.Waiter;
+import dev.braid.internal.limit.PermitContext;
 import dev.braid.internal.observe.TaskObservation;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.WorkerFunction;
@@ -45,7 +46,7 @@ public final class RetryLayer extends WorkerFunction {
         long pause = 0;
         for (int number = 1; ; number++) {
             Outcome<@Nullable Object> attempt = number == 1 ? first : attempt(worker, task, number);
-            if (number > retry.times() || worker.isOver() || !ask(() -> retry.isRetried(attempt), worker, attempt, earlier)) {
+            if (worker.isOver() || !shouldRetry(worker, attempt, earlier)) {
                 if (attempt instanceof Outcome.Success<?> && !earlier.isEmpty()) {
                     // Nothing else reports what the attempts threw when their timeout cancelled them, so log it here.
                     List<Throwable> timeouts = earlier.stream().filter(TaskTimeoutException.class::isInstance).toList();
@@ -89,6 +90,20 @@ public final class RetryLayer extends WorkerFunction {
             observation.recordAttempt(observedOutcome(worker, attempt));
         }
         return attempt;
+    }
+
+    /** Asks the rule about {@code attempt}. A result that it rejects is a failure to an adaptive pool, even if no retry is left. */
+    private boolean shouldRetry(TaskWorker worker, Outcome<@Nullable Object> attempt, List<Throwable> earlier) {
+        boolean mayRetry = attempt.attempts() <= retry.times();
+        boolean isResult = attempt instanceof Outcome.Success<?>;
+        if (!mayRetry && !(isResult && PermitsLayer.needsVerdictOnResults(worker.plan().attempts()))) {
+            return false;
+        }
+        boolean rejected = ask(() -> retry.isRetried(attempt), worker, attempt, earlier);
+        if (rejected && isResult && worker.held() instanceof PermitContext permits) {
+            permits.onResultRejected();
+        }
+        return rejected && mayRetry;
     }
 
     /** Returns the outcome that observers receive: a failure counts as cancelled if the attempt was cancelled. */
@@ -152,11 +167,14 @@ public final class RetryLayer extends WorkerFunction {
             ContextNode context = worker.context();
             context.throwIfCancelledWithoutYield(); // checked first, or the wait would report cancellation as an InterruptedException
             worker.run().onBackoff();
+            worker.setWait(() -> "waiting to retry");
             new Waiter().awaitNanos(pause);
             context.throwIfCancelledWithoutYield(); // the wait does not report a cancellation that arrives just as it finishes
         } catch (Throwable thrown) {
             Failures.suppress(thrown, earlier);
             throw thrown;
+        } finally {
+            worker.setWait(null);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.braid.internal.attempt;
 
 import dev.braid.FanOutException;
 import dev.braid.Outcome;
+import dev.braid.QueueFullException;
 import dev.braid.Retry;
 import dev.braid.internal.context.Durations;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param times the number of attempts that may follow the first
  * @param jitter the fraction by which a pause is made longer or shorter at random
- * @param on selects the exceptions that are retried; null for all but {@linkplain Error errors}
+ * @param on selects the exceptions that are retried; null for all but {@linkplain Error errors} and {@link QueueFullException}
  * @param unless selects the exceptions that are not retried even so; null for none
  * @param results selects the results that are retried; null for none
  * @param delayFrom returns the delay that an exception or a result asks for; null for none
@@ -87,7 +88,7 @@ public record RetryRule(
                 || (unless != null && unless.test(thrown))) {
             return false;
         }
-        return on == null ? !(thrown instanceof Error) : on.test(thrown);
+        return on == null ? !(thrown instanceof Error || thrown instanceof QueueFullException) : on.test(thrown);
     }
 
     /** Returns the pause after {@code attempt}, which is retried. */
@@ -97,8 +98,10 @@ public record RetryRule(
         if (jitter == 0) {
             return pause;
         }
-        double variation = requested.isPresent() ? random.nextDouble() : 2 * random.nextDouble() - 1; // no earlier than requested
-        return (long) Math.min((double) Durations.MAX_NANOS, pause * (1 + jitter * variation));
+        // Capping the range instead of the result keeps the delays spread out at the longest backoff.
+        double shortest = requested.isPresent() ? pause : pause * (1 - jitter);
+        double longest = Math.min(pause * (1 + jitter), (double) (requested.isPresent() ? Durations.MAX_NANOS : backoff.longest()));
+        return (long) (shortest + random.nextDouble() * (longest - shortest));
     }
 
     private Optional<Duration> requestedDelay(Outcome<? extends @Nullable Object> attempt) {

@@ -7,10 +7,8 @@
  * task also aborts the wait.
  *
  * <p>{@code HedgeLayer} runs two attempts over a {@code HedgeSource}, and {@code HedgeFanIn} cancels the slower one. {@code Backoff},
- * {@code RetryRule}, {@code RetryTokens}, {@code HedgeDelay}, {@code Latencies}, {@code PermitPool}, {@code AdaptiveLimit},
- * {@code PermitRequest} and {@code RateLimiter} with its {@code RateAlgorithm} implement the public value types, which
- * {@code AttemptAccess} unwraps. {@code TimedAttempt} is an attempt with a timeout, and {@code PermitContext} is the context of an attempt
- * that holds permits.
+ * {@code RetryRule}, {@code RetryTokens}, {@code HedgeDelay} and {@code Latencies} implement the public value types, which
+ * {@code AttemptAccess} unwraps. {@code TimedAttempt} is an attempt with a timeout. Permits and rates are in the {@code limit} package.
  */
 @NullMarked
 package dev.braid.internal.attempt;

@@ -33,6 +33,11 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
         this(null, null, host, NO_DEADLINE, false);
     }
 
+    /** Creates a child with its parent's deadline and shield. */
+    protected ContextNode(ContextNode parent) {
+        this(parent, parent.deadlineNanos(), parent.shielding);
+    }
+
     /** Creates a child; {@code deadline} is its own or its parent's, whichever is sooner. */
     public ContextNode(ContextNode parent, long deadline, boolean shielding) {
         this(parent, parent, parent.host(), deadline, shielding);
@@ -66,6 +71,20 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
             node = node.around;
         }
         return node != null;
+    }
+
+    /** Returns the context that set this context's deadline: this one, or an enclosing one. There must be a deadline. */
+    public final ContextNode deadlineOwner() {
+        ContextNode node = this;
+        while (node.around != null && node.inheritsDeadline()) {
+            node = node.around;
+        }
+        return node;
+    }
+
+    /** Returns whether this context's deadline derives from its parent's. */
+    protected boolean inheritsDeadline() {
+        return deadlineNanos() == parentDeadlineNanos();
     }
 
     final ContextLineage lineage() {

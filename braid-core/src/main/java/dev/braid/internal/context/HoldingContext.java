@@ -4,7 +4,7 @@ package dev.braid.internal.context;
 public abstract class HoldingContext extends ContextNode {
 
     public HoldingContext(ContextNode parent) {
-        super(parent, parent.deadlineNanos(), parent.isShielding());
+        super(parent);
     }
 
     /** Releases the resource. Called once, when the code has finished; does not block. */

@@ -17,10 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class Waiter extends IntrusiveList.Node<Waiter> {
 
     private final Thread thread = Thread.currentThread();
-    private final ContextNode context = CurrentContext.node();
-
-    /** How many permits the thread waits for; 1 for other waits. */
-    public final int weight;
+    private final ContextNode context;
 
     /** Says where the work is that the thread waits for, if that is not its own stack; written before the wait. */
     private @Nullable Supplier<String> place;
@@ -32,11 +29,12 @@ public final class Waiter extends IntrusiveList.Node<Waiter> {
     private @Nullable Throwable failure;
 
     public Waiter() {
-        this(1);
+        this(CurrentContext.node());
     }
 
-    public Waiter(int weight) {
-        this.weight = weight;
+    /** Creates a wait that {@code context} aborts, instead of the current context. */
+    public Waiter(ContextNode context) {
+        this.context = context;
     }
 
     /** Sets what reports say about the wait, such as {@code at 10.0.0.5:5701}, in place of the method that waits. */
@@ -59,10 +57,6 @@ public final class Waiter extends IntrusiveList.Node<Waiter> {
     public void fail(Throwable thrown) {
         failure = thrown;
         signal();
-    }
-
-    public boolean hasFailed() {
-        return failure != null;
     }
 
     public Host host() {

@@ -240,6 +240,6 @@ public final class Forms {
             ContextSnapshot snapshot,
             ContextNode parent,
             UndeliveredResults results) {
-        return results.<T, V>track(AttemptLayers.<T, V>wrap(snapshot.wrap(function), plan.attempts(), parent));
+        return results.<T, V>track(AttemptLayers.<T, V>wrap(snapshot.wrap(function), plan, parent));
     }
 }

@@ -9,6 +9,7 @@ import dev.braid.internal.run.TaskInput;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collector;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +59,8 @@ public final class MapForms {
 
     /** Returns the plan for a run of entries, whose values are the user's elements. */
     public static RunPlan forEntries(RunPlan plan) {
-        return plan.with(plan.elements().foundBy(entry -> ((Map.Entry<?, ?>) entry).getValue())).with(plan.taskNames().forEntries());
+        UnaryOperator<Object> value = entry -> ((Map.Entry<?, ?>) entry).getValue();
+        return plan.with(plan.elements().foundBy(value)).with(plan.taskNames().forEntries()).withCostsOf(value);
     }
 
     public static <K, T, R extends @Nullable Object> TaskFunction<Map.Entry<K, T>, R, Exception> ofValue(

@@ -6,6 +6,7 @@ import dev.braid.Outcome;
 import dev.braid.Parts;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.limit.PermitLoans;
 import dev.braid.internal.run.CancellableTask;
 import dev.braid.internal.run.TaskWorker;
 import java.util.Objects;
@@ -17,6 +18,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
     private final ScopeRun<?> scope;
     private final String name;
     private final EndSignal signal;
+    private final PermitLoans.Borrower borrower;
 
     /** Lets an optional part be cancelled individually; null for a required one. */
     private final @Nullable CancellableTask cancellable;
@@ -27,24 +29,33 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
     /** Why the part was cancelled individually, or null; written by the cancelling thread before it cancels. */
     private volatile @Nullable Throwable cancelledAlone;
 
-    private PartFork(ScopeRun<?> scope, String name, @Nullable CancellableTask cancellable) {
+    private PartFork(ScopeRun<?> scope, String name, PermitLoans loans, @Nullable CancellableTask cancellable) {
         this.scope = scope;
         this.name = name;
         this.cancellable = cancellable;
         this.signal = new EndSignal(scope, "parts");
+        this.borrower = loans.newBorrower();
     }
 
-    static <R extends @Nullable Object> PartFork<R> required(ScopeRun<?> scope, String name) {
-        return new PartFork<>(scope, name, null);
+    static <R extends @Nullable Object> PartFork<R> required(ScopeRun<?> scope, String name, PermitLoans loans) {
+        return new PartFork<>(scope, name, loans, null);
     }
 
-    static <R extends @Nullable Object> PartFork<R> optional(ScopeRun<?> scope, String name) {
-        return new PartFork<>(scope, name, new CancellableTask() {
+    static <R extends @Nullable Object> PartFork<R> optional(ScopeRun<?> scope, String name, PermitLoans loans) {
+        return new PartFork<>(scope, name, loans, new CancellableTask() {
             @Override
             protected ContextNode parent() {
                 return scope.context();
             }
         });
+    }
+
+    static PartFork<?> of(ForkTask<?, ?> fork) {
+        return (PartFork<?>) Objects.requireNonNull(fork.listener());
+    }
+
+    PermitLoans.Borrower borrower() {
+        return borrower;
     }
 
     String name() {
@@ -133,7 +144,9 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
     }
 
     private ForkTask<?, ?> awaitEnd() throws InterruptedException {
-        signal.awaitUntil(() -> ended != null);
+        if (ended == null) {
+            borrower.lendDuring(() -> signal.awaitUntil(() -> ended != null));
+        }
         return Objects.requireNonNull(ended);
     }
 

@@ -4,6 +4,7 @@ import dev.braid.Parts;
 import dev.braid.PartsFunction;
 import dev.braid.TaskCallable;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.limit.PermitLoans;
 import dev.braid.internal.plan.FailureOptions;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.plan.TaskNames;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class PartsRun implements Parts {
 
     private final ScopeRun<Exception> scope;
+    private final PermitLoans loans = new PermitLoans();
 
     /** The parts by their names, in the order in which they started. */
     private final Map<String, PartFork<?>> parts = Collections.synchronizedMap(new LinkedHashMap<>());
@@ -29,9 +31,11 @@ public final class PartsRun implements Parts {
 
     public static <R extends @Nullable Object> R call(RunPlan policy, PartsFunction<? extends R, ?> block) throws InterruptedException {
         // Each part declares whether it may be missing, and has its own name.
-        RunPlan plan = Forms.planForCalls(policy).with(FailureOptions.PARTIAL_ON_DEADLINE).with(TaskNames.VERBATIM);
-        var scope = new ScopeRun<Exception>(
-                "parts", plan, attempts -> fork -> ((PartFork<?>) Objects.requireNonNull(fork.listener())).run(fork, attempts));
+        RunPlan plan = Forms.planForCalls(policy)
+                .with(FailureOptions.PARTIAL_ON_DEADLINE)
+                .with(TaskNames.VERBATIM)
+                .withCostsOf(fork -> PartFork.of((ForkTask<?, ?>) fork).borrower());
+        var scope = new ScopeRun<Exception>("parts", plan, attempts -> fork -> PartFork.of(fork).run(fork, attempts));
         var run = new PartsRun(scope);
         try {
             return scope.<R>call(_ -> run.<R>answer(block));
@@ -66,12 +70,12 @@ public final class PartsRun implements Parts {
 
     @Override
     public <R extends @Nullable Object, X extends Exception> Required<R> required(String name, TaskCallable<? extends R, X> call) {
-        return begin("Parts.required", PartFork.<R>required(scope, Objects.requireNonNull(name, "name")), call);
+        return begin("Parts.required", PartFork.<R>required(scope, Objects.requireNonNull(name, "name"), loans), call);
     }
 
     @Override
     public <R extends @Nullable Object> Optional<R> optional(String name, TaskCallable<? extends R, ?> call) {
-        return begin("Parts.optional", PartFork.<R>optional(scope, Objects.requireNonNull(name, "name")), call);
+        return begin("Parts.optional", PartFork.<R>optional(scope, Objects.requireNonNull(name, "name"), loans), call);
     }
 
     private <R extends @Nullable Object> PartFork<R> begin(String method, PartFork<R> part, TaskCallable<? extends R, ?> call) {

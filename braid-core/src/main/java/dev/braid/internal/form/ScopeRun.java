@@ -111,7 +111,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
 
     private ForkFunction attempts(ContextNode parent) {
         ForkFunction attempt = ForkTask::run;
-        var all = AttemptLayers.<ForkTask<?, ?>, @Nullable Object>wrap(attempt, plan.attempts(), parent);
+        var all = AttemptLayers.<ForkTask<?, ?>, @Nullable Object>wrap(attempt, plan, parent);
         var tracked = results.<ForkTask<?, ?>, @Nullable Object>track(all);
         return tracked == attempt ? attempt : tracked::apply;
     }

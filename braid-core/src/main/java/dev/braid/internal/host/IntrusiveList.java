@@ -1,5 +1,6 @@
 package dev.braid.internal.host;
 
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,27 @@ public final class IntrusiveList<N extends IntrusiveList.Node<N>> {
     /** Returns the node behind another one, or the first if that is null; null if there is none. */
     public @Nullable N next(@Nullable N previous) {
         return previous == null ? first : previous.next;
+    }
+
+    /** Returns the node in front of another one; null if there is none. */
+    public @Nullable N previous(N node) {
+        return node.previous;
+    }
+
+    /** Adds a node to a list that is sorted by {@code key}, behind nodes with an equal key. Searches from the nearer end. */
+    public void addSorted(N node, ToLongFunction<? super N> key) {
+        long value = key.applyAsLong(node);
+        N previous = last;
+        if (first != null && last != null && value - key.applyAsLong(first) < key.applyAsLong(last) - value) {
+            previous = null;
+            for (N next = first; next != null && key.applyAsLong(next) - value <= 0; next = next.next) {
+                previous = next;
+            }
+        }
+        while (previous != null && key.applyAsLong(previous) - value > 0) {
+            previous = previous.previous;
+        }
+        addAfter(previous, node);
     }
 
     public void add(N node) {

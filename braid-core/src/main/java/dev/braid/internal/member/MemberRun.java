@@ -81,7 +81,7 @@ final class MemberRun implements Source {
         var root = new ContextNode(session.member().host());
         ContextNode parent = settings.holder().isEmpty() ? root : new ResourceContext(root, settings.holder());
         RunPlan plan = plan(session.member().slots(), settings, open.remainingNanos());
-        var attempts = AttemptLayers.<MemberTask, Payload>wrap(this::perform, plan.attempts(), parent);
+        var attempts = AttemptLayers.<MemberTask, Payload>wrap(this::perform, plan, parent);
         TaskFunction<MemberTask, Payload, Exception> tasks = task -> begin(task, attempts);
         this.run = ContextClassLoader.call(
                 session.member().loader(),

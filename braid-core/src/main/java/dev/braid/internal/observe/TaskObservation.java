@@ -65,6 +65,10 @@ public final class TaskObservation extends ObserverCaller {
         callEach(listeners, listener -> listener.keyed(key));
     }
 
+    public void queued(String reason) {
+        callEach(listeners, listener -> listener.queued(reason));
+    }
+
     public void ranAt(String member) {
         callEach(listeners, listener -> listener.ranAt(member));
     }
@@ -181,6 +185,11 @@ public final class TaskObservation extends ObserverCaller {
         @Override
         public Restore enter() {
             return attempt.enter();
+        }
+
+        @Override
+        public void queued(String reason) {
+            task.queued(reason);
         }
 
         @Override

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record ElementOptions(
         @Nullable KeyLimit limitPerKey,
         DiscardHandler unstartedHandler,
-        Function<Object, @Nullable Object> elementOf) {
+        Function<Object, ? extends @Nullable Object> elementOf) {
 
     public static final ElementOptions NONE = new ElementOptions(null, DiscardHandler.NONE_FOR_TASKS, task -> task);
 
@@ -24,7 +24,7 @@ public record ElementOptions(
     }
 
     /** Returns these options for a run whose tasks wrap the elements. */
-    public ElementOptions foundBy(Function<Object, @Nullable Object> elementOf) {
+    public ElementOptions foundBy(Function<Object, ? extends @Nullable Object> elementOf) {
         return this == NONE ? NONE : new ElementOptions(limitPerKey, unstartedHandler, elementOf);
     }
 

@@ -31,7 +31,8 @@ public final class Policy implements FanOut {
     private final RunPlan plan;
 
     private Policy(RunPlan plan) {
-        this.plan = plan;
+        AttemptOptions attempts = plan.attempts();
+        this.plan = attempts.hasSharedLimits() ? plan.with(attempts.with(attempts.shared().withNewIdentity())) : plan;
     }
 
     public static Policy unlimited() {
@@ -120,14 +121,22 @@ public final class Policy implements FanOut {
 
     @Override
     public FanOut withPermits(Permits permits) {
-        Objects.requireNonNull(permits, "permits");
-        return new Policy(plan.with(plan.attempts().withPermits(permits)));
+        return with(plan.attempts().shared().withPermits(List.of(Objects.requireNonNull(permits, "permits"))));
+    }
+
+    @Override
+    public FanOut withPermits(Permits first, Permits... others) {
+        return with(plan.attempts().shared().withPermits(LimitOrder.ofPermits(first, others)));
     }
 
     @Override
     public FanOut withRate(Rate rate) {
-        Objects.requireNonNull(rate, "rate");
-        return new Policy(plan.with(plan.attempts().withRate(rate)));
+        return with(plan.attempts().shared().withRates(List.of(Objects.requireNonNull(rate, "rate"))));
+    }
+
+    @Override
+    public FanOut withRate(Rate first, Rate... others) {
+        return with(plan.attempts().shared().withRates(LimitOrder.ofRates(first, others)));
     }
 
     @Override
@@ -241,6 +250,10 @@ public final class Policy implements FanOut {
     public FanOut withBaseContext(Supplier<? extends Context> context) {
         Objects.requireNonNull(context, "context");
         return new Policy(plan.with(plan.run().withBaseContext(context)));
+    }
+
+    private Policy with(SharedLimitOptions shared) {
+        return new Policy(plan.with(plan.attempts().with(shared)));
     }
 
     private Policy with(Interruption interruption) {

@@ -4,10 +4,8 @@ import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.SafeText;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the options that a policy has set. */
@@ -35,9 +33,11 @@ final class PolicyFormatter {
         addIf(run.deadline() != null, "deadline " + run.deadline());
         addTime("margin", run.margin(), Duration.ZERO);
         addTime("task timeout", attempts.timeout(), null);
-        Stream.of(attempts.retry(), attempts.hedge(), attempts.permits(), attempts.rate(), policy.failures().tolerance())
-                .filter(Objects::nonNull)
-                .forEach(option -> text.add(option.toString()));
+        addIfSet(attempts.retry());
+        addIfSet(attempts.hedge());
+        attempts.shared().permits().forEach(this::addIfSet);
+        attempts.shared().rates().forEach(this::addIfSet);
+        addIfSet(policy.failures().tolerance());
         addIf(policy.failures().partialOnDeadline(), "partial on deadline");
         addIf(policy.limits().window() != LimitOptions.DEFAULT_WINDOW, "window " + policy.limits().window());
         if (perKey != null) {
@@ -63,6 +63,10 @@ final class PolicyFormatter {
         if (time != null && !time.equals(byDefault)) {
             text.add(option + " " + Durations.text(Durations.nanos(time)));
         }
+    }
+
+    private void addIfSet(@Nullable Object option) {
+        addIf(option != null, String.valueOf(option));
     }
 
     private void addIf(boolean isSet, String option) {

@@ -5,6 +5,7 @@ import dev.braid.internal.host.Host;
 import dev.braid.internal.observe.ObserverSnapshot;
 import dev.braid.internal.observe.RunObservation;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +95,11 @@ public record RunPlan(
     /** Returns this plan with {@code byDefault} as its name, unless it has one. */
     public RunPlan orNamed(String byDefault) {
         return name.isEmpty() ? named(byDefault) : this;
+    }
+
+    /** Returns this plan for a run whose tasks wrap the elements that cost functions receive. */
+    public RunPlan withCostsOf(UnaryOperator<Object> elementOf) {
+        return attempts.hasSharedLimits() ? with(attempts.with(attempts.shared().foundBy(elementOf))) : this;
     }
 
     // Derived values

@@ -29,7 +29,10 @@ final class LateTask {
         this.label = run.labelOf(worker, task.epoch(), task.index());
         this.age = age;
         Thread thread = task.thread();
-        if (!run.plan().interruptsTasks() || !isParkedLocally(thread) || host.mayCaptureStack()) {
+        String wait = worker.waitingFor();
+        if (wait != null) {
+            this.place = () -> ", " + wait;
+        } else if (!run.plan().interruptsTasks() || !isParkedLocally(thread) || host.mayCaptureStack()) {
             this.place = run.placeOf(thread, thread.getStackTrace());
         }
     }

@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The entry of a run in {@link LiveRuns}. It costs little more than a list node until someone asks for its details. */
@@ -78,7 +77,7 @@ public final class LiveRun extends IntrusiveList.Node<LiveRun> {
         List<TaskInfo> tasks = new ArrayList<>();
         PullInfo pull = null;
         for (TaskWorker worker : progress.workers()) {
-            StackSnapshot taken = take(worker::snapshot);
+            StackSnapshot taken = take(worker);
             if (taken != null && taken.snapshot.claims()) {
                 pull = new PullInfo(taken.snapshot.thread(), taken.stack);
             } else if (taken != null) {
@@ -119,13 +118,14 @@ public final class LiveRun extends IntrusiveList.Node<LiveRun> {
     private record StackSnapshot(WorkerSnapshot snapshot, List<StackTraceElement> stack) {}
 
     /** Returns null if the thread is idle, or claims one task after another too fast. */
-    private static @Nullable StackSnapshot take(Supplier<@Nullable WorkerSnapshot> snapshots) {
-        WorkerSnapshot before = snapshots.get();
+    private static @Nullable StackSnapshot take(TaskWorker worker) {
+        WorkerSnapshot before = worker.snapshot();
         for (int tries = 1; before != null; tries++) {
             List<StackTraceElement> stack = List.of(before.thread().getStackTrace());
-            WorkerSnapshot after = snapshots.get();
+            String wait = worker.waitingFor();
+            WorkerSnapshot after = worker.snapshot();
             if (after != null && after.epoch() == before.epoch() && after.claims() == before.claims()) {
-                return new StackSnapshot(after, stack);
+                return new StackSnapshot(after, wait == null ? stack : new WaitingStack(stack, wait));
             }
             if (tries == MAX_TRIES) { // the thread is running many short tasks, and the stack of any of them is better than none
                 return before.claims() || after == null ? null : new StackSnapshot(before, stack);

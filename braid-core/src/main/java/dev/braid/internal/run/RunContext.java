@@ -107,6 +107,11 @@ final class RunContext extends ContextNode implements LiveRun.Member {
     }
 
     @Override
+    protected boolean inheritsDeadline() {
+        return hasEnclosingDeadline;
+    }
+
+    @Override
     protected void cancelled() {
         cancelTasks.run();
     }

@@ -6,6 +6,7 @@ import dev.braid.internal.host.TimeSlice;
 import dev.braid.internal.observe.TaskObservation;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a worker's state that only some runs need: its task's start time, its innermost context, and its attempt number. */
@@ -38,6 +39,9 @@ final class TaskDetails {
 
     /** Whether the task waits for permits or a rate limit before its function is called; used by the worker's thread only. */
     private boolean queued;
+
+    /** Describes what the task is waiting for; null if nothing. Written by the worker's thread, read by reports. */
+    private volatile @Nullable Supplier<@Nullable String> currentWait;
 
     /** How many attempts have started; used by the worker's thread only. */
     private int attempts = 1;
@@ -103,6 +107,18 @@ final class TaskDetails {
 
     boolean isQueued() {
         return queued;
+    }
+
+    @Nullable Supplier<@Nullable String> currentWait() {
+        return currentWait;
+    }
+
+    void setWait(@Nullable Supplier<@Nullable String> description) {
+        currentWait = description;
+    }
+
+    @Nullable HoldingContext held() {
+        return held;
     }
 
     void hold(HoldingContext ended) {

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -327,6 +328,11 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         }
     }
 
+    /** Returns what the last attempt still holds, if it has finished; null if nothing. */
+    public @Nullable HoldingContext held() {
+        return details == null ? null : details.held();
+    }
+
     /** Returns what the last attempt holds, for the caller to release; null if nothing. */
     public @Nullable HoldingContext takeHeld() {
         return details == null ? null : details.takeHeld();
@@ -373,6 +379,39 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
     }
 
     // For reports
+
+    /** Records that the calling task, if any, is about to wait for a limit, and tells observers if its function has not started. */
+    public static void beginWaitOfCaller(Supplier<@Nullable String> description) {
+        TaskWorker worker = current();
+        if (worker != null) {
+            TaskDetails details = worker.details();
+            TaskObservation observed = details.isQueued() && details.currentWait() == null ? details.observation() : null;
+            details.setWait(description);
+            if (observed != null) {
+                observed.queued(Objects.requireNonNull(description.get()));
+            }
+        }
+    }
+
+    /** Undoes {@link #beginWaitOfCaller}. Never throws. */
+    public static void endWaitOfCaller() {
+        TaskWorker worker = current();
+        if (worker != null && worker.details != null) {
+            worker.details.setWait(null);
+        }
+    }
+
+    /** Sets what the task is waiting for, or null. The description is called by any thread, and must not run user code. */
+    public void setWait(@Nullable Supplier<@Nullable String> description) {
+        details().setWait(description);
+    }
+
+    /** Returns a text such as {@code waiting to retry} if a policy is making the task wait; otherwise null. */
+    public @Nullable String waitingFor() {
+        TaskDetails known = details;
+        Supplier<@Nullable String> description = known == null ? null : known.currentWait();
+        return description == null ? null : description.get();
+    }
 
     /** Records that a task has started. */
     void recordStart(long index, long nowNanos) {

@@ -1,4 +1,4 @@
-package dev.braid.internal.attempt;
+package dev.braid.internal.limit;
 
 import java.util.ArrayDeque;
 import java.util.PriorityQueue;

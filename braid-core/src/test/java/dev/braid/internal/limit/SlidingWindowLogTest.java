@@ -1,4 +1,4 @@
-package dev.braid.internal.attempt;
+package dev.braid.internal.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,9 +30,9 @@ class SlidingWindowLogTest {
                 now += random.nextLong(2 * PERIOD); // a pause
             }
             now += random.nextLong(1 + 2 * PERIOD / permits);
-            long wait = log.nanosToNext(now, 0);
+            long wait = log.nanosUntil(now, 1);
             now += wait;
-            log.begin(now);
+            log.charge(now, 1);
             starts.add(now);
 
             if (i >= permits) {
@@ -53,18 +53,18 @@ class SlidingWindowLogTest {
         log.reset(now);
 
         for (int i = 0; i < 4 * permits + 1_000; i++) {
-            now += log.nanosToNext(now, 0);
-            log.begin(now);
+            now += log.nanosUntil(now, 1);
+            log.charge(now, 1);
             if (random.nextInt(10) == 0) {
                 long supposed = now;
                 for (int others = random.nextInt(5); others > 0; others--) {
                     now += random.nextLong(PERIOD / 10);
-                    if (log.nanosToNext(now, 0) == 0) {
-                        log.begin(now);
+                    if (log.nanosUntil(now, 1) == 0) {
+                        log.charge(now, 1);
                         starts.add(now);
                     }
                 }
-                log.postpone(supposed, now);
+                log.postpone(supposed, now, 1);
             }
             starts.add(now);
         }
@@ -78,14 +78,14 @@ class SlidingWindowLogTest {
     void an_attempt_that_is_late_by_more_than_a_period_counts_from_its_real_start() {
         var log = new SlidingWindowLog(2, PERIOD);
         log.reset(0);
-        log.begin(0);
+        log.charge(0, 1);
         long late = 3 * PERIOD;
-        log.begin(late - 1);
+        log.charge(late - 1, 1);
 
-        log.postpone(0, late);
+        log.postpone(0, late, 1);
 
-        assertThat(log.nanosToNext(late, 0)).isEqualTo(PERIOD - 1);
-        assertThat(log.nanosToNext(late + PERIOD - 1, 0)).isZero();
-        assertThat(log.nanosToNext(late + PERIOD - 1, 1)).isEqualTo(1);
+        assertThat(log.nanosUntil(late, 1)).isEqualTo(PERIOD - 1);
+        assertThat(log.nanosUntil(late + PERIOD - 1, 1)).isZero();
+        assertThat(log.nanosUntil(late + PERIOD - 1, 2)).isEqualTo(1);
     }
 }

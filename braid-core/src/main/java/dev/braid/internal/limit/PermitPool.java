@@ -1,15 +1,14 @@
-package dev.braid.internal.attempt;
+package dev.braid.internal.limit;
 
-import dev.braid.internal.context.ContextNode;
-import dev.braid.internal.context.Waiter;
-import dev.braid.internal.host.IntrusiveList;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A weighted semaphore. Requests are served in order of arrival: one that needs more permits than are free blocks all later ones, so that
- * it is not starved. As in Go's <a href="https://pkg.go.dev/golang.org/x/sync/semaphore">semaphore</a>.
+ * A weighted semaphore. Requests are served in {@link WaitQueue} order: one that needs more permits than are free blocks all later ones,
+ * so that it is not starved. As in Go's <a href="https://pkg.go.dev/golang.org/x/sync/semaphore">semaphore</a>.
  *
  * <p>As long as nobody waits, permits are taken and released by a CAS. A thread that has to wait closes this way ({@link #QUEUED}) until the
  * queue is empty again; all others then use the lock, which keeps the order.
@@ -22,6 +21,7 @@ public final class PermitPool {
     /** Set in {@link #state} while requests wait. */
     private static final long QUEUED = 1L << 62;
 
+    private static final AtomicLong IDS = new AtomicLong();
     private static final VarHandle STATE;
 
     static {
@@ -32,6 +32,9 @@ public final class PermitPool {
         }
     }
 
+    private final long id = IDS.incrementAndGet();
+    private final OverloadControl overload = new OverloadControl();
+
     /** Finds the size; null if users set it. Guarded by this. */
     private final @Nullable AdaptiveLimit adaptive;
 
@@ -41,9 +44,17 @@ public final class PermitPool {
     /** The size; written under the lock. A thread that has read an earlier one takes permits as if it had come before the change. */
     private volatile int total;
 
-    // Guarded by this.
-    private final IntrusiveList<Waiter> waiting = new IntrusiveList<>(); // a signalled waiter has been given its weight
-    private int largest; // that the pool has had, or may find
+    @GuardedBy("this")
+    private final WaitQueue waiting = new WaitQueue(overload);
+
+    @GuardedBy("this")
+    private long lastTicket;
+
+    @GuardedBy("this")
+    private long rejected;
+
+    @GuardedBy("this")
+    private int largest;
 
     public PermitPool(int total) {
         this.total = total;
@@ -60,6 +71,15 @@ public final class PermitPool {
     /** Creates a pool that finds its own size, within {@code least} and {@code most}. */
     public static PermitPool adaptive(int least, int most) {
         return new PermitPool(new AdaptiveLimit(least, most));
+    }
+
+    /** Returns the position in creation order. Attempts that need several pools take them in this order, so they cannot deadlock. */
+    public long id() {
+        return id;
+    }
+
+    OverloadControl overload() {
+        return overload;
     }
 
     public boolean isAdaptive() {
@@ -91,6 +111,14 @@ public final class PermitPool {
         return waiting.size();
     }
 
+    public synchronized long skipped() {
+        return waiting.skipped();
+    }
+
+    public synchronized long rejected() {
+        return rejected;
+    }
+
     /** Changes the size of the pool, and serves the requests for which there is room then. Does not block. */
     public synchronized void resize(int permits) {
         total = permits;
@@ -98,26 +126,8 @@ public final class PermitPool {
         serve();
     }
 
-    /** Waits for {@code weight} permits and takes them. Throws as {@link Waiter#await()} does; then it has taken none. */
-    void acquire(int weight, ContextNode context) throws InterruptedException {
-        if (!take(weight)) {
-            await(new Waiter(weight));
-        }
-        try {
-            Waiter.throwIfCancelled(context); // checked last: what made the permits free may have cancelled this thread
-        } catch (Throwable thrown) {
-            release(weight, AdaptiveLimit.CANCELLED);
-            throw thrown;
-        }
-    }
-
-    /** Takes {@code weight} permits if they are free and nobody waits. Throws as {@link #acquire} does if the thread was cancelled. */
-    boolean tryAcquire(int weight, ContextNode context) throws InterruptedException {
-        Waiter.throwIfCancelled(context);
-        return take(weight);
-    }
-
-    private boolean take(int weight) {
+    /** Takes {@code weight} permits if they are free and nobody is waiting. */
+    boolean tryTake(int weight) {
         while (true) {
             long now = state;
             if (now >= QUEUED || !hasRoomFor(held(now), weight)) {
@@ -129,22 +139,21 @@ public final class PermitPool {
         }
     }
 
-    private void await(Waiter waiter) throws InterruptedException {
-        synchronized (this) {
-            waiting.add(waiter);
-            STATE.getAndBitwiseOr(this, QUEUED);
-            serve(); // permits may have been released meanwhile
+    /** Queues {@code entry}, whose waiter is signalled once it has its permits. Returns false if too many requests would be waiting. */
+    synchronized boolean tryEnqueue(QueueEntry entry, int maxWaiting) {
+        waiting.add(entry, ++lastTicket);
+        STATE.getAndBitwiseOr(this, QUEUED);
+        serve(); // permits may have been released meanwhile
+        if (entry.granted || waiting.size() <= maxWaiting) {
+            return true;
         }
-        try {
-            waiter.await();
-        } catch (Throwable thrown) {
-            abandon(waiter);
-            throw thrown;
-        }
+        abandon(entry);
+        rejected++;
+        return false;
     }
 
     /**
-     * Returns permits from {@link #acquire}. Does not block.
+     * Returns permits to the pool. Does not block.
      *
      * @param latency how long the attempt that held them took, in nanoseconds, or a value that {@link AdaptiveLimit} has in place of that
      */
@@ -166,25 +175,33 @@ public final class PermitPool {
         serve();
     }
 
-    private synchronized void abandon(Waiter waiter) {
-        if (!waiting.remove(waiter)) {
-            STATE.getAndAdd(this, (long) -waiter.weight); // it had been served
+    /** Removes {@code entry} from the queue, or takes its permits back if it has been served. */
+    synchronized void abandon(QueueEntry entry) {
+        waiting.remove(entry);
+        if (entry.granted) {
+            STATE.getAndAdd(this, -entry.cost);
         }
         serve(); // it may have blocked later waiters
     }
 
+    @GuardedBy("this")
     private void serve() {
-        for (Waiter first = waiting.first(); first != null && hasRoomFor(held(), first.weight); first = waiting.first()) {
-            STATE.getAndAdd(this, (long) first.weight);
-            waiting.remove(first);
-            first.signal();
+        while (!waiting.isEmpty() && hasRoomFor(held(), 1)) {
+            QueueEntry next = waiting.select();
+            if (!hasRoomFor(held(), next.cost)) {
+                break;
+            }
+            STATE.getAndAdd(this, next.cost);
+            waiting.remove(next);
+            next.granted = true;
+            next.waiter.signal();
         }
         if (waiting.isEmpty()) {
             STATE.getAndBitwiseAnd(this, ~QUEUED);
         }
     }
 
-    private boolean hasRoomFor(int held, int weight) {
+    private boolean hasRoomFor(int held, long weight) {
         return held == 0 || weight <= total - held;
     }
 }

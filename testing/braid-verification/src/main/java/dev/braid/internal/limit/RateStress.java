@@ -1,4 +1,4 @@
-package dev.braid.internal.attempt;
+package dev.braid.internal.limit;
 
 import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
 import static org.openjdk.jcstress.annotations.Expect.FORBIDDEN;
@@ -6,6 +6,8 @@ import static org.openjdk.jcstress.annotations.Expect.FORBIDDEN;
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
+import dev.braid.Rate;
+import dev.braid.internal.attempt.AttemptAccess;
 import dev.braid.internal.context.CancellableContextNode;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.verification.support.ManualClockHost;
@@ -99,7 +101,8 @@ public final class RateStress {
     /** A rate whose first turn is taken. */
     abstract static class WaitState {
         final ManualClockHost host = new ManualClockHost();
-        final RateLimiter rate = new RateLimiter(new TokenBucket(1, PERIOD.toNanos(), 1));
+        private final Rate publicRate = Rate.of(1, PERIOD);
+        final RateLimiter rate = AttemptAccess.RATE.get().apply(publicRate).limiter();
 
         WaitState() {
             acquire(context());
@@ -112,7 +115,7 @@ public final class RateStress {
         /** Waits for a turn in {@code context}; returns false if that is cancelled first. */
         final boolean acquire(Context context) {
             try {
-                context.run(rate::acquire);
+                context.run(() -> publicRate.run(() -> {}));
                 return true;
             } catch (CancelledException e) {
                 return false;

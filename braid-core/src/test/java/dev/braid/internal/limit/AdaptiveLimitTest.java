@@ -1,8 +1,8 @@
-package dev.braid.internal.attempt;
+package dev.braid.internal.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.internal.attempt.SimulatedService.Measured;
+import dev.braid.internal.limit.SimulatedService.Measured;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;

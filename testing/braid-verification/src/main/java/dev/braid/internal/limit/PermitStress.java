@@ -1,4 +1,4 @@
-package dev.braid.internal.attempt;
+package dev.braid.internal.limit;
 
 import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
 import static org.openjdk.jcstress.annotations.Expect.FORBIDDEN;
@@ -140,7 +140,8 @@ public final class PermitStress {
         /** Waits for permits in {@code context}; returns false if that is cancelled first. */
         static boolean acquire(PermitPool pool, int weight, Context context) {
             try {
-                context.run(() -> pool.acquire(weight, CurrentContext.node()));
+                PermitRequest request = PermitRequest.of(pool).withCost(new Cost.Fixed(weight));
+                context.run(() -> request.acquire(CurrentContext.node(), "task", "policy"));
                 return true;
             } catch (CancelledException e) {
                 return false;

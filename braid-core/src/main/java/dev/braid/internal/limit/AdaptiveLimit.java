@@ -1,4 +1,4 @@
-package dev.braid.internal.attempt;
+package dev.braid.internal.limit;
 
 /**
  * Finds how many permits a service can use at once, from the latencies of the attempts that hold them. Guarded by its pool.

@@ -1,0 +1,17 @@
+package dev.braid;
+
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * Thrown instead of waiting for permits when the pool's queue has reached its {@linkplain Permits#withMaxWaiting bound}. The function has
+ * not been called. Retrying would add to the overload, so a {@link Retry} does so only if {@link Retry#on} selects this exception.
+ */
+public final class QueueFullException extends RejectedExecutionException {
+
+    private static final long serialVersionUID = 1;
+
+    /** Creates an exception whose message identifies the pool. */
+    public QueueFullException(String message) {
+        super(message);
+    }
+}

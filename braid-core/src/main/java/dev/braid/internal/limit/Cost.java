@@ -1,0 +1,53 @@
+package dev.braid.internal.limit;
+
+import java.util.Objects;
+import java.util.function.ToLongFunction;
+
+/** What a task costs, in permits or in the tokens of a rate. */
+public sealed interface Cost {
+
+    Cost ONE = new Fixed(1);
+
+    /** Higher costs count as this one, about 70 trillion, so that sums of costs cannot overflow. */
+    long MAX = 1L << 46;
+
+    /** Returns the cost of the task with this element, from 0 to {@link #MAX}. May run user code. */
+    long of(Object element);
+
+    /** Returns the cost that a user's function computes; {@code method} is the method that it was passed to. */
+    @SuppressWarnings("unchecked") // an element of another type is rejected when its cost is computed
+    static Cost computedBy(ToLongFunction<?> function, String method) {
+        return new Computed((ToLongFunction<Object>) Objects.requireNonNull(function, "cost"), method);
+    }
+
+    /** The same cost for all tasks. */
+    record Fixed(int value) implements Cost {
+
+        @Override
+        public long of(Object element) {
+            return value;
+        }
+    }
+
+    /** A cost that depends on the task's element. */
+    record Computed(ToLongFunction<Object> function, String method) implements Cost {
+
+        @Override
+        public long of(Object element) {
+            long cost;
+            try {
+                cost = function.applyAsLong(element);
+            } catch (ClassCastException e) {
+                var explanation = new ClassCastException(method + ": the cost function does not accept a " + element.getClass().getName()
+                        + "; pass tasks of the type that it takes, or use weighing(_ -> cost) for calls that have no element");
+                explanation.initCause(e);
+                throw explanation;
+            }
+            if (cost < 0) {
+                throw new IllegalArgumentException(
+                        method + ": the cost function returned " + cost + "; a cost must not be negative, and 0 is free");
+            }
+            return Math.min(cost, MAX);
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package dev.braid.internal.limit;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.braid.TaskRunnable;
+import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.context.HoldingContext;
+import dev.braid.internal.context.Waiter;
+import dev.braid.internal.host.IntrusiveList;
+import dev.braid.internal.run.TaskWorker;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the parts of one call lend their permits to the parts that they wait for. Without that, waiting parts could hold all permits of a
+ * pool, and deadlock. Thread-safe: this object's lock guards all of its borrowers and accounts.
+ *
+ * <p>A part that waits makes an offer for each pool in which it holds permits. An attempt that finds no free permits requests a loan, and
+ * also joins the pool's queue. An offer serves one attempt at a time, and stays open for the next retry. Borrowed permits can be lent on.
+ * The pool knows nothing of this: the permits return to it when the last attempt in such a chain has finished.
+ *
+ * <p>Releasing the permits during the wait would be simpler. But both parts would then have to queue again, and the pool would be exceeded
+ * by every part that waits with the resource in hand, even if the other part has permits of its own.
+ */
+public final class PermitLoans {
+
+    private record LoanOffer(Account lender, Borrower to) {}
+
+    @GuardedBy("this")
+    private final List<LoanOffer> offers = new ArrayList<>();
+
+    /** Returns the borrower for a new part of this call. */
+    public Borrower newBorrower() {
+        return new Borrower();
+    }
+
+    /** Grants every loan that is possible now. Allocates nothing, because it is part of releasing permits. */
+    @GuardedBy("this")
+    private void matchOffers() {
+        for (int i = 0; i < offers.size(); i++) {
+            Account lender = offers.get(i).lender;
+            IntrusiveList<Account> requests = offers.get(i).to.requests;
+            for (Account borrower = requests.first(); borrower != null; borrower = requests.next(borrower)) {
+                if (lender.canLendTo(borrower)) {
+                    requests.remove(borrower);
+                    lender.lent = true;
+                    borrower.lender = lender;
+                    Objects.requireNonNull(borrower.loanWaiter).signal();
+                    break;
+                }
+            }
+        }
+    }
+
+    /** One part. It stands in for the element of the part's task, so all parts of a call cost the same. */
+    public final class Borrower {
+
+        private final IntrusiveList<Account> requests = new IntrusiveList<>();
+
+        private Borrower() {}
+
+        Account openAccount(PermitContext holder) {
+            return new Account(this, holder);
+        }
+
+        /** Runs {@code wait}, which waits for this part, and meanwhile offers this part the permits that the calling part holds. */
+        public void lendDuring(TaskRunnable<RuntimeException> wait) throws InterruptedException {
+            lendDuring(wait, CurrentContext.node().holder());
+        }
+
+        /** The recursion reclaims the outermost pool first. Pools are taken in that order too, so reclaiming cannot deadlock. */
+        private void lendDuring(TaskRunnable<RuntimeException> wait, @Nullable HoldingContext holder) throws InterruptedException {
+            if (holder == null) {
+                wait.run();
+                return;
+            }
+            Account lender = holder instanceof PermitContext permits ? permits.account() : null;
+            if (lender == null || lender.loans() != PermitLoans.this) {
+                lendDuring(wait, holder.enclosingHolder());
+                return;
+            }
+            var offer = new LoanOffer(lender, this);
+            synchronized (PermitLoans.this) {
+                offers.add(offer);
+                matchOffers();
+            }
+            try {
+                lendDuring(wait, holder.enclosingHolder());
+            } finally {
+                synchronized (PermitLoans.this) {
+                    offers.remove(offer);
+                }
+                lender.reclaim();
+            }
+        }
+    }
+
+    /** What one attempt of a part has borrowed and lent in one pool. */
+    final class Account extends IntrusiveList.Node<Account> {
+
+        private final Borrower part;
+        private final PermitContext holder;
+        private final IntrusiveList<Waiter> reclaimers = new IntrusiveList<>();
+
+        private @Nullable Waiter loanWaiter;
+
+        /** Null if the permits are the attempt's own. */
+        private @Nullable Account lender;
+
+        private boolean lent;
+        private boolean closed;
+
+        private Account(Borrower part, PermitContext holder) {
+            this.part = part;
+            this.holder = holder;
+        }
+
+        /** Returns true if a loan is granted at once. Otherwise {@code waiter} is signalled if one is granted later. */
+        boolean requestLoan(Waiter waiter) {
+            synchronized (PermitLoans.this) {
+                loanWaiter = waiter;
+                part.requests.add(this);
+                matchOffers();
+                return lender != null;
+            }
+        }
+
+        /** Stops waiting for a loan; returns whether one has been granted. */
+        boolean withdrawRequest() {
+            synchronized (PermitLoans.this) {
+                part.requests.remove(this);
+                return lender != null;
+            }
+        }
+
+        /** Returns the permits to their lender or their pool. If they are lent out, the borrower does that when it has finished. */
+        void close() {
+            synchronized (PermitLoans.this) {
+                closed = true;
+                for (Account account = this; account != null && account.closed && !account.lent; account = account.lender) {
+                    if (account.lender == null) {
+                        account.holder.returnToPool();
+                    } else {
+                        account.lender.onRepaid();
+                    }
+                }
+                matchOffers();
+            }
+        }
+
+        private void onRepaid() {
+            lent = false;
+            for (Waiter waiter = reclaimers.poll(); waiter != null; waiter = reclaimers.poll()) {
+                waiter.signal();
+            }
+        }
+
+        /** Waits until the permits are back, because the lender may use the resource next. A cancelled lender does not wait. */
+        private void reclaim() throws InterruptedException {
+            TaskWorker worker = TaskWorker.current();
+            ContextNode attempt = worker == null ? holder : worker.context(); // not the current context, which may have timed out
+            var waiter = new Waiter(attempt);
+            synchronized (PermitLoans.this) {
+                if (!lent) {
+                    return;
+                }
+                reclaimers.add(waiter);
+            }
+            if (!attempt.isCancelled()) {
+                waiter.await();
+            }
+        }
+
+        private boolean canLendTo(Account borrower) {
+            return !lent && !closed && holder.pool() == borrower.holder.pool() && holder.weight() >= borrower.holder.weight();
+        }
+
+        private PermitLoans loans() {
+            return PermitLoans.this;
+        }
+    }
+}

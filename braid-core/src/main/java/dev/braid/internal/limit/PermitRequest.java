@@ -1,0 +1,87 @@
+package dev.braid.internal.limit;
+
+import dev.braid.Permits;
+import dev.braid.QueueFullException;
+import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.HoldingContext;
+import dev.braid.internal.run.TaskWorker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data of a {@link Permits}.
+ *
+ * @param name empty if none was given
+ * @param maxWaiting the queue length at which a request is rejected
+ */
+public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWaiting) {
+
+    public static PermitRequest of(PermitPool pool) {
+        return new PermitRequest(pool, Cost.ONE, "", Integer.MAX_VALUE);
+    }
+
+    public PermitRequest withCost(Cost cost) {
+        return new PermitRequest(pool, cost, name, maxWaiting);
+    }
+
+    public PermitRequest withName(String name) {
+        return new PermitRequest(pool, cost, name, maxWaiting);
+    }
+
+    public PermitRequest withMaxWaiting(int maxWaiting) {
+        return new PermitRequest(pool, cost, name, maxWaiting);
+    }
+
+    /**
+     * Waits for the permits and takes them. Returns a child of {@code outer} for the code that holds them; closing it releases them.
+     *
+     * @param element the argument of the cost function
+     * @param policy see {@link QueueEntry#policy}
+     */
+    public PermitContext acquire(ContextNode outer, Object element, Object policy) throws InterruptedException {
+        var holder = new PermitContext(outer, this, element); // first: if this failed afterward, nothing would release the permits
+        holder.acquire(outer, policy);
+        return holder;
+    }
+
+    /** Takes the permits as {@link #acquire} does if they can be granted at once; otherwise returns null. */
+    public @Nullable PermitContext tryAcquire(ContextNode outer, Object element) throws InterruptedException {
+        TaskWorker.releaseHeldByCaller();
+        var holder = new PermitContext(outer, this, element);
+        return holder.tryAcquire(outer) ? holder : null;
+    }
+
+    /**
+     * Checks that code in {@code context} can wait for permits without a deadlock. Called by the thread that is about to wait, or to start
+     * a run that will.
+     *
+     * @throws IllegalStateException if that code, or code that waits for it, holds permits of the same pool
+     */
+    public void requireNoneHeld(ContextNode context) {
+        TaskWorker.releaseHeldByCaller();
+        for (HoldingContext around = context.holder(); around != null; around = around.enclosingHolder()) {
+            if (around instanceof PermitContext holder && holder.holds(pool)) {
+                throw new IllegalStateException(this + ": " + holder.weight() + " of " + pool.total()
+                        + " held by a task around this call already; if all tasks held some and waited for more, none would ever end."
+                        + " Take them either in that task or in this call, or give this call permits of its own");
+            }
+        }
+    }
+
+    String describeWait(QueueEntry entry) {
+        return "waiting for " + describe(entry.countedIn(pool.waiting()));
+    }
+
+    QueueFullException rejection() {
+        return new QueueFullException("the queue for " + describe(pool.waiting()) + " is full: at most " + maxWaiting
+                + " may wait; try again later");
+    }
+
+    private String describe(int waiting) {
+        return (name.isEmpty() ? "permits" : "permits of " + name) + " (" + pool.held() + " in use, " + waiting + " waiting)";
+    }
+
+    @Override
+    public String toString() {
+        return name.isEmpty() ? "permits" : "permits \"" + name + "\"";
+    }
+}

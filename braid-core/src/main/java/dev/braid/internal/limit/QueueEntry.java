@@ -1,0 +1,66 @@
+package dev.braid.internal.limit;
+
+import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.Waiter;
+import dev.braid.internal.host.Host;
+import dev.braid.internal.host.IntrusiveList;
+import org.jspecify.annotations.Nullable;
+
+/** One wait of the calling thread for permits or tokens. Its mutable fields are written under the lock of the limit that it waits for. */
+final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
+
+    final Waiter waiter;
+    final ContextNode context;
+
+    /** Identifies the attempts that are expected to take about as long as this one. */
+    final Object policy;
+
+    final long cost;
+
+    /** When the wait started. Times are recorded only if there is a deadline. */
+    final long arrivedAt;
+
+    /** The position in arrival order, from 1; 0 until the entry is queued. */
+    long ticket;
+
+    /** Whether the entry has been chosen to be served next, and when. From then on it is never skipped. */
+    boolean selected;
+
+    long selectedAt;
+
+    /** Whether the limit has set aside the entry's cost for it. */
+    boolean granted;
+
+    /** The call that the attempt belongs to; known only under overload. */
+    OverloadControl.@Nullable CallState call;
+
+    QueueEntry(ContextNode context, Object policy, long cost) {
+        this.waiter = new Waiter(context);
+        this.context = context;
+        this.policy = policy;
+        this.cost = cost;
+        this.arrivedAt = hasDeadline() ? host().nanoTime() : 0;
+    }
+
+    boolean hasDeadline() {
+        return deadline() != ContextNode.NO_DEADLINE;
+    }
+
+    long deadline() {
+        return context.deadlineNanos();
+    }
+
+    /** Returns the time that the attempt had left when it arrived. */
+    long budget() {
+        return deadline() - arrivedAt;
+    }
+
+    Host host() {
+        return context.host();
+    }
+
+    /** Returns the length of the queue with this entry in it, given its current {@code length}. */
+    int countedIn(int length) {
+        return ticket == 0 ? length + 1 : length;
+    }
+}

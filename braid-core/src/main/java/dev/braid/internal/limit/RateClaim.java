@@ -1,0 +1,125 @@
+package dev.braid.internal.limit;
+
+import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.Durations;
+import dev.braid.internal.host.Host;
+import dev.braid.internal.host.Timer;
+import dev.braid.internal.limit.RateAlgorithm.Charge;
+import dev.braid.internal.run.TaskWorker;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** What one attempt needs from one rate. Used by the attempt's thread, except that any thread may {@link #settle} it. */
+final class RateClaim {
+
+    final RateLimiter limiter;
+
+    private final Host host;
+
+    // Once the attempt has started, these two are used only under the limiter's lock. The charge is null if the attempt was free.
+    private long cost;
+    private @Nullable Charge charge;
+
+    /** The last wait; null if there was none. */
+    private @Nullable QueueEntry entry;
+
+    // The time and the result of the last check.
+    private long checkedAt;
+    private long expectedWait;
+
+    /** Cancels the reservation if the attempt waits too long for another rate. */
+    private @Nullable Timer lease;
+
+    private long leaseNanos;
+
+    RateClaim(RateLimiter limiter, long cost, Host host) {
+        this.limiter = limiter;
+        this.cost = cost;
+        this.host = host;
+    }
+
+    /** Returns 0 if this rate lets the attempt start now, and otherwise an estimate of the wait. */
+    long check(long ticket) {
+        checkedAt = limiter.now(host);
+        expectedWait = limiter.expectedWait(checkedAt, cost, ticket, entry);
+        return expectedWait;
+    }
+
+    /** Takes the tokens. The limiter must have stayed locked since {@link #check}. */
+    void charge() {
+        if (cost > 0) {
+            charge = limiter.charge(checkedAt, cost);
+        }
+        withdraw();
+    }
+
+    /** Moves the charge to the current time if it was made before {@code threshold}. */
+    void postponeIfBefore(long threshold) {
+        if (cost > 0 && checkedAt - threshold < 0) {
+            limiter.postpone(host, checkedAt, cost);
+        }
+    }
+
+    /** Waits for a reservation. Throws as {@link Waiter#await()} does. */
+    void await(ContextNode context, Object policy, long ticket) throws InterruptedException {
+        var next = new QueueEntry(context, policy, cost);
+        try {
+            TaskWorker.beginWaitOfCaller(() -> limiter.describeWait(next));
+            if (cost == 0) {
+                next.waiter.awaitNanos(expectedWait); // only a pause delays a free attempt
+                return;
+            }
+            limiter.enqueue(next, ticket);
+            withdraw(); // only now, or a later attempt could take the place of this one
+            entry = next;
+            next.waiter.await();
+        } finally {
+            TaskWorker.endWaitOfCaller();
+        }
+    }
+
+    /** Limits how long the attempt keeps its reservation, if it has one. */
+    void startLease() {
+        QueueEntry reservation = entry;
+        if (reservation != null && lease == null) {
+            leaseNanos = Math.clamp(2 * leaseNanos, limiter.refillNanos(), Durations.MAX_NANOS);
+            lease = host.schedule(leaseNanos, () -> limiter.withdraw(reservation));
+        }
+    }
+
+    /** Gives up the place in the queue or the reservation, if any. */
+    void withdraw() {
+        if (lease != null) {
+            lease.cancel();
+            lease = null;
+        }
+        if (entry != null) {
+            limiter.withdraw(entry);
+        }
+    }
+
+    /** Refunds or debits the difference between the cost so far and {@code actual}. */
+    void settle(long actual) {
+        synchronized (limiter) {
+            if (actual > cost) {
+                Charge debit = limiter.charge(limiter.now(host), actual - cost);
+                charge = Objects.requireNonNullElse(charge, debit);
+            } else if (charge != null) {
+                limiter.refund(host, charge, cost - actual);
+            }
+            cost = actual;
+        }
+    }
+
+    void onSucceeded() {
+        if (entry != null) {
+            limiter.overload().onSucceeded(entry);
+        }
+    }
+
+    void onThrew() {
+        if (entry != null) {
+            limiter.overload().onThrew(entry);
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package dev.braid.internal.limit;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.braid.internal.context.Durations;
+import dev.braid.internal.host.Host;
+import dev.braid.internal.host.IntrusiveList;
+import dev.braid.internal.host.Timer;
+import dev.braid.internal.limit.RateAlgorithm.Charge;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hands out the tokens of one {@link Rate}, in {@link WaitQueue} order. Thread-safe.
+ *
+ * <p>A single timer serves the first waiting thread. If each thread computed its own wait when it arrived, one that gives up would leave a
+ * gap in the rate. A served thread is granted a reservation, and is charged only when it runs and starts its attempt; see
+ * {@link RateAcquisition}.
+ */
+public final class RateLimiter {
+
+    /** The time until tokens are available, if an attempt that has a reservation must start first. */
+    private static final long UNKNOWN = Long.MAX_VALUE;
+
+    private static final AtomicLong IDS = new AtomicLong();
+
+    private final long id = IDS.incrementAndGet();
+    private final OverloadControl overload = new OverloadControl();
+
+    /** Its state is used only under this object's lock. */
+    private final RateAlgorithm algorithm;
+
+    @GuardedBy("this")
+    private final WaitQueue waiting = new WaitQueue(overload);
+
+    /** The granted entries whose attempts have not started, oldest first. */
+    @GuardedBy("this")
+    private final IntrusiveList<QueueEntry> reservations = new IntrusiveList<>();
+
+    @GuardedBy("this")
+    private long reservedTokens;
+
+    @GuardedBy("this")
+    private @Nullable RatePause pause;
+
+    @GuardedBy("this")
+    private @Nullable Host host;
+
+    @GuardedBy("this")
+    private @Nullable Timer timer;
+
+    public RateLimiter(RateAlgorithm algorithm) {
+        this.algorithm = algorithm;
+    }
+
+    /** Returns a new limiter with the same rate and another burst. */
+    public RateLimiter withBurst(int tokens) {
+        return new RateLimiter(algorithm.withBurst(tokens));
+    }
+
+    /** Returns the position in creation order. Several limiters are locked in this order. */
+    public long id() {
+        return id;
+    }
+
+    /** Returns the number of waiting threads. */
+    public synchronized int waiting() {
+        return waiting.size();
+    }
+
+    /** Lets no attempt start for {@code nanos}. Never shortens a pause that is in progress. */
+    public synchronized void pause(Host clock, long nanos) {
+        long now = now(clock);
+        if (nanos > pauseNanosLeft(now)) {
+            pause = new RatePause(now + nanos, algorithm);
+            serve();
+        }
+    }
+
+    OverloadControl overload() {
+        return overload;
+    }
+
+    /** Returns how long it takes for all tokens to come back. */
+    long refillNanos() {
+        return nanosFor(algorithm.capacity());
+    }
+
+    /** Returns the current time. All tokens are available on a host with another clock than the last one. */
+    synchronized long now(Host clock) {
+        long now = clock.nanoTime();
+        if (host != clock) {
+            host = clock;
+            algorithm.reset(now);
+            pause = null;
+        }
+        return now;
+    }
+
+    // Starting an attempt
+
+    /** Returns 0 if an attempt may start now, and otherwise an estimate of its wait. {@code last} is its last wait here, if any. */
+    synchronized long expectedWait(long now, long cost, long ticket, @Nullable QueueEntry last) {
+        if (cost == 0) {
+            return pauseNanosLeft(now);
+        }
+        if (last != null && last.granted) {
+            return nanosUntil(now, cost, 0); // a pause, a debit or an older attempt may have come in between
+        }
+        long wait = nanosUntil(now, cost, reservedBefore(ticket));
+        QueueEntry first = waiting.peek();
+        long backlog = first == null || first.ticket > ticket ? 0 : nanosFor((double) cost * waiting.size());
+        return (wait == UNKNOWN ? refillNanos() : wait) + backlog;
+    }
+
+    synchronized Charge charge(long now, long tokens) {
+        Charge charge = algorithm.charge(now, tokens);
+        return pause == null ? charge : pause.charge(now, tokens, charge);
+    }
+
+    synchronized void refund(Host clock, Charge charge, long tokens) {
+        charge.refund(now(clock), tokens);
+        serve();
+    }
+
+    synchronized void postpone(Host clock, long supposed, long tokens) {
+        algorithm.postpone(supposed, now(clock), tokens); // a timer that goes off too early serves nobody and is set again
+    }
+
+    // Waiting
+
+    /** Queues {@code entry}, whose waiter is signalled once it has a reservation. */
+    synchronized void enqueue(QueueEntry entry, long ticket) {
+        waiting.add(entry, ticket);
+        if (waiting.peek() == entry) {
+            serve();
+        }
+    }
+
+    /** Removes {@code entry} from the queue, or cancels its reservation. Has no effect if it has neither. */
+    synchronized void withdraw(QueueEntry entry) {
+        boolean blocksOthers = entry.granted || waiting.peek() == entry;
+        waiting.remove(entry);
+        if (reservations.remove(entry)) {
+            reservedTokens -= entry.cost;
+            entry.granted = false;
+        }
+        if (blocksOthers) {
+            serve();
+        }
+    }
+
+    synchronized String describeWait(QueueEntry entry) {
+        String paused = pauseNanosLeft(entry.host().nanoTime()) > 0 ? "paused, " : "";
+        return "waiting for " + this + " (" + paused + entry.countedIn(waiting.size()) + " waiting)";
+    }
+
+    /** Grants a reservation to each waiting thread whose time has come, and sets the timer for the next one. */
+    private synchronized void serve() {
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
+        for (QueueEntry next = waiting.peek(); next != null && timer == null; next = waiting.peek()) {
+            try {
+                long now = now(next.host());
+                long wait = nanosUntil(now, 1, reservedBefore(next.ticket));
+                if (wait == 0) {
+                    next = waiting.select();
+                    wait = nanosUntil(now, next.cost, reservedBefore(next.ticket));
+                }
+                if (wait == 0) {
+                    grant(next);
+                } else if (wait == UNKNOWN) {
+                    return; // the thread that starts sets the timer
+                } else {
+                    timer = next.host().schedule(wait, this::serve);
+                }
+            } catch (Throwable thrown) { // without a timer nothing would wake it
+                waiting.remove(next);
+                next.waiter.fail(thrown);
+            }
+        }
+    }
+
+    @GuardedBy("this")
+    private void grant(QueueEntry entry) {
+        waiting.remove(entry);
+        reservations.addSorted(entry, WaitQueue.BY_TICKET);
+        reservedTokens += entry.cost;
+        entry.granted = true;
+        entry.waiter.signal();
+    }
+
+    /** Returns the reserved tokens that an attempt has to respect: none if it is older than all reservations. */
+    @GuardedBy("this")
+    private long reservedBefore(long ticket) {
+        QueueEntry oldest = reservations.first();
+        return oldest == null || ticket < oldest.ticket ? 0 : reservedTokens;
+    }
+
+    /** Returns the time until {@code cost} tokens, or all if there are fewer, are available beyond those reserved; or {@link #UNKNOWN}. */
+    @GuardedBy("this")
+    private long nanosUntil(long now, long cost, long reserved) {
+        long tokens = reserved + Math.min(cost, algorithm.capacity());
+        if (tokens > algorithm.capacity()) {
+            return UNKNOWN;
+        }
+        if (pause != null && pause.hasRecovered(now)) {
+            pause = null;
+        }
+        return Math.max(algorithm.nanosUntil(now, tokens), pause == null ? 0 : pause.nanosUntil(now, tokens));
+    }
+
+    @GuardedBy("this")
+    private long pauseNanosLeft(long now) {
+        return pause == null ? 0 : pause.nanosLeft(now);
+    }
+
+    private long nanosFor(double tokens) {
+        return Math.clamp((long) (tokens * algorithm.nanosPerToken()), 1, Durations.MAX_NANOS);
+    }
+
+    @Override
+    public String toString() {
+        return "rate " + algorithm;
+    }
+}

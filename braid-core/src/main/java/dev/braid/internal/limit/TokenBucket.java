@@ -1,0 +1,142 @@
+package dev.braid.internal.limit;
+
+import dev.braid.internal.context.Durations;
+import java.math.BigInteger;
+
+/** Used tokens come back one by one, at even intervals. This is the generic cell rate algorithm (ITU-T I.371). */
+public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
+
+    private final int permits;
+    private final long period;
+    private final int burst;
+
+    /** How many tokens have not come back; more than the burst if there is a debt. The time until all are back can exceed a long. */
+    private long used;
+
+    /** When the next token comes back; if none is used, when the last one did. */
+    private long returnAt;
+
+    /** The fraction of {@link #returnAt}, in nanoseconds / permits: three intervals of a third of a second make a whole one. */
+    private long remainder;
+
+    /**
+     * Creates a full bucket.
+     *
+     * @param permits how many tokens come back in each period
+     * @param period in nanoseconds
+     * @param burst the capacity
+     */
+    public TokenBucket(int permits, long period, int burst) {
+        this.permits = permits;
+        this.period = period;
+        this.burst = burst;
+    }
+
+    @Override
+    public TokenBucket withBurst(int tokens) {
+        return new TokenBucket(permits, period, tokens);
+    }
+
+    @Override
+    public TokenBucket newBucket() {
+        return withBurst(burst);
+    }
+
+    @Override
+    public int capacity() {
+        return burst;
+    }
+
+    @Override
+    public double nanosPerToken() {
+        return (double) period / permits;
+    }
+
+    @Override
+    public long nanosUntil(long now, long tokens) {
+        refill(now);
+        long missing = used + tokens - burst;
+        return missing <= 0 ? 0 : Math.min(returnAt - now + nanosOfIntervals(missing - 1), Durations.MAX_NANOS);
+    }
+
+    @Override
+    public Charge charge(long now, long tokens) {
+        refill(now);
+        if (used == 0) {
+            if (returnAt - now < 0) {
+                setReturn(now);
+            }
+            addIntervals(1);
+        }
+        used += tokens;
+        return this;
+    }
+
+    @Override
+    public void refund(long now, long tokens) {
+        refill(now);
+        used -= tokens;
+        if (used <= 0) {
+            reset(now);
+        }
+    }
+
+    @Override
+    public void postpone(long supposed, long now, long tokens) {
+        refill(now);
+        if (used < tokens) {
+            charge(now, tokens - used); // they have come back too early
+        } else {
+            setReturn(returnAt + (now - supposed));
+        }
+    }
+
+    @Override
+    public void reset(long now) {
+        used = 0;
+        setReturn(now);
+    }
+
+    private void refill(long now) {
+        long interval = Math.ceilDiv(period, permits);
+        if (returnAt - now > interval) {
+            setReturn(now + interval); // the clock has gone back, or several attempts were late at the same time
+        }
+        if (used > 0 && now - returnAt >= 0) {
+            long returned = Math.min(used, 1 + multiplyAddDivide(now - returnAt, permits, permits - 1 - remainder, period));
+            used -= returned;
+            addIntervals(used == 0 ? returned - 1 : returned);
+        }
+    }
+
+    private void setReturn(long at) {
+        returnAt = at;
+        remainder = 0;
+    }
+
+    private void addIntervals(long intervals) {
+        long nanos = nanosOfIntervals(intervals);
+        returnAt += nanos;
+        remainder = Math.floorMod(remainder + intervals * period - nanos * permits, permits); // the overflows cancel out
+    }
+
+    /** Returns the length of this many intervals after {@link #returnAt}. */
+    private long nanosOfIntervals(long intervals) {
+        return multiplyAddDivide(intervals, period, remainder, permits);
+    }
+
+    /** Returns {@code (a * b + c) / d} for arguments that are not negative, but at most {@link Durations#MAX_NANOS}. */
+    private static long multiplyAddDivide(long a, long b, long c, long d) {
+        long product = a * b;
+        if (Math.multiplyHigh(a, b) == 0 && product >= 0 && product + c >= 0) {
+            return Math.min((product + c) / d, Durations.MAX_NANOS);
+        }
+        BigInteger sum = BigInteger.valueOf(a).multiply(BigInteger.valueOf(b)).add(BigInteger.valueOf(c));
+        return sum.divide(BigInteger.valueOf(d)).min(BigInteger.valueOf(Durations.MAX_NANOS)).longValue();
+    }
+
+    @Override
+    public String toString() {
+        return permits + " per " + Durations.text(period) + (burst == 1 ? "" : ", burst " + burst);
+    }
+}

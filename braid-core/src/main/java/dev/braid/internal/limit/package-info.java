@@ -1,0 +1,16 @@
+/**
+ * The limits that many runs share: permits and rates.
+ *
+ * <ul>
+ * <li><b>Permits.</b> A {@code PermitRequest} takes permits from a {@code PermitPool}, which an {@code AdaptiveLimit} may size, and a
+ *     {@code PermitContext} holds them. {@code PermitLoans} passes them between the parts of a call.
+ * <li><b>Rates.</b> A {@code RateAcquisition} takes the tokens for one or more {@code RateRequest}s, with a {@code RateClaim} on each
+ *     {@code RateLimiter}. A {@code RateAlgorithm} counts the tokens, and a {@code RateContext} lets the function settle its cost.
+ * <li><b>Waiting.</b> Both keep a {@code QueueEntry} for each waiting attempt in a {@code WaitQueue}. Under overload,
+ *     {@code OverloadControl} decides which entries to skip, using a {@code DurationEstimate} for each policy.
+ * </ul>
+ */
+@NullMarked
+package dev.braid.internal.limit;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,45 @@
+package dev.braid.internal.plan;
+
+import dev.braid.Permits;
+import dev.braid.Rate;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The permits and rates of a policy.
+ *
+ * @param elementOf finds the argument of the cost functions in a task of the run
+ * @param identity tells this policy from others that share its limits; equality ignores it
+ */
+public record SharedLimitOptions(List<Permits> permits, List<Rate> rates, UnaryOperator<Object> elementOf, PolicyIdentity identity) {
+
+    static final SharedLimitOptions NONE = new SharedLimitOptions(List.of(), List.of(), UnaryOperator.identity(), new PolicyIdentity());
+
+    SharedLimitOptions withPermits(List<Permits> permits) {
+        return new SharedLimitOptions(permits, rates, elementOf, identity);
+    }
+
+    SharedLimitOptions withRates(List<Rate> rates) {
+        return new SharedLimitOptions(permits, rates, elementOf, identity);
+    }
+
+    SharedLimitOptions foundBy(UnaryOperator<Object> elementOf) {
+        return new SharedLimitOptions(permits, rates, elementOf, identity);
+    }
+
+    SharedLimitOptions withNewIdentity() {
+        return new SharedLimitOptions(permits, rates, elementOf, new PolicyIdentity());
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof SharedLimitOptions that && permits.equals(that.permits) && rates.equals(that.rates);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(permits, rates);
+    }
+}
