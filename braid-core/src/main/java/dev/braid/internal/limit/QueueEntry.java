@@ -31,6 +31,9 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
     /** Whether the limit has set aside the entry's cost for it. */
     boolean granted;
 
+    /** Whether the attempt has further rates to check once this one has served it. */
+    boolean needsOtherRates;
+
     /** The call that the attempt belongs to; known only under overload. */
     OverloadControl.@Nullable CallState call;
 

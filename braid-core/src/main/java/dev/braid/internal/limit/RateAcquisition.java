@@ -76,7 +76,9 @@ public final class RateAcquisition {
                     claim.startLease();
                 }
             }
-            bottleneck.await(context, policy, ticket);
+            var entry = new QueueEntry(context, policy, bottleneck.cost());
+            entry.needsOtherRates = claims.length > 1;
+            bottleneck.await(entry, ticket);
             Waiter.throwIfCancelled(context); // it may have been cancelled at the moment of the signal
         }
         long threshold = context.host().nanoTime() - DESCHEDULED_NANOS;

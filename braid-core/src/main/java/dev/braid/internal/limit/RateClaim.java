@@ -1,6 +1,5 @@
 package dev.braid.internal.limit;
 
-import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Timer;
@@ -38,6 +37,10 @@ final class RateClaim {
         this.host = host;
     }
 
+    long cost() {
+        return cost;
+    }
+
     /** Returns 0 if this rate lets the attempt start now, and otherwise an estimate of the wait. */
     long check(long ticket) {
         checkedAt = limiter.now(host);
@@ -61,8 +64,7 @@ final class RateClaim {
     }
 
     /** Waits for a reservation. Throws as {@link Waiter#await()} does. */
-    void await(ContextNode context, Object policy, long ticket) throws InterruptedException {
-        var next = new QueueEntry(context, policy, cost);
+    void await(QueueEntry next, long ticket) throws InterruptedException {
         try {
             TaskWorker.beginWaitOfCaller(() -> limiter.describeWait(next));
             if (cost == 0) {
@@ -84,6 +86,7 @@ final class RateClaim {
         if (reservation != null && lease == null) {
             leaseNanos = Math.clamp(2 * leaseNanos, limiter.refillNanos(), Durations.MAX_NANOS);
             lease = host.schedule(leaseNanos, () -> limiter.withdraw(reservation));
+            limiter.onBlockedElsewhere(reservation);
         }
     }
 

@@ -39,6 +39,10 @@ public final class RateLimiter {
     @GuardedBy("this")
     private long reservedTokens;
 
+    /** A granted entry that has yet to check its other rates. Later attempts wait for that, or they could overtake it there. */
+    @GuardedBy("this")
+    private @Nullable QueueEntry checking;
+
     @GuardedBy("this")
     private @Nullable RatePause pause;
 
@@ -103,7 +107,7 @@ public final class RateLimiter {
         if (cost == 0) {
             return pauseNanosLeft(now);
         }
-        if (last != null && last.granted) {
+        if (last != null && last.granted && !isCheckingBefore(ticket)) {
             return nanosUntil(now, cost, 0); // a pause, a debit or an older attempt may have come in between
         }
         long wait = nanosUntil(now, cost, reservedBefore(ticket));
@@ -143,8 +147,17 @@ public final class RateLimiter {
         if (reservations.remove(entry)) {
             reservedTokens -= entry.cost;
             entry.granted = false;
+            checking = checking == entry ? null : checking;
         }
         if (blocksOthers) {
+            serve();
+        }
+    }
+
+    /** Called when the attempt of {@code reservation} has found that it must wait for another rate. */
+    synchronized void onBlockedElsewhere(QueueEntry reservation) {
+        if (checking == reservation) {
+            checking = null;
             serve();
         }
     }
@@ -188,14 +201,23 @@ public final class RateLimiter {
         reservations.addSorted(entry, WaitQueue.BY_TICKET);
         reservedTokens += entry.cost;
         entry.granted = true;
+        checking = entry.needsOtherRates ? entry : checking;
         entry.waiter.signal();
     }
 
     /** Returns the reserved tokens that an attempt has to respect: none if it is older than all reservations. */
     @GuardedBy("this")
     private long reservedBefore(long ticket) {
+        if (isCheckingBefore(ticket)) {
+            return algorithm.capacity();
+        }
         QueueEntry oldest = reservations.first();
         return oldest == null || ticket < oldest.ticket ? 0 : reservedTokens;
+    }
+
+    @GuardedBy("this")
+    private boolean isCheckingBefore(long ticket) {
+        return checking != null && checking.ticket < ticket;
     }
 
     /** Returns the time until {@code cost} tokens, or all if there are fewer, are available beyond those reserved; or {@link #UNKNOWN}. */
