@@ -600,9 +600,20 @@ class RetryTest {
     // Invalid input
 
     @Test
+    void zero_times_means_a_single_attempt() throws InterruptedException {
+        var failure = new IOException("reset");
+
+        List<Outcome<Object>> outcomes = FanOut.limit(1).withRetry(Retry.times(0)).outcomes(List.of(1), _ -> {
+            throw failure;
+        });
+
+        assertThat(outcomes).containsExactly(new Outcome.Failure<>(failure, 1));
+    }
+
+    @Test
     void invalid_numbers_and_delays_are_rejected_with_their_value() {
         Retry retry = Retry.times(1);
-        for (int times : new int[] {0, -1, Integer.MIN_VALUE}) {
+        for (int times : new int[] {-1, Integer.MIN_VALUE}) {
             assertThatThrownBy(() -> Retry.times(times)).hasMessageStartingWith("Retry.times(" + times + "): ");
         }
         for (Duration delay : List.of(Duration.ZERO, ofSeconds(-1))) {

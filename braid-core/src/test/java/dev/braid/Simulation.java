@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.test.internal.Seeds;
 import dev.braid.test.internal.VirtualTimeHost;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -126,6 +127,11 @@ public final class Simulation {
                 .sorted(Comparator.comparingLong((String note) -> Long.parseLong(note.replaceAll(".* at ", "")))
                         .thenComparing(note -> note))
                 .toList();
+    }
+
+    /** Lets the code that {@link #runConcurrently} has started finish, if that takes less than a week. */
+    public static void awaitOthers() throws InterruptedException {
+        Context.sleep(Duration.ofDays(7));
     }
 
     /** Runs {@code block} on another thread of the simulation. */

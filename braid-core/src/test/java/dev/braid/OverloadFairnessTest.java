@@ -1,0 +1,141 @@
+package dev.braid;
+
+import static dev.braid.Simulation.inOrder;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static java.util.Collections.nCopies;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who pays when an overloaded pool departs from arrival order. */
+class OverloadFairnessTest {
+
+    private final Permits pool = Permits.of(20);
+    private final FanOut calls = FanOut.unlimited().withPermits(pool).withTimeout(ofSeconds(1));
+
+    @ParameterizedTest
+    @ValueSource(ints = {60, 100, 250})
+    void short_calls_that_share_a_pool_with_too_many_long_ones_are_all_answered(int longCallsPerSecond) {
+        FanOut shortCalls = calls.withTimeout(ofSeconds(1)); // an equal policy, but another object
+
+        inOrder(0, simulation -> {
+            List<Traffic> traffic = FanOut.unlimited().all(
+                    () -> Traffic.send(simulation, 50, () -> work(shortCalls, 10)),
+                    () -> Traffic.send(simulation, longCallsPerSecond, () -> work(calls, 400)),
+                    List::of);
+
+            assertThat(traffic.getFirst().answeredFraction()).isEqualTo(1);
+            assertThat(traffic.getLast().answeredPerSecond()).isGreaterThan(0.9 * 19.5 / 0.4);
+        });
+    }
+
+    @Test
+    void nothing_overtakes_a_waiter_without_a_deadline() {
+        inOrder(0, simulation -> {
+            var latestArrivalServed = new AtomicLong();
+            simulation.runConcurrently(() -> Traffic.send(simulation, 400, () -> {
+                long arrived = simulation.nanos();
+                calls.run(() -> {
+                    latestArrivalServed.accumulateAndGet(arrived, Math::max);
+                    Context.sleep(ofMillis(100));
+                });
+            }));
+
+            for (int i = 0; i < 15; i++) {
+                long arrived = simulation.nanos();
+                pool.run(() -> assertThat(latestArrivalServed).hasValueLessThanOrEqualTo(arrived));
+                Context.sleep(ofMillis(300));
+            }
+            assertThat(pool.skipped()).isPositive();
+            Simulation.awaitOthers();
+        });
+    }
+
+    @Test
+    void a_skipped_attempt_times_out_at_its_deadline_and_is_counted() {
+        inOrder(0, simulation -> {
+            var neverStarted = new AtomicLong();
+            Traffic.send(simulation, 400, () -> {
+                long arrived = simulation.nanos();
+                Throwable thrown = catchThrowable(() -> work(calls, 100));
+                if (thrown != null) {
+                    assertThat(thrown).isInstanceOf(DeadlineExceededException.class);
+                    assertThat(simulation.nanos() - arrived).isEqualTo(ofSeconds(1).toNanos());
+                    neverStarted.addAndGet(thrown.toString().contains("waiting for permits") ? 1 : 0);
+                }
+            });
+
+            assertThat(pool.skipped()).isPositive().isBetween(neverStarted.get() * 99 / 100, neverStarted.get());
+            assertThat(pool.inUse() + pool.waiting()).isZero();
+        });
+    }
+
+    @Test
+    void arrival_order_holds_before_an_overload_and_five_seconds_after_it() {
+        inOrder(0, simulation -> {
+            assertThat(firstServed()).isEqualTo("hurried");
+            Traffic.send(simulation, 400, () -> work(calls, 100));
+            assertThat(firstServed()).isEqualTo("patient");
+
+            for (int i = 0; i < 50; i++) { // keeps the estimate fresh
+                firstServed();
+            }
+            assertThat(firstServed()).isEqualTo("hurried");
+        });
+    }
+
+    @Test
+    void small_attempts_do_not_starve_large_ones() {
+        FanOut large = calls.withPermits(pool.weighing(10));
+
+        inOrder(0, simulation -> {
+            simulation.runConcurrently(() -> Traffic.send(simulation, 300, () -> work(calls, 100)));
+
+            assertThat(Traffic.send(simulation, 10, () -> work(large, 100)).answeredFraction()).isGreaterThan(0.25);
+            Simulation.awaitOthers();
+        });
+    }
+
+    @Test
+    void a_policy_with_some_hanging_calls_is_not_starved_by_a_batch_that_keeps_a_short_queue() {
+        var sent = new AtomicInteger();
+
+        inOrder(0, simulation -> {
+            simulation.runConcurrently(
+                    () -> FanOut.limit(40).withPermits(pool).forEach(nCopies(3_000, ofMillis(100)), Context::sleep));
+
+            Traffic traffic = Traffic.send(simulation, 20, () -> work(calls, sent.incrementAndGet() % 10 == 0 ? 60_000 : 100));
+
+            assertThat(traffic.answeredFraction()).isGreaterThan(0.89);
+            Simulation.awaitOthers();
+        });
+    }
+
+    /** Frees a single permit while two calls wait for it, the first of which has only 50 ms left. Both finish in time. */
+    private String firstServed() throws InterruptedException {
+        List<String> served = new ArrayList<>();
+        pool.resize(1);
+        FanOut.unlimited().forEach(List.of(0, 1, 2), arrival -> {
+            Context.sleep(ofMillis(arrival));
+            switch (arrival) {
+                case 0 -> work(calls, 101);
+                case 1 -> Context.current().withTimeout(ofMillis(150)).run(() -> calls.run(() -> served.add("hurried")));
+                default -> calls.run(() -> served.add("patient"));
+            }
+        });
+        pool.resize(20);
+        return served.getFirst();
+    }
+
+    private static void work(FanOut policy, int millis) throws InterruptedException {
+        policy.run(() -> Context.sleep(ofMillis(millis)));
+    }
+}

@@ -1,0 +1,62 @@
+package dev.braid;
+
+import static java.time.Duration.ofNanos;
+
+import java.util.Random;
+
+/** Requests that arrive at random in virtual time, however slowly they are answered. */
+final class Traffic {
+
+    private static final int WARM_UP_SECONDS = 3;
+    private static final int MEASURED_SECONDS = 10;
+
+    private final Simulation simulation;
+    private final long start;
+
+    private int sent;
+    private int answered;
+    private int answeredWhileMeasuring;
+
+    private Traffic(Simulation simulation) {
+        this.simulation = simulation;
+        this.start = simulation.seconds();
+    }
+
+    /** Sends the requests, and returns when all have finished. */
+    static Traffic send(Simulation simulation, double perSecond, TaskRunnable<Exception> request) throws Exception {
+        var traffic = new Traffic(simulation);
+        var random = new Random((long) perSecond);
+        FanOut.unlimited().scopeRun((Scope<Exception> requests) -> {
+            while (traffic.secondsAfterWarmUp() < MEASURED_SECONDS) {
+                requests.fork(request, traffic::trySend);
+                Context.sleep(ofNanos((long) (random.nextExponential() * 1e9 / perSecond)));
+            }
+        });
+        return traffic;
+    }
+
+    /** Returns the goodput between the warm-up and the last arrival. This includes the onset of a mild overload. */
+    double answeredPerSecond() {
+        return (double) answeredWhileMeasuring / MEASURED_SECONDS;
+    }
+
+    double answeredFraction() {
+        return (double) answered / sent;
+    }
+
+    private boolean trySend(TaskRunnable<Exception> request) throws Exception {
+        sent++;
+        try {
+            request.run();
+        } catch (DeadlineExceededException _) {
+            return false;
+        }
+        answered++;
+        answeredWhileMeasuring += secondsAfterWarmUp() >= 0 && secondsAfterWarmUp() < MEASURED_SECONDS ? 1 : 0;
+        return true;
+    }
+
+    private long secondsAfterWarmUp() {
+        return simulation.seconds() - start - WARM_UP_SECONDS;
+    }
+}
