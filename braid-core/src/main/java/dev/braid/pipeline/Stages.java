@@ -253,7 +253,17 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * @param weight returns the weight of an element, which must not be negative
      */
     public final Pipeline<List<T>> batchByWeight(long most, TaskFunction<? super T, Long, ? extends Exception> weight) {
-        return then(BatchPull.of(last(), BatchSize.ofWeight(most, Objects.requireNonNull(weight, "weight"))));
+        return batchByWeight(most, BatchSize.ANY_COUNT, weight);
+    }
+
+    /**
+     * Groups elements as {@link #batchByWeight(long, TaskFunction)} does, but also emits a list as soon as it has {@code maxCount}
+     * elements. Use it for services that limit both the size of a request and its number of items.
+     *
+     * @throws IllegalArgumentException if {@code most} or {@code maxCount} is less than 1
+     */
+    public final Pipeline<List<T>> batchByWeight(long most, int maxCount, TaskFunction<? super T, Long, ? extends Exception> weight) {
+        return then(BatchPull.of(last(), BatchSize.ofWeight(most, maxCount, Objects.requireNonNull(weight, "weight"))));
     }
 
     /**
@@ -261,7 +271,16 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * element. Reads ahead in its own task.
      */
     public final Pipeline<List<T>> batchByWeight(long most, Duration time, TaskFunction<? super T, Long, ? extends Exception> weight) {
-        return then(TimedBatchPull.of(last(), BatchSize.ofWeight(most, Objects.requireNonNull(weight, "weight")), time));
+        return batchByWeight(most, BatchSize.ANY_COUNT, time, weight);
+    }
+
+    /**
+     * Groups elements as {@link #batchByWeight(long, int, TaskFunction)} does, but emits a list no later than {@code time} after its first
+     * element. Reads ahead in its own task.
+     */
+    public final Pipeline<List<T>> batchByWeight(
+            long most, int maxCount, Duration time, TaskFunction<? super T, Long, ? extends Exception> weight) {
+        return then(TimedBatchPull.of(last(), BatchSize.ofWeight(most, maxCount, Objects.requireNonNull(weight, "weight")), time));
     }
 
     /**

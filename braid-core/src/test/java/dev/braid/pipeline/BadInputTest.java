@@ -57,6 +57,8 @@ class BadInputTest {
                 bad("batchByWeight", "0", () -> PIPELINE.batchByWeight(0, _ -> 1L)),
                 bad("batchByWeight", "-1", () -> PIPELINE.batchByWeight(-1, _ -> 1L)),
                 bad("batchByWeight", "0", () -> PIPELINE.batchByWeight(0, SECOND, _ -> 1L)),
+                bad("batchByWeight", "5, 0", () -> PIPELINE.batchByWeight(5, 0, _ -> 1L)),
+                bad("batchByWeight", "5, -1", () -> PIPELINE.batchByWeight(5, -1, SECOND, _ -> 1L)),
                 bad("batchByWeight", "PT0S", () -> PIPELINE.batchByWeight(1, Duration.ZERO, _ -> 1L)),
                 bad("distinctWithin", "0", () -> PIPELINE.distinctWithin(0)),
                 bad("distinctWithin", "-1", () -> PIPELINE.distinctWithin(-1, i -> i)),

@@ -293,6 +293,21 @@ class FusedStagesTest {
     }
 
     @Test
+    void batchByWeight_closes_a_list_at_its_weight_or_its_count_whichever_comes_first() throws Exception {
+        Pipeline<Long> weights = Pipeline.of(0L, 0L, 0L, 4L, 4L, 3L, 1L, 1L, 11L, 1L);
+        var lists = List.of(List.of(0L, 0L, 0L), List.of(4L, 4L), List.of(3L, 1L, 1L), List.of(11L), List.of(1L));
+
+        assertThat(weights.batchByWeight(10, 3, weight -> weight).toList()).isEqualTo(lists);
+        assertThat(weights.batchByWeight(10, 3, Duration.ofDays(1), weight -> weight).toList()).isEqualTo(lists);
+    }
+
+    @Test
+    void a_list_that_has_reached_its_count_is_emitted_before_the_next_element_is_read() throws Exception {
+        assertThat(endless().batchByWeight(10, 2, _ -> 1L).first()).contains(List.of(0, 1));
+        assertThat(requested).hasValue(2);
+    }
+
+    @Test
     void an_element_that_is_too_heavy_is_emitted_before_the_next_is_read() throws Exception {
         assertThat(endless().batchByWeight(1, _ -> 2L).first()).contains(List.of(0));
         assertThat(requested).hasValue(1);

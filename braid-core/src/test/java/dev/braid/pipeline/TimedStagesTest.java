@@ -105,6 +105,15 @@ class TimedStagesTest {
     }
 
     @Test
+    void a_batch_by_weight_that_has_reached_its_count_does_not_wait_for_its_time() {
+        Simulation.inManySchedules(simulation -> {
+            at(simulation, 0, 1, 2, 30).batchByWeight(100, 2, ofSeconds(5), _ -> 1L).forEach(simulation::note);
+
+            assertThat(simulation.notes()).containsExactly("[0, 1] at 1", "[2] at 7");
+        });
+    }
+
+    @Test
     void the_time_of_a_batch_starts_with_its_first_element() {
         Simulation.inManySchedules(simulation -> {
             at(simulation, 5, 6, 7, 20).batch(100, ofSeconds(3)).forEach(simulation::note);

@@ -48,7 +48,7 @@ final class BatchBuffer {
     Object next(Callable<? extends @Nullable Object> pull) throws Exception {
         Callable<@Nullable Object> weighing = () -> weigh(pull.call());
         long room = size.most();
-        while (room > 0) {
+        while (room > 0 && elements.size() < size.maxCount()) {
             Object next = peek(weighing);
             if (next == null || (weight > room && !elements.isEmpty())) {
                 break;

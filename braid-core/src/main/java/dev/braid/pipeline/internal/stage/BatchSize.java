@@ -6,25 +6,32 @@ import dev.braid.pipeline.internal.graph.UserFunctions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a list is full: at a number of elements, or at a total weight.
+ * When a list is full: at a number of elements or at a total weight, whichever comes first.
  *
  * @param method the name of the stage
  * @param most the total weight
+ * @param maxCount the maximum number of elements, whatever they weigh
  * @param weight returns the weight of an element; null if each weighs 1
  */
-public record BatchSize(String method, long most, @Nullable TaskFunction<Object, Object, Exception> weight) {
+public record BatchSize(String method, long most, int maxCount, @Nullable TaskFunction<Object, Object, Exception> weight) {
+
+    public static final int ANY_COUNT = Integer.MAX_VALUE;
 
     /** Returns the size of lists of {@code count} elements. */
     public static BatchSize ofElements(int count) {
-        return new BatchSize("batch", ArgumentChecks.atLeastOne(count, "batch", "a batch"), null);
+        return new BatchSize("batch", ArgumentChecks.atLeastOne(count, "batch", "a batch"), ANY_COUNT, null);
     }
 
-    /** Returns the size of lists that weigh {@code most}. */
-    public static BatchSize ofWeight(long most, TaskFunction<?, Long, ?> weight) {
+    /** Returns the size of lists that weigh {@code most} or have {@code maxCount} elements. */
+    public static BatchSize ofWeight(long most, int maxCount, TaskFunction<?, Long, ?> weight) {
         if (most < 1) {
             throw new IllegalArgumentException("Pipeline.batchByWeight(" + most + ", …): a weight must be at least 1");
         }
-        return new BatchSize("batchByWeight", most, UserFunctions.untyped(weight));
+        if (maxCount < 1) {
+            throw new IllegalArgumentException("Pipeline.batchByWeight(" + most + ", " + maxCount
+                    + ", …): the maximum count must be at least 1; omit it to limit only the weight");
+        }
+        return new BatchSize("batchByWeight", most, maxCount, UserFunctions.untyped(weight));
     }
 
     /** Returns the weight of an element, which must not be negative. */
@@ -41,6 +48,6 @@ public record BatchSize(String method, long most, @Nullable TaskFunction<Object,
     }
 
     String label() {
-        return (weight == null ? "batch " : "batch by weight ") + most;
+        return (weight == null ? "batch " : "batch by weight ") + most + (maxCount == ANY_COUNT ? "" : " or count " + maxCount);
     }
 }
