@@ -32,7 +32,7 @@ final class ProgressChecks {
         for (int task = 0; task < call.size(); task++) {
             if (!call.hasStarted(task) && call.keyChecks().hasRoom(task)) {
                 return task < call.keyChecks().requestedKeys()
-                        || (skipped < call.run().policy().effectiveWindow() && isWindowOpen(call, skipped));
+                        || (skipped < call.run().maxDeferred() && isWindowOpen(call, skipped));
             }
             skipped += call.hasStarted(task) ? 0 : 1;
         }

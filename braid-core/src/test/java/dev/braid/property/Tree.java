@@ -42,6 +42,12 @@ record Tree(Run run, List<ExternalEvent> externalEvents, int permits, int burst,
             return form == Form.FIRST_SUCCESS ? 1 : resultsWanted;
         }
 
+        /** Returns how many tasks a per-key limit may defer. */
+        int maxDeferred() {
+            boolean inMemory = form == Form.SCOPE || source.kind() == Source.Kind.COLLECTION;
+            return inMemory && !form.hasWindow() && policy.window() == 0 ? Integer.MAX_VALUE : policy.effectiveWindow();
+        }
+
         @Override
         public String toString() {
             String from = form == Form.SCOPE ? "" : " of " + tasks.size() + " from " + source;

@@ -267,6 +267,7 @@ public final class KeyedSource implements Source, TaskEndListener {
                 full.add(slots);
             }
             slots.waiting.add(keyed);
+            ends.onQueued();
             return false;
         }
         if (slots != null) {
@@ -284,7 +285,7 @@ public final class KeyedSource implements Source, TaskEndListener {
 
     @Override
     public void drainTo(ObjLongConsumer<Object> rest) {
-        dropDeferred(); // the closing thread may still be dropping tasks
+        dropDeferred(); // close leaves elements here, and may still be dropping other tasks
         for (KeyedTask keyed = pollDropped(); keyed != null; keyed = pollDropped()) {
             rest.accept(keyed.task, keyed.index);
         }
@@ -324,6 +325,9 @@ public final class KeyedSource implements Source, TaskEndListener {
     @GuardedBy("this")
     private @Nullable KeyedTask pollWaiting(KeySlots slots) {
         KeyedTask next = slots.waiting.poll();
+        if (next != null) {
+            ends.onDequeued();
+        }
         if (slots.waiting.isEmpty()) {
             full.remove(slots);
         }
@@ -409,7 +413,9 @@ public final class KeyedSource implements Source, TaskEndListener {
         closed = !consumes(); // a consuming source still hands out its deferred tasks
         tasks.close();
         VarHandle.fullFence();
-        if (closed) {
+        // Forks must learn at once that they will never run. Elements can wait for drainTo: there may be millions, and dropping them here
+        // would block the cancelling thread, which may be the timer.
+        if (closed && !(tasks instanceof ElementSource)) {
             dropDeferred();
         }
     }

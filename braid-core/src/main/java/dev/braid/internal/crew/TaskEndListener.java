@@ -22,6 +22,12 @@ public interface TaskEndListener {
     /** Signals that a task that a wrapping source has claimed will never run. Called instead of {@link #onEnded}. */
     default void onDropped(Object task) {}
 
+    /** Signals that a wrapping source has queued a claimed task, which has no thread meanwhile. Called under that source's lock. */
+    default void onQueued() {}
+
+    /** Signals that such a task has left its queue, to run or to be dropped. Called under the same lock. */
+    default void onDequeued() {}
+
     /** Called by the last thread to leave, when no claimed task is running. */
     default void onIdle() {}
 }

@@ -47,7 +47,7 @@ public final class Forms {
             consumer.accept(task);
             return null;
         };
-        run(plan, "forEach", tasks, function, new NoResultFanIn(), UndeliveredResults.NONE, LocalRun::answer);
+        run(withLookahead(plan, tasks), "forEach", tasks, function, new NoResultFanIn(), UndeliveredResults.NONE, LocalRun::answer);
     }
 
     public static <T, R extends @Nullable Object> List<Outcome<R>> outcomes(
@@ -197,7 +197,7 @@ public final class Forms {
             throws InterruptedException {
         UndeliveredResults results = UndeliveredResults.of(plan.discardHandler());
         try {
-            List<R> answer = Forms.<T, V, List<R>>run(plan, form, tasks, function, fanIn, results, reader);
+            List<R> answer = Forms.<T, V, List<R>>run(withLookahead(plan, tasks), form, tasks, function, fanIn, results, reader);
             if (results != UndeliveredResults.NONE) {
                 answer.forEach(result -> results.deliver(mapper.toValue(result)));
             }
@@ -205,6 +205,16 @@ public final class Forms {
         } finally {
             results.discardRest();
         }
+    }
+
+    /**
+     * Lets a per-key limit defer any number of tasks that are already in memory, unless the user has set a window. Otherwise input that is
+     * sorted by key would run one key at a time. Not for forms that buffer results, because the same window bounds that buffer.
+     */
+    private static RunPlan withLookahead(RunPlan plan, TaskInput<?> tasks) {
+        return plan.elements().limitPerKey() != null && tasks.source().size().isPresent()
+                ? plan.with(plan.limits().orWindow(Integer.MAX_VALUE))
+                : plan;
     }
 
     private static <T, V extends @Nullable Object, A extends @Nullable Object> A run(

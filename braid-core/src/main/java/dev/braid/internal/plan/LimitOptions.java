@@ -7,8 +7,9 @@ import java.util.OptionalInt;
  *
  * @param limit the concurrency limit
  * @param window the window that the user chose, or {@link #DEFAULT_WINDOW}
+ * @param unlimitedWindow the default window size if there is no concurrency limit
  */
-public record LimitOptions(int limit, int window) {
+public record LimitOptions(int limit, int window, int unlimitedWindow) {
 
     /** A sentinel: the window size is derived from the concurrency limit. */
     public static final int DEFAULT_WINDOW = 0;
@@ -16,7 +17,7 @@ public record LimitOptions(int limit, int window) {
     private static final int UNLIMITED = Integer.MAX_VALUE;
     private static final int UNLIMITED_WINDOW = 256;
 
-    static final LimitOptions NONE = new LimitOptions(UNLIMITED, DEFAULT_WINDOW);
+    static final LimitOptions NONE = new LimitOptions(UNLIMITED, DEFAULT_WINDOW, UNLIMITED_WINDOW);
 
     public OptionalInt limitIfAny() {
         return isLimited() ? OptionalInt.of(limit) : OptionalInt.empty();
@@ -36,14 +37,18 @@ public record LimitOptions(int limit, int window) {
         if (window != DEFAULT_WINDOW) {
             return window;
         }
-        return isLimited() ? 2L * limit : UNLIMITED_WINDOW;
+        return isLimited() ? 2L * limit : unlimitedWindow;
+    }
+
+    public LimitOptions withUnlimitedWindow(int unlimitedWindow) {
+        return new LimitOptions(limit, window, unlimitedWindow);
     }
 
     LimitOptions withLimit(int limit) {
-        return new LimitOptions(limit, window);
+        return new LimitOptions(limit, window, unlimitedWindow);
     }
 
     LimitOptions withWindow(int window) {
-        return new LimitOptions(limit, window);
+        return new LimitOptions(limit, window, unlimitedWindow);
     }
 }

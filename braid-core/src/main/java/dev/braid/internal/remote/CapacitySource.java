@@ -17,12 +17,19 @@ import org.jspecify.annotations.Nullable;
  * Lets a run claim as many tasks as its members can use. Each claimed task has a thread that waits for the member, so this bound keeps an
  * infinite iterator from exhausting memory.
  *
+ * <p>Elements of a collection do not count while they are queued for a per-key slot, or one busy key would leave the members idle. They
+ * have no thread, and are in memory anyway. Such a task resumes only in place of one that has finished, so the bound still holds.
+ *
  * <p>Never {@linkplain Source#consumes consumes} tasks, even if the underlying source does: no member would run them after a cancellation.
  */
 final class CapacitySource implements ElementSource, TaskEndListener {
 
     private final ElementSource tasks;
     private final Runnable begin;
+    private final boolean inMemory;
+
+    /** How many claimed elements of a collection wait for a per-key slot; written by the threads that queue and dequeue them. */
+    private final AtomicLong queued = new AtomicLong();
 
     /** How many claimed tasks have finished; written by their threads. */
     private final AtomicLong ended = new AtomicLong();
@@ -37,6 +44,7 @@ final class CapacitySource implements ElementSource, TaskEndListener {
     CapacitySource(ElementSource tasks, Runnable begin) {
         this.tasks = tasks;
         this.begin = begin;
+        this.inMemory = tasks.size().isPresent();
     }
 
     /** Sets the capacity. Returns whether it grew, in which case the caller must call {@link #ensureWorkers}. */
@@ -53,14 +61,19 @@ final class CapacitySource implements ElementSource, TaskEndListener {
         }
     }
 
-    /** Returns how many tasks are left to claim; {@code Long.MAX_VALUE} if their number is unknown. */
+    /** Returns how many tasks are unclaimed or queued; {@code Long.MAX_VALUE} if their number is unknown. */
     long left() {
         OptionalLong size = tasks.size();
-        return size.isPresent() ? size.getAsLong() - tasks.claimed() : Long.MAX_VALUE;
+        return size.isPresent() ? size.getAsLong() - tasks.claimed() + queued.get() : Long.MAX_VALUE;
     }
 
     private boolean hasRoom() {
-        return tasks.claimed() - ended.get() < capacity;
+        return room() > 0;
+    }
+
+    private long room() {
+        // A task is dequeued before its predecessor counts as ended. Reading in the opposite order never mistakes that for room.
+        return capacity - tasks.claimed() + ended.get() + queued.get();
     }
 
     @Override
@@ -74,7 +87,7 @@ final class CapacitySource implements ElementSource, TaskEndListener {
 
     @Override
     public long available() {
-        return hasRoom() ? Math.min(tasks.available(), Math.max(1, capacity - tasks.claimed() + ended.get())) : 0;
+        return hasRoom() ? Math.min(tasks.available(), Math.max(1, room())) : 0;
     }
 
     @Override
@@ -86,6 +99,20 @@ final class CapacitySource implements ElementSource, TaskEndListener {
     @Override
     public void onDropped(Object task) {
         ended.incrementAndGet();
+    }
+
+    @Override
+    public void onQueued() {
+        if (inMemory) {
+            queued.incrementAndGet();
+        }
+    }
+
+    @Override
+    public void onDequeued() {
+        if (inMemory) {
+            queued.decrementAndGet();
+        }
     }
 
     @Override

@@ -75,7 +75,7 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
         RunPlan all = plan();
         return RunPlan.basedOn(all)
                 .with(all.run())
-                .with(all.limits().isLimited() ? all.limits() : all.limits().orWindow(UNLIMITED_WINDOW))
+                .with(all.limits().withUnlimitedWindow(UNLIMITED_WINDOW))
                 .with(all.failures())
                 .with(all.elements())
                 .with(all.attempts().atRemoteCaller())

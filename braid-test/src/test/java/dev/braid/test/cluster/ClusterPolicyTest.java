@@ -78,6 +78,46 @@ class ClusterPolicyTest {
     }
 
     @VirtualTimeTest
+    void P8_a_collection_sorted_by_key_keeps_all_keys_busy() throws Exception {
+        TestCluster cluster = Members.ofSlots(4, "a", "b");
+
+        CALLS.withLimit(8).withLimitPer((Integer number) -> number / 20, 2).on(cluster).map(numbers(80), ClusterPolicyTest::workASecond);
+
+        assertThat(Journal.mostAtOncePer(entry -> entry.index() / 20).values()).containsOnly(2L);
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(11));
+    }
+
+    @VirtualTimeTest
+    void P8_an_unlimited_run_looks_ahead_beyond_the_default_window_until_the_members_are_busy() {
+        TestCluster cluster = Members.ofSlots(1, "a", "b");
+        var unstarted = new AtomicInteger();
+
+        assertThatThrownBy(() -> CALLS.withLimitPer((Integer number) -> Math.max(number, 8_999), 1)
+                        .withTimeout(ofMillis(500))
+                        .handlingUnstarted(Integer.class, _ -> unstarted.incrementAndGet())
+                        .on(cluster)
+                        .map(numbers(9_010), ClusterPolicyTest::workASecond))
+                .isInstanceOf(DeadlineExceededException.class);
+
+        assertThat(Journal.mostAtOnce()).isEqualTo(2);
+        assertThat(unstarted).hasValue(9_010 - 2);
+    }
+
+    @VirtualTimeTest
+    void P8_deferred_elements_of_an_iterator_count_against_the_capacity_of_the_members() {
+        TestCluster cluster = Members.ofSlots(2, "a", "b");
+        var taken = new AtomicInteger();
+
+        assertThatThrownBy(() -> CALLS.withLimitPer(_ -> "host", 1)
+                        .withTimeout(ofMillis(500))
+                        .on(cluster)
+                        .map(Stream.generate(taken::incrementAndGet).iterator(), ClusterPolicyTest::workASecond))
+                .isInstanceOf(DeadlineExceededException.class);
+
+        assertThat(taken).hasValue(4);
+    }
+
+    @VirtualTimeTest
     void permits_are_held_at_the_caller_while_members_run_the_tasks() throws Exception {
         TestCluster cluster = Members.ofSlots(4, "a", "b", "c");
 
