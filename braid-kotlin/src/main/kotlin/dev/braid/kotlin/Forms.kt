@@ -6,6 +6,8 @@ package dev.braid.kotlin
 
 import dev.braid.FanOut
 import dev.braid.Outcome
+import dev.braid.Permits
+import dev.braid.Rate
 import dev.braid.Scope
 
 /**
@@ -46,11 +48,55 @@ public fun <T : Any, R> Iterable<T>.firstSuccess(policy: FanOut, function: (T) -
     else policy.firstSuccess<T, R, Exception>(iterator(), function)
 
 /**
+ * Runs [function] on each element under [policy], and returns the results in input order. Blocking, fail-fast. Unlike the standard
+ * library's `map`, this is a terminal operation. The run's threads iterate the sequence once, one at a time, as they become free.
+ *
+ * @throws Exception the first failure of [function], unchanged
+ */
+public fun <T : Any, R> Sequence<T>.map(policy: FanOut, function: (T) -> R): List<R> = asIterable().map(policy, function)
+
+/** Like [Iterable.forEach], for a sequence. Memory use does not grow with its length. */
+public fun <T : Any> Sequence<T>.forEach(policy: FanOut, action: (T) -> Unit): Unit = asIterable().forEach(policy, action)
+
+/** Like [Iterable.outcomes], for a sequence. */
+public fun <T : Any, R> Sequence<T>.outcomes(policy: FanOut, function: (T) -> R): List<Outcome<R>> = asIterable().outcomes(policy, function)
+
+/** Like [Iterable.firstSuccess], for a sequence, which may be infinite if [policy] has a concurrency limit. */
+public fun <T : Any, R> Sequence<T>.firstSuccess(policy: FanOut, function: (T) -> R): R = asIterable().firstSuccess(policy, function)
+
+/**
+ * Runs [function] on each value under [policy], and returns the results under the same keys, in this map's order. Blocking, fail-fast.
+ * Like the policy's key and cost functions, [function] receives the value, not the entry; use `entries.map(policy)` if it needs both.
+ *
+ * @throws Exception the first failure of [function], unchanged
+ */
+public fun <K : Any, T : Any, R> Map<out K, T>.mapValues(policy: FanOut, function: (T) -> R): Map<K, R> =
+    policy.map<K, T, R, Exception>(this, function)
+
+/** Like [Iterable.forEach], for the values of a map. */
+public fun <K : Any, T : Any> Map<out K, T>.forEach(policy: FanOut, action: (T) -> Unit): Unit =
+    policy.forEach<K, T, Exception>(this, action)
+
+/** Like [Iterable.outcomes], for the values of a map. The outcomes keep their keys. */
+public fun <K : Any, T : Any, R> Map<out K, T>.outcomes(policy: FanOut, function: (T) -> R): Map<K, Outcome<R>> =
+    policy.outcomes<K, T, R>(this, function)
+
+/** Like [Iterable.firstSuccess], for the values of a map. Returns the result with its key. */
+public fun <K : Any, T : Any, R> Map<out K, T>.firstSuccess(policy: FanOut, function: (T) -> R): Map.Entry<K, R> =
+    policy.firstSuccess<K, T, R, Exception>(this, function)
+
+/**
  * Runs [block] as a single task, with the retries, time-outs, permits and other options of [policy], and returns its result. Blocking.
  *
  * @throws Exception the exception of [block], after its last attempt
  */
 public fun <R> call(policy: FanOut, block: () -> R): R = policy.call<R, Exception>(block)
+
+/** Waits for [permits], and holds them while [block] runs on the calling thread. See [Permits.call] for the exceptions. */
+public fun <R> call(permits: Permits, block: () -> R): R = permits.call<R, Exception>(block)
+
+/** Waits until [rate] allows a call, then runs [block] on the calling thread. See [Rate.call] for the exceptions. */
+public fun <R> call(rate: Rate, block: () -> R): R = rate.call<R, Exception>(block)
 
 /**
  * Runs [block] in the caller, with a [Scope] that forks tasks under [policy], and returns its result when all of them have ended. Blocking,

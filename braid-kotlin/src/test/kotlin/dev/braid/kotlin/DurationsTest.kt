@@ -59,4 +59,34 @@ class DurationsTest {
 
         assertThat(VirtualTime.elapsed()).isEqualTo(ofMillis(10 + 30))
     }
+
+    @VirtualTimeTest
+    fun a_backoff_is_capped() {
+        val retry = Retry.times(3).backoff(10.milliseconds, 3.0, max = 40.milliseconds)
+
+        assertThatThrownBy { call(any.withRetry(retry)) { throw IOException() } }.isInstanceOf(IOException::class.java)
+
+        assertThat(VirtualTime.elapsed()).isEqualTo(ofMillis(10 + 30 + 40))
+    }
+
+    @VirtualTimeTest
+    fun a_margin_shortens_the_enclosing_deadline() {
+        val remaining = call(any.withTimeout(800.milliseconds)) { call(any.withMargin(50.milliseconds)) { Context.current().remaining() } }
+
+        assertThat(remaining).contains(ofMillis(750))
+    }
+
+    @VirtualTimeTest
+    fun a_rate_spaces_calls_evenly() {
+        val rate = rateOf(2, 100.milliseconds)
+
+        assertThat(List(3) { call(rate) { VirtualTime.elapsed().toMillis() } }).containsExactly(0, 50, 100)
+    }
+
+    @VirtualTimeTest
+    fun a_sliding_window_allows_its_calls_at_once() {
+        val rate = slidingWindowRateOf(2, 100.milliseconds)
+
+        assertThat(List(3) { call(rate) { VirtualTime.elapsed().toMillis() } }).containsExactly(0, 0, 100)
+    }
 }

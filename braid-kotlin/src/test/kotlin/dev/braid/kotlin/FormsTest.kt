@@ -2,6 +2,7 @@ package dev.braid.kotlin
 
 import dev.braid.FanOut
 import dev.braid.Outcome
+import dev.braid.Permits
 import dev.braid.Retry
 import java.io.IOException
 import java.util.concurrent.CountDownLatch
@@ -31,6 +32,12 @@ class FormsTest {
         FOR_EACH_LAZY({ policy, function -> (1..1).forEach(policy) { function() } }),
         FIRST_SUCCESS({ policy, function -> listOf(1).firstSuccess(policy) { function() } }),
         FIRST_SUCCESS_LAZY({ policy, function -> (1..1).firstSuccess(policy) { function() } }),
+        MAP_SEQUENCE({ policy, function -> sequenceOf(1).map(policy) { function() } }),
+        FOR_EACH_SEQUENCE({ policy, function -> sequenceOf(1).forEach(policy) { function() } }),
+        FIRST_SUCCESS_SEQUENCE({ policy, function -> sequenceOf(1).firstSuccess(policy) { function() } }),
+        MAP_VALUES({ policy, function -> mapOf("one" to 1).mapValues(policy) { function() } }),
+        FOR_EACH_VALUE({ policy, function -> mapOf("one" to 1).forEach(policy) { function() } }),
+        FIRST_SUCCESS_VALUE({ policy, function -> mapOf("one" to 1).firstSuccess(policy) { function() } }),
         CALL({ policy, function -> call(policy, function) }),
         SCOPE({ policy, function -> scope(policy) { fork { function() } } }),
         PARTS({ policy, function -> parts(policy) { required("only") { function() } } }),
@@ -112,6 +119,36 @@ class FormsTest {
         }
 
         assertThat(answer).isEqualTo("answer of 2")
+    }
+
+    @Test
+    fun P7_a_sequence_is_iterated_once_and_its_results_are_in_order() {
+        assertThat(sequence { yieldAll(1..3) }.constrainOnce().map(any) { it * it }).containsExactly(1, 4, 9)
+        assertThat(sequenceOf(2, 3).constrainOnce().outcomes(any) { it * it }).containsExactly(Outcome.Success(4, 1), Outcome.Success(9, 1))
+    }
+
+    @Test
+    fun an_infinite_sequence_is_read_lazily() {
+        assertThat(generateSequence(1) { it + 1 }.firstSuccess(FanOut.limit(1)) { if (it < 3) throw IOException() else it }).isEqualTo(3)
+    }
+
+    @Test
+    fun P7_the_results_of_a_map_keep_their_keys() {
+        val numbers = mapOf("two" to 2, "one" to 1)
+        val failure = IOException("odd")
+        val half = { number: Int -> if (number == 1) throw failure else number / 2 }
+
+        assertThat(numbers.mapValues(any) { it.takeIf { it > 1 } }.toList()).containsExactly("two" to 2, "one" to null)
+        assertThat(numbers.outcomes(any, half)).isEqualTo(mapOf("two" to Outcome.Success(1, 1), "one" to Outcome.Failure<Int>(failure, 1)))
+        assertThat(numbers.firstSuccess(any, half).toPair()).isEqualTo("two" to 1)
+    }
+
+    @Test
+    fun a_call_holds_a_permit_while_its_block_runs() {
+        val database = Permits.of(2)
+
+        assertThat(call(database) { database.inUse() }).isEqualTo(1)
+        assertThat(database.inUse()).isZero()
     }
 
     @Test
