@@ -201,6 +201,10 @@ public sealed interface TaskForms permits CallForms {
      * buffered behind a slow task. The run's threads call the collector's accumulator, one thread at a time; if it throws, the run fails
      * with that exception. A slow accumulator does not take a slot: as many tasks as the concurrency limit allows still run.
      *
+     * <p>No task starts while the window is full, so a few slow tasks can make this form several times slower than {@code map}
+     * (head-of-line blocking). To avoid that, set the window to the concurrency limit times the ratio of a slow task's duration to a
+     * typical one's. Alternatively, use {@code map} if all results fit in memory, or {@code stream} if their order does not matter.
+     *
      * @throws X the first failure of {@code function}
      */
     default <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(

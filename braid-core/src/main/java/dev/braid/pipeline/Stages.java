@@ -166,6 +166,10 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * element's retries and timeouts. Results are emitted in input order; a slow element delays at most the policy's
      * {@linkplain FanOut#withWindow window} of results. Elements whose failure the policy tolerates are omitted, unless a stage downstream
      * {@linkplain #outcomes handles} failed elements, in which case that stage receives all of them.
+     *
+     * <p>No call starts while the window is full, so a few slow calls can make this stage several times slower than
+     * {@link #parallelUnordered(FanOut, TaskFunction) parallelUnordered} (head-of-line blocking). If you need the order, set the window to
+     * the concurrency limit times the ratio of a slow call's duration to a typical one's.
      */
     public final <R> Pipeline<R> parallel(FanOut policy, TaskFunction<? super T, ? extends R, ? extends Exception> function) {
         return then(parallel(ParallelPull.Order.INPUT, null, local(policy, function)));

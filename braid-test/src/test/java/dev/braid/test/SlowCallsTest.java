@@ -1,0 +1,64 @@
+package dev.braid.test;
+
+import static java.time.Duration.ofMillis;
+import static java.util.stream.Collectors.counting;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.Context;
+import dev.braid.FanOut;
+import dev.braid.TaskRunnable;
+import dev.braid.pipeline.Pipeline;
+import dev.braid.test.junit.VirtualTimeTest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+
+/** The figures in the guide's "Many results": what input order costs when a few calls are slow, and what the remedies achieve. */
+class SlowCallsTest {
+
+    private static final FanOut POLICY = FanOut.limit(16);
+
+    /** The concurrency limit, times the ratio of a slow call to a typical one. */
+    private static final FanOut WIDE = POLICY.withWindow(16 * 20);
+
+    /** Calls of 100 ms, of which a random 2 % take 2 s. */
+    private static final List<Duration> CALLS = new Random(1).doubles(2_000).mapToObj(p -> ofMillis(p < 0.02 ? 2_000 : 100)).toList();
+
+    @VirtualTimeTest
+    void collect_and_an_ordered_stage_take_three_times_as_long_as_map() throws Exception {
+        assertThat(relativeToMap(() -> POLICY.collect(CALLS, this::call, counting()))).isBetween(2.7, 3.3);
+        assertThat(relativeToMap(() -> Pipeline.from(CALLS).parallel(POLICY, this::call).count())).isBetween(2.7, 3.3);
+    }
+
+    @VirtualTimeTest
+    void a_window_that_covers_a_slow_call_is_as_fast_as_map() throws Exception {
+        assertThat(relativeToMap(() -> WIDE.collect(CALLS, this::call, counting()))).isEqualTo(1);
+        assertThat(relativeToMap(() -> Pipeline.from(CALLS).parallel(WIDE, this::call).count())).isEqualTo(1);
+    }
+
+    @VirtualTimeTest
+    void completion_order_is_as_fast_as_map() throws Exception {
+        assertThat(relativeToMap(() -> Pipeline.from(CALLS).parallelUnordered(POLICY, this::call).count())).isEqualTo(1);
+        assertThat(relativeToMap(() -> {
+            try (Stream<Duration> results = POLICY.stream(CALLS, this::call)) {
+                results.forEach(_ -> {});
+            }
+        })).isEqualTo(1);
+    }
+
+    private Duration call(Duration latency) throws InterruptedException {
+        Context.sleep(latency);
+        return latency;
+    }
+
+    private double relativeToMap(TaskRunnable<Exception> form) throws Exception {
+        return millisOf(form) / millisOf(() -> POLICY.map(CALLS, this::call));
+    }
+
+    private static double millisOf(TaskRunnable<Exception> form) throws Exception {
+        Duration before = VirtualTime.elapsed();
+        form.run();
+        return (double) VirtualTime.elapsed().minus(before).toMillis();
+    }
+}
