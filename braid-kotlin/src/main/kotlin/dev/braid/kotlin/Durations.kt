@@ -31,3 +31,6 @@ public fun rateOf(permits: Int, period: Duration): Rate = Rate.of(permits, perio
 
 /** Returns a rate limit of at most [permits] within any [period]. See [Rate.slidingWindow]. */
 public fun slidingWindowRateOf(permits: Int, period: Duration): Rate = Rate.slidingWindow(permits, period.toJavaDuration())
+
+/** Lets no attempt start under this rate for [duration], in any policy. Does not block. See [Rate.pause]. */
+public fun Rate.pause(duration: Duration): Unit = pause(duration.toJavaDuration())

@@ -4,6 +4,7 @@
  */
 package dev.braid.kotlin
 
+import dev.braid.Context
 import dev.braid.FanOut
 import dev.braid.Outcome
 import dev.braid.Permits
@@ -92,11 +93,17 @@ public fun <K : Any, T : Any, R> Map<out K, T>.firstSuccess(policy: FanOut, func
  */
 public fun <R> call(policy: FanOut, block: () -> R): R = policy.call<R, Exception>(block)
 
+/** Runs [block] on the calling thread with [context] as the current context; for example, a task's context on a coroutine dispatcher. */
+public fun <R> call(context: Context, block: () -> R): R = context.call<R, Exception>(block)
+
+// The next two functions are inline because overload protection estimates durations by the class of the block. With one adapter class
+// for all call sites, short and long calls would share an estimate.
+
 /** Waits for [permits], and holds them while [block] runs on the calling thread. See [Permits.call] for the exceptions. */
-public fun <R> call(permits: Permits, block: () -> R): R = permits.call<R, Exception>(block)
+public inline fun <R> call(permits: Permits, crossinline block: () -> R): R = permits.call<R, Exception> { block() }
 
 /** Waits until [rate] allows a call, then runs [block] on the calling thread. See [Rate.call] for the exceptions. */
-public fun <R> call(rate: Rate, block: () -> R): R = rate.call<R, Exception>(block)
+public inline fun <R> call(rate: Rate, crossinline block: () -> R): R = rate.call<R, Exception> { block() }
 
 /**
  * Runs [block] in the caller, with a [Scope] that forks tasks under [policy], and returns its result when all of them have ended. Blocking,
