@@ -2,6 +2,7 @@ package dev.braid;
 
 import static dev.braid.Simulation.inOrder;
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofNanos;
 import static java.time.Duration.ofSeconds;
 import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -115,6 +116,24 @@ class OverloadFairnessTest {
             Traffic traffic = Traffic.send(simulation, 20, () -> work(calls, sent.incrementAndGet() % 10 == 0 ? 60_000 : 100));
 
             assertThat(traffic.answeredFraction()).isGreaterThan(0.89);
+            Simulation.awaitOthers();
+        });
+    }
+
+    @Test
+    void a_spare_token_admits_only_one_of_the_hopeless_waiters() {
+        FanOut limited = FanOut.unlimited().withRate(Rate.of(100, ofSeconds(1))).withTimeout(ofSeconds(1));
+
+        inOrder(0, simulation -> {
+            Traffic.send(simulation, 200, () -> work(limited, 400));
+            for (int i = 0; i < 200; i++) {
+                simulation.runConcurrently(() -> FanOut.limit(1).toleratingAll().forEach(List.of(400), time -> work(limited, time)));
+                Context.sleep(ofNanos(1));
+            }
+            Context.sleep(ofMillis(500));
+            long arrived = simulation.nanos();
+
+            assertThat(ofNanos(limited.call(simulation::nanos) - arrived)).isLessThanOrEqualTo(ofMillis(10));
             Simulation.awaitOthers();
         });
     }

@@ -28,6 +28,9 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
 
     long selectedAt;
 
+    /** Whether the entry has ever been considered hopeless. */
+    boolean skipped;
+
     /** Whether the limit has set aside the entry's cost for it. */
     boolean granted;
 
@@ -56,6 +59,11 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
     /** Returns the time that the attempt had left when it arrived. */
     long budget() {
         return deadline() - arrivedAt;
+    }
+
+    /** Returns the ticket, for comparison with reservations. An entry that has been skipped ranks behind all of them. */
+    long rank() {
+        return skipped ? Long.MAX_VALUE : ticket;
     }
 
     Host host() {

@@ -107,11 +107,12 @@ public final class RateLimiter {
         if (cost == 0) {
             return pauseNanosLeft(now);
         }
-        if (last != null && last.granted && !isCheckingBefore(ticket)) {
+        QueueEntry first = waiting.peek();
+        boolean outranked = isCheckingBefore(ticket) || (first != null && first.rank() < ticket);
+        if (last != null && last.granted && !(outranked && last.needsOtherRates)) {
             return nanosUntil(now, cost, 0); // a pause, a debit or an older attempt may have come in between
         }
         long wait = nanosUntil(now, cost, reservedBefore(ticket));
-        QueueEntry first = waiting.peek();
         long backlog = first == null || first.ticket > ticket ? 0 : nanosFor((double) cost * waiting.size());
         return (wait == UNKNOWN ? refillNanos() : wait) + backlog;
     }
@@ -176,10 +177,10 @@ public final class RateLimiter {
         for (QueueEntry next = waiting.peek(); next != null && timer == null; next = waiting.peek()) {
             try {
                 long now = now(next.host());
-                long wait = nanosUntil(now, 1, reservedBefore(next.ticket));
+                long wait = nanosUntil(now, 1, reservedBefore(next.rank()));
                 if (wait == 0) {
                     next = waiting.select();
-                    wait = nanosUntil(now, next.cost, reservedBefore(next.ticket));
+                    wait = nanosUntil(now, next.cost, reservedBefore(next.rank()));
                 }
                 if (wait == 0) {
                     grant(next);
@@ -217,7 +218,7 @@ public final class RateLimiter {
 
     @GuardedBy("this")
     private boolean isCheckingBefore(long ticket) {
-        return checking != null && checking.ticket < ticket;
+        return checking != null && checking.rank() < ticket;
     }
 
     /** Returns the time until {@code cost} tokens, or all if there are fewer, are available beyond those reserved; or {@link #UNKNOWN}. */

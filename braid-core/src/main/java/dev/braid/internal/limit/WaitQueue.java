@@ -78,6 +78,7 @@ final class WaitQueue {
     private QueueEntry selectViable() {
         for (QueueEntry first = inOrder.first(); first != null && overload.isHopeless(first); first = inOrder.first()) {
             inOrder.remove(first);
+            first.skipped = true;
             hopeless.addSorted(first, BY_DEADLINE);
         }
         QueueEntry next = Objects.requireNonNull(peek());
