@@ -310,8 +310,9 @@ public sealed interface FanOut extends CallForms permits Policy {
      * Returns this policy with a window: how many results {@code collect} and {@code stream} may buffer to preserve order or for a slow
      * reader, and how many tasks {@link #withLimitPer} may defer. No task starts while the window is full of results. Under a concurrency
      * limit, running tasks count too: with a window of 2, these two forms run at most two tasks at once. The default is twice the limit,
-     * 256 if unlimited; for the forks of a scope it is unbounded. For {@linkplain #forComputing() CPU-bound} tasks it is up to 8,192, as
-     * long as each takes microseconds. It also bounds the queue of an {@linkplain #executor() executor}, which is unbounded by default.
+     * or 256 if unlimited. It is unbounded for the forks of a scope, and for a collection or a map in all other forms. For
+     * {@linkplain #forComputing() CPU-bound} tasks it is up to 8,192, as long as each takes microseconds. It also bounds the queue of an
+     * {@linkplain #executor() executor}, which is unbounded by default.
      *
      * @throws IllegalArgumentException if {@code window} is less than 1
      */
@@ -428,10 +429,13 @@ public sealed interface FanOut extends CallForms permits Policy {
 
     /**
      * Returns this policy with a concurrency limit for tasks that have equal keys: per host or per tenant, for example. A task whose key is
-     * at its limit is deferred, and later tasks overtake it. At most a {@linkplain #withWindow window} of tasks is deferred at a time;
-     * while it is full, no more tasks are taken. A task that was deferred runs as soon as its key has a free slot, before tasks that were
-     * not, and in order among the tasks with the same key. Ordered results stay ordered. A policy has only one such limit, so this replaces
-     * any earlier one.
+     * at its limit is deferred, and later tasks overtake it. It runs as soon as its key has a free slot, before tasks that were not
+     * deferred, and in order among the tasks with the same key. Ordered results stay ordered. A policy has only one such limit, so this
+     * replaces any earlier one.
+     *
+     * <p>Given a collection or a map, {@code map}, {@code outcomes}, {@code forEach}, {@code firstSuccess} and {@code quorum} look as far
+     * ahead as it takes to find a task that can start, so the input may be sorted by key. In other cases, or if you set a
+     * {@linkplain #withWindow window}, at most a window of tasks is deferred, and no more are taken while it is full.
      *
      * <p>When a run is cancelled, elements of an iterator, a stream or a channel that were deferred still reach their tasks, one at a time
      * for each key. Tasks that do not check for cancellation therefore prolong the run and do work that nobody needs. So if tasks are

@@ -135,7 +135,7 @@ public final class Rate {
         }
         if (!RateContext.trySettle(request.limiter(), cost)) {
             throw new IllegalStateException("Rate.settle(" + cost + "): " + this + " has no estimate for the calling code; give the rate a"
-                    + " cost function with weighing, and call settle in a task that runs under it");
+                    + " cost function with weighing, and call settle in a task that runs under it, or in that task's Context");
         }
     }
 
