@@ -8,7 +8,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
-/** Registers a bean for each policy and permit pool that is configured in the properties. */
+/** Registers a bean for each policy, permit pool and rate limit that is configured in the properties. */
 @AutoConfiguration
 @EnableConfigurationProperties(BraidProperties.class)
 @Import(FanOutRegistrar.class)

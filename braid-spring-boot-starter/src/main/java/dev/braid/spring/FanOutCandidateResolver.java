@@ -2,6 +2,7 @@ package dev.braid.spring;
 
 import dev.braid.FanOut;
 import dev.braid.Permits;
+import dev.braid.Rate;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,8 +15,8 @@ import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.context.annotation.ContextAnnotationAutowireCandidateResolver;
 
 /**
- * Finds the policy or the permits for a parameter whose name no bean has: {@code linkcheck} for {@code linkCheck}, if an environment variable
- * has defined it, or else the policy {@value FanOutRegistrar#DEFAULT}.
+ * Finds the policy, permits or rate for a parameter whose name no bean has: {@code linkcheck} for {@code linkCheck}, if an environment
+ * variable has defined it, or else the policy {@value FanOutRegistrar#DEFAULT}.
  *
  * <p>Rejects {@code @Lazy} at a {@link FanOut}: Spring would inject a proxy that does not implement it, because the interface is sealed, and
  * fail with a message about something else.
@@ -31,7 +32,7 @@ final class FanOutCandidateResolver extends ContextAnnotationAutowireCandidateRe
         String qualifier = super.getSuggestedName(place);
         String parameter = place.getDependencyName();
         Class<?> type = place.getDependencyType();
-        if (qualifier != null || parameter == null || (type != FanOut.class && type != Permits.class)) {
+        if (qualifier != null || parameter == null || (type != FanOut.class && type != Permits.class && type != Rate.class)) {
             return qualifier;
         }
         if (!(getBeanFactory() instanceof ConfigurableListableBeanFactory beans)) {
@@ -41,7 +42,7 @@ final class FanOutCandidateResolver extends ContextAnnotationAutowireCandidateRe
         if (beans.containsBean(asInVariable) && beans.isTypeMatch(asInVariable, type)) {
             return asInVariable;
         }
-        if (type == Permits.class) {
+        if (type != FanOut.class) {
             return null;
         }
         warnOfOthers(beans, parameter, place);

@@ -8,19 +8,22 @@ import dev.braid.Retry;
 import dev.braid.spring.FanOutProperties.HedgeProperties;
 import dev.braid.spring.FanOutProperties.RateProperties;
 import dev.braid.spring.FanOutProperties.RetryProperties;
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
-/** Makes policies and permits from their properties. The bean definitions of {@link FanOutRegistrar} name its methods. */
+/** Makes policies, permits and rates from their properties. The bean definitions of {@link FanOutRegistrar} name its methods. */
 final class FanOutFactory {
 
     static final String POLICY_METHOD = "policy";
     static final String PERMITS_METHOD = "permits";
+    static final String RATE_METHOD = "sharedRate";
 
     private final BraidProperties properties;
     private final ObjectProvider<FanOutCustomizer> customizers;
@@ -38,6 +41,12 @@ final class FanOutFactory {
         return valid(BraidProperties.PERMITS + "." + name, total, Permits::of).withName(name);
     }
 
+    /** Returns the rate limit with this name. */
+    public Rate sharedRate(String name) {
+        String prefix = BraidProperties.RATES + "." + name + ".";
+        return required(prefix + "attempts", properties.rates().get(name), given -> rate(prefix, given));
+    }
+
     /** Returns the policy with this name, with all customizers applied; without a limit if there are no properties for it. */
     public FanOut policy(String name) {
         String prefix = BraidProperties.FAN_OUT + "." + name + ".";
@@ -51,10 +60,10 @@ final class FanOutFactory {
             policy = set(policy, prefix + "window", given.window(), FanOut::withWindow);
             policy = set(policy, prefix + "clean-up-time", given.cleanUpTime(), FanOut::withCleanUpTime);
             policy = set(policy, prefix + "grace", given.grace(), FanOut::withGrace);
-            policy = set(policy, prefix + "permits", given.permits(), (before, shared) -> before.withPermits(findPermits(shared)));
+            policy = withPermits(policy, prefix, given);
             policy = given.retry() == null ? policy : policy.withRetry(retry(prefix + "retry.", given.retry()));
             policy = given.hedge() == null ? policy : policy.withHedge(hedge(prefix + "hedge", given.hedge()));
-            policy = given.rate() == null ? policy : policy.withRate(rate(prefix + "rate.", given.rate()));
+            policy = withRates(policy, prefix, given);
             policy = given.toleratingAll() ? policy.toleratingAll() : policy;
             policy = given.partialOnDeadline() ? policy.withPartialOnDeadline() : policy;
             policy = given.forComputing() ? policy.forComputing() : policy;
@@ -65,12 +74,46 @@ final class FanOutFactory {
         return policy;
     }
 
+    private FanOut withPermits(FanOut policy, String prefix, FanOutProperties given) {
+        if (given.permits().isEmpty()) {
+            if (given.maxWaiting() != null) {
+                throw new InvalidConfigurationPropertyValueException(prefix + "max-waiting", given.maxWaiting(),
+                        "it bounds the queue for permits, but the policy has none; set " + prefix + "permits to the name of a pool");
+            }
+            return policy;
+        }
+        List<Permits> pools = given.permits().stream()
+                .map(name -> valid(prefix + "permits", name, this::findPermits))
+                .map(pool -> set(pool, prefix + "max-waiting", given.maxWaiting(), Permits::withMaxWaiting))
+                .toList();
+        Permits[] others = pools.stream().skip(1).toArray(Permits[]::new);
+        return valid(prefix + "permits", given.permits(), _ -> policy.withPermits(pools.getFirst(), others));
+    }
+
     private Permits findPermits(String name) {
         try {
             return beans.getBean(name, Permits.class);
         } catch (NoSuchBeanDefinitionException e) {
             throw new IllegalArgumentException(
                     "there are no permits with this name; set " + BraidProperties.PERMITS + "." + name + " to their number", e);
+        }
+    }
+
+    private FanOut withRates(FanOut policy, String prefix, FanOutProperties given) {
+        List<Rate> rates = Stream.concat(
+                        Stream.ofNullable(given.rate()).map(own -> rate(prefix + "rate.", own)),
+                        given.rates().stream().map(name -> valid(prefix + "rates", name, this::findRate)))
+                .toList();
+        Rate[] others = rates.stream().skip(1).toArray(Rate[]::new);
+        return rates.isEmpty() ? policy : valid(prefix + "rates", given.rates(), _ -> policy.withRate(rates.getFirst(), others));
+    }
+
+    private Rate findRate(String name) {
+        try {
+            return beans.getBean(name, Rate.class);
+        } catch (NoSuchBeanDefinitionException e) {
+            throw new IllegalArgumentException(
+                    "there is no rate limit with this name; set " + BraidProperties.RATES + "." + name + ".attempts to define it", e);
         }
     }
 
@@ -104,7 +147,12 @@ final class FanOutFactory {
     }
 
     private static Rate rate(String prefix, RateProperties given) {
-        Rate rate = required(prefix + "attempts", given.attempts(), attempts -> Rate.of(attempts, given.period()));
+        if (given.slidingWindow() && given.burst() != null) {
+            throw new InvalidConfigurationPropertyValueException(
+                    prefix + "burst", given.burst(), "a sliding window already allows bursts; remove either burst or sliding-window");
+        }
+        Rate rate = required(prefix + "attempts", given.attempts(), attempts ->
+                given.slidingWindow() ? Rate.slidingWindow(attempts, given.period()) : Rate.of(attempts, given.period()));
         return set(rate, prefix + "burst", given.burst(), Rate::burst);
     }
 

@@ -14,8 +14,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param taskTimeout Ends an attempt of a task that takes longer.
  * @param retry How failed tasks are retried.
  * @param hedge When a second attempt starts beside a slow one.
- * @param permits The name of permits under braid.permits that each attempt takes one of.
+ * @param permits The names of pools under braid.permits. Each attempt takes one permit from each.
+ * @param maxWaiting The queue bound for each of these pools. An attempt that would exceed it fails with a QueueFullException.
  * @param rate How many attempts may start in a time.
+ * @param rates The names of shared rate limits under braid.rates. All of them apply, in addition to "rate".
  * @param toleratingAll Whether a call returns what has succeeded, however many tasks fail.
  * @param partialOnDeadline Whether a call that its deadline ends returns the outcomes it has, instead of throwing.
  * @param window How many results may be held back for order or for a slow reader.
@@ -30,8 +32,10 @@ record FanOutProperties(
         @Nullable Duration taskTimeout,
         @Nullable RetryProperties retry,
         @Nullable HedgeProperties hedge,
-        @Nullable String permits,
+        @DefaultValue List<String> permits,
+        @Nullable Integer maxWaiting,
         @Nullable RateProperties rate,
+        @DefaultValue List<String> rates,
         @DefaultValue("false") boolean toleratingAll,
         @DefaultValue("false") boolean partialOnDeadline,
         @Nullable Integer window,
@@ -42,7 +46,7 @@ record FanOutProperties(
     /**
      * The properties of a {@link dev.braid.Retry}.
      *
-     * @param times How many attempts may follow the first.
+     * @param times How many attempts may follow the first. Zero disables retries.
      * @param backoff The delay before the first retry.
      * @param factor By how much the delay grows with each retry.
      * @param longestBackoff The longest delay.
@@ -78,6 +82,11 @@ record FanOutProperties(
      * @param attempts How many attempts may start in each period.
      * @param period The period.
      * @param burst How many attempts may start at once after a quiet time.
+     * @param slidingWindow Whether this is a quota that may be used all at once, instead of an even pace.
      */
-    record RateProperties(@Nullable Integer attempts, @DefaultValue("1s") Duration period, @DefaultValue("1") int burst) {}
+    record RateProperties(
+            @Nullable Integer attempts,
+            @DefaultValue("1s") Duration period,
+            @Nullable Integer burst,
+            @DefaultValue("false") boolean slidingWindow) {}
 }

@@ -2,6 +2,8 @@ package dev.braid.spring;
 
 import dev.braid.FanOut;
 import dev.braid.Permits;
+import dev.braid.Rate;
+import dev.braid.spring.FanOutProperties.RateProperties;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -17,7 +19,7 @@ import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
 
-/** Registers a bean for each policy and each pool of permits that has properties, and a policy without any, {@value #DEFAULT}. */
+/** Registers a bean for each policy, permit pool and rate limit that has properties, and a policy without any, {@value #DEFAULT}. */
 final class FanOutRegistrar implements ImportBeanDefinitionRegistrar {
 
     static final String DEFAULT = "fanOut";
@@ -39,6 +41,9 @@ final class FanOutRegistrar implements ImportBeanDefinitionRegistrar {
         }
         for (String name : withoutVariables(bind(environment, BraidProperties.PERMITS, Integer.class).keySet())) {
             register(registry, BraidProperties.PERMITS, name, Permits.class, FanOutFactory.PERMITS_METHOD);
+        }
+        for (String name : withoutVariables(bind(environment, BraidProperties.RATES, RateProperties.class).keySet())) {
+            register(registry, BraidProperties.RATES, name, Rate.class, FanOutFactory.RATE_METHOD);
         }
     }
 

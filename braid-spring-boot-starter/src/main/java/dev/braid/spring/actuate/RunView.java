@@ -32,11 +32,16 @@ record RunView(
         @Nullable List<String> pull) {
 
     /** A running task; see {@link TaskInfo}. */
-    record TaskView(String name, long ageMillis, boolean cancelled, long thread, List<String> stack) {
+    record TaskView(String name, long ageMillis, boolean cancelled, @Nullable String waitingFor, long thread, List<String> stack) {
 
         private static TaskView of(TaskInfo task) {
             return new TaskView(
-                    task.name(), task.age().toMillis(), task.cancelled(), task.thread().threadId(), frames(task.toString()));
+                    task.name(),
+                    task.age().toMillis(),
+                    task.cancelled(),
+                    task.waitingFor().orElse(null),
+                    task.thread().threadId(),
+                    frames(task.toString()));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.braid.spring.web;
 
 import dev.braid.CancelledException;
 import dev.braid.DeadlineExceededException;
+import dev.braid.QueueFullException;
 import dev.braid.spring.web.WebProperties.ErrorProperties;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -15,7 +16,7 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.handler.AbstractHandlerExceptionResolver;
 
 /**
- * Answers requests whose deadline has passed or that were cancelled, unless the application handles these exceptions itself. The client
+ * Answers requests that timed out, were cancelled or were shed, unless the application handles these exceptions itself. The client
  * learns no more than that; the log has the exception's message, which names the tasks.
  */
 final class CancellationExceptionResolver extends AbstractHandlerExceptionResolver {
@@ -33,7 +34,7 @@ final class CancellationExceptionResolver extends AbstractHandlerExceptionResolv
     @Override
     protected @Nullable ModelAndView doResolveException(
             HttpServletRequest request, HttpServletResponse response, @Nullable Object handler, Exception thrown) {
-        Throwable reason = find(thrown, DeadlineExceededException.class, CancelledException.class).orElse(null);
+        Throwable reason = find(thrown, DeadlineExceededException.class, CancelledException.class, QueueFullException.class).orElse(null);
         if (reason == null) {
             return null;
         }
@@ -47,6 +48,8 @@ final class CancellationExceptionResolver extends AbstractHandlerExceptionResolv
         try {
             if (reason instanceof DeadlineExceededException) {
                 ProblemWriter.write(response, statuses.deadlineExceeded(), "The deadline of the request has passed.");
+            } else if (reason instanceof QueueFullException) {
+                ProblemWriter.write(response, statuses.queueFull(), "The service is overloaded.");
             } else {
                 ProblemWriter.write(response, statuses.cancelled(), "The request was cancelled.");
             }

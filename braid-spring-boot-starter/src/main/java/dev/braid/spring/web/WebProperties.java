@@ -41,15 +41,18 @@ record WebProperties(
      * @param enabled Whether such exceptions are answered with a status of their own, if the application does not handle them.
      * @param deadlineExceeded The status after a DeadlineExceededException.
      * @param cancelled The status after a CancelledException.
+     * @param queueFull The status after a QueueFullException.
      */
     record ErrorProperties(
             @DefaultValue("true") boolean enabled,
             @DefaultValue("504") int deadlineExceeded,
-            @DefaultValue("503") int cancelled) {
+            @DefaultValue("503") int cancelled,
+            @DefaultValue("503") int queueFull) {
 
         ErrorProperties {
             requireError("braid.web.errors.deadline-exceeded", deadlineExceeded);
             requireError("braid.web.errors.cancelled", cancelled);
+            requireError("braid.web.errors.queue-full", queueFull);
         }
 
         private static void requireError(String property, int status) {

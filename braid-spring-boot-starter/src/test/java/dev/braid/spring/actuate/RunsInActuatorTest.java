@@ -2,8 +2,11 @@ package dev.braid.spring.actuate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.Permits;
 import dev.braid.spring.TestServer;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterAll;
@@ -83,5 +86,19 @@ class RunsInActuatorTest {
     void the_endpoint_shows_them_as_text_too() throws Exception {
         String runs = server.get("/actuator/fanout", "Accept", "text/plain").body();
         assertThat(runs).startsWith("orders: forEach, limit 1, ").contains("orders/0");
+    }
+
+    @Test
+    void the_endpoint_shows_what_a_task_is_waiting_for() throws Exception {
+        Permits database = Permits.of(1).withName("database");
+
+        String runs = FanOut.unlimited().withPermits(database).firstSuccess(List.of(1, 2), _ -> {
+            while (!FanOut.running().toString().contains("waiting for permits")) {
+                Context.sleep(Duration.ofMillis(1));
+            }
+            return server.get("/actuator/fanout").body();
+        });
+
+        assertThat(runs).containsOnlyOnce("\"waitingFor\":\"waiting for permits of database (1 in use, 1 waiting)\"");
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.CancelledException;
 import dev.braid.Context;
+import dev.braid.FanOut;
+import dev.braid.Permits;
 import dev.braid.spring.TestServer;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -76,6 +78,13 @@ class CancellationAnswerTest {
             Context.current().withTimeout(Duration.ofNanos(1)).run(() -> Context.sleep(Duration.ofHours(1)));
         }
 
+        @GetMapping("/full")
+        void full() throws Exception {
+            FanOut.unlimited()
+                    .withPermits(Permits.of(1).withName("secret").withMaxWaiting(0))
+                    .forEach(List.of(1, 2), _ -> Context.sleep(Duration.ofHours(1)));
+        }
+
         @GetMapping("/own")
         void own() {
             throw new OwnException(new CancelledException("cancelled"));
@@ -119,6 +128,7 @@ class CancellationAnswerTest {
     @CsvSource({
         "/cancelled, 599, The request was cancelled.",
         "/wrapped, 599, The request was cancelled.",
+        "/full, 503, The service is overloaded.",
         "/deadline, 504, The deadline of the request has passed."
     })
     void the_status_says_what_happened_and_the_body_no_more(String path, int status, String detail, CapturedOutput output) throws Exception {
