@@ -35,11 +35,11 @@ public final class MicrometerMetrics implements Observer {
     }
 
     /**
-     * Registers gauges of {@code permits}: their total number, how many are in use, and how many tasks and calls wait for them. Does not
-     * block.
+     * Registers meters for {@code permits}: their total number, how many are in use, how many tasks and calls wait for them, and how many
+     * attempts were skipped or rejected. Does not block.
      *
      * @param name the value of the tag {@code braid.permit.name}; must be unique
-     * @return removes the gauges when closed; not needed for permits that are never discarded
+     * @return removes the meters when closed; not needed for permits that are never discarded
      */
     public WatchedPermits watch(String name, Permits permits) {
         return WatchedPermits.register(registry, Objects.requireNonNull(name, "name"), Objects.requireNonNull(permits, "permits"));

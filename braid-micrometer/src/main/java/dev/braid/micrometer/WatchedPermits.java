@@ -1,23 +1,26 @@
 package dev.braid.micrometer;
 
 import dev.braid.Permits;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** The gauges of a {@link Permits} object. They are registered until this is closed. */
+/** The meters of a {@link Permits} object. They are registered until this is closed. */
 public final class WatchedPermits implements AutoCloseable {
 
     private final MeterRegistry registry;
-    private final List<Gauge> gauges;
+    private final List<Meter> meters;
 
-    private WatchedPermits(MeterRegistry registry, List<Gauge> gauges) {
+    private WatchedPermits(MeterRegistry registry, List<Meter> meters) {
         this.registry = registry;
-        this.gauges = gauges;
+        this.meters = meters;
     }
 
     static WatchedPermits register(MeterRegistry registry, String name, Permits permits) {
+        // The counters reference the permits weakly; the gauges keep them reachable.
         return new WatchedPermits(
                 registry,
                 List.of(
@@ -26,6 +29,12 @@ public final class WatchedPermits implements AutoCloseable {
                         gauge("braid.permit.limit", "Permits in total", permits, Permits::total)
                                 .tag("braid.permit.name", name).register(registry),
                         gauge("braid.permit.waiting", "Tasks and calls that wait for permits", permits, Permits::waiting)
+                                .tag("braid.permit.name", name).register(registry),
+                        FunctionCounter.builder("braid.permit.skipped", permits, Permits::skipped)
+                                .description("Attempts that were skipped under overload")
+                                .tag("braid.permit.name", name).register(registry),
+                        FunctionCounter.builder("braid.permit.rejected", permits, Permits::rejected)
+                                .description("Attempts that were rejected by a full queue")
                                 .tag("braid.permit.name", name).register(registry)));
     }
 
@@ -34,9 +43,9 @@ public final class WatchedPermits implements AutoCloseable {
         return Gauge.builder(metric, permits, value).description(description).strongReference(true);
     }
 
-    /** Removes the gauges from the registry. Does not block. */
+    /** Removes the meters from the registry. Does not block. */
     @Override
     public void close() {
-        gauges.forEach(registry::remove);
+        meters.forEach(registry::remove);
     }
 }

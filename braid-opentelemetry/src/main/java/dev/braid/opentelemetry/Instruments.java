@@ -3,6 +3,7 @@ package dev.braid.opentelemetry;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.metrics.DoubleHistogram;
 import io.opentelemetry.api.metrics.LongCounter;
+import io.opentelemetry.api.metrics.LongCounterBuilder;
 import io.opentelemetry.api.metrics.LongUpDownCounter;
 import io.opentelemetry.api.metrics.LongUpDownCounterBuilder;
 import io.opentelemetry.api.metrics.Meter;
@@ -25,7 +26,9 @@ record Instruments(
         LongUpDownCounter runsActive,
         ObservableLongMeasurement permitUsage,
         ObservableLongMeasurement permitLimit,
-        ObservableLongMeasurement permitWaiting) {
+        ObservableLongMeasurement permitWaiting,
+        ObservableLongMeasurement permitSkipped,
+        ObservableLongMeasurement permitRejected) {
 
     static final AttributeKey<Boolean> HEDGE_WON = AttributeKey.booleanKey("braid.hedge.won");
     static final AttributeKey<String> PERMIT_NAME = AttributeKey.stringKey("braid.permit.name");
@@ -39,14 +42,16 @@ record Instruments(
                 seconds(meter, "braid.task.wait_time", "How long tasks waited before they began"),
                 upDown(meter, "braid.task.active", "{task}", "Tasks that have begun and not ended").build(),
                 upDown(meter, "braid.task.waiting", "{task}", "Tasks that wait to begin").build(),
-                counter(meter, "braid.task.retries", "{retry}", "Attempts that were retried"),
-                counter(meter, "braid.task.hedges", "{hedge}", "Hedges that have ended: second attempts beside slow ones"),
-                counter(meter, "braid.task.stuck", "{task}", "Tasks that still ran when the grace period was over"),
+                counter(meter, "braid.task.retries", "{retry}", "Attempts that were retried").build(),
+                counter(meter, "braid.task.hedges", "{hedge}", "Hedges that have ended: second attempts beside slow ones").build(),
+                counter(meter, "braid.task.stuck", "{task}", "Tasks that still ran when the grace period was over").build(),
                 seconds(meter, "braid.run.duration", "How long runs took"),
                 upDown(meter, "braid.run.active", "{run}", "Runs that have begun and not ended").build(),
                 upDown(meter, "braid.permit.usage", "{permit}", "Permits in use").buildObserver(),
                 upDown(meter, "braid.permit.limit", "{permit}", "Permits in total").buildObserver(),
-                upDown(meter, "braid.permit.waiting", "{waiter}", "Tasks and calls that wait for permits").buildObserver());
+                upDown(meter, "braid.permit.waiting", "{waiter}", "Tasks and calls that wait for permits").buildObserver(),
+                counter(meter, "braid.permit.skipped", "{attempt}", "Attempts that were skipped under overload").buildObserver(),
+                counter(meter, "braid.permit.rejected", "{attempt}", "Attempts that were rejected by a full queue").buildObserver());
     }
 
     private static DoubleHistogram seconds(Meter meter, String name, String description) {
@@ -57,8 +62,8 @@ record Instruments(
                 .build();
     }
 
-    private static LongCounter counter(Meter meter, String name, String unit, String description) {
-        return meter.counterBuilder(name).setUnit(unit).setDescription(description).build();
+    private static LongCounterBuilder counter(Meter meter, String name, String unit, String description) {
+        return meter.counterBuilder(name).setUnit(unit).setDescription(description);
     }
 
     private static LongUpDownCounterBuilder upDown(Meter meter, String name, String unit, String description) {

@@ -47,8 +47,8 @@ public final class Metrics implements Observer {
     }
 
     /**
-     * Reports the state of {@code permits} at each collection: their total number, how many are in use, and how many tasks and calls wait
-     * for them. Does not block.
+     * Reports the state of {@code permits} at each collection: their total number, how many are in use, how many tasks and calls wait
+     * for them, and how many attempts were skipped or rejected. Does not block.
      *
      * @param name the value of the attribute {@code braid.permit.name}; must be unique
      * @return ends the reports when closed; not needed for permits that are never discarded
@@ -61,10 +61,14 @@ public final class Metrics implements Observer {
                     instruments.permitUsage().record(permits.inUse(), attributes);
                     instruments.permitLimit().record(permits.total(), attributes);
                     instruments.permitWaiting().record(permits.waiting(), attributes);
+                    instruments.permitSkipped().record(permits.skipped(), attributes);
+                    instruments.permitRejected().record(permits.rejected(), attributes);
                 },
                 instruments.permitUsage(),
                 instruments.permitLimit(),
-                instruments.permitWaiting());
+                instruments.permitWaiting(),
+                instruments.permitSkipped(),
+                instruments.permitRejected());
     }
 
     @Override
