@@ -1,6 +1,7 @@
 package dev.braid.observe;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * The runs in progress in this JVM, for JMX: {@link dev.braid.FanOut#running()} in types that any client can read.
@@ -20,6 +21,14 @@ public interface RunsMXBean {
 
     /** Returns the same as text, like a thread dump; empty if no run is in progress. */
     String dump();
+
+    /**
+     * Returns what tasks are {@linkplain dev.braid.RunInfo.TaskInfo#waitingFor() waiting for}, keyed by {@link Task#threadId()}. Tasks that
+     * are not waiting have no entry. Costs as much as {@link #getRuns()}.
+     */
+    default Map<Long, String> getWaitingFor() {
+        return Map.of();
+    }
 
     /**
      * A run in progress; see {@link dev.braid.RunInfo}.

@@ -7,6 +7,8 @@ import dev.braid.RunInfo.TaskInfo;
 import dev.braid.internal.context.SafeText;
 import dev.braid.internal.run.LiveRuns;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Implements {@link RunsMXBean} with {@link FanOut#running()}. */
@@ -32,6 +34,15 @@ final class RunsView implements RunsMXBean {
     @Override
     public String dump() {
         return FanOut.running().stream().map(RunInfo::toString).collect(Collectors.joining("\n\n"));
+    }
+
+    @Override
+    public Map<Long, String> getWaitingFor() {
+        Map<Long, String> reasons = new TreeMap<>();
+        for (RunInfo run : FanOut.running()) {
+            run.tasks().forEach(task -> task.waitingFor().ifPresent(reason -> reasons.put(task.thread().threadId(), reason)));
+        }
+        return reasons;
     }
 
     private static Run run(RunInfo run) {

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.CancelledException;
+import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.Permits;
 import dev.braid.UnprintableException;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.management.JMX;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -125,6 +129,21 @@ class DiagnosisTest {
     }
 
     @Test
+    void clients_see_what_a_task_is_waiting_for() throws Exception {
+        String reason = "waiting for permits of ledger (1 in use, 1 waiting)";
+        RunsMXBean client = JMX.newMXBeanProxy(SERVER, name, RunsMXBean.class);
+
+        Map<Long, String> reasons = FanOut.unlimited().withPermits(Permits.of(1).withName("ledger")).firstSuccess(List.of(1, 2), _ -> {
+            while (!client.dump().contains(reason)) {
+                Context.sleep(Duration.ofMillis(1));
+            }
+            return client.getWaitingFor();
+        });
+
+        assertThat(reasons).containsValue(reason);
+    }
+
+    @Test
     void a_cause_whose_toString_throws_does_not_hide_its_run() throws Exception {
         var found = new ArrayList<Object>();
         FanOut.limit(1).withName("silent").withoutInterrupts().<Exception>scopeRun(scope -> scope.forkRun(() -> {
@@ -141,7 +160,7 @@ class DiagnosisTest {
     void the_attributes_are_described_to_clients() throws Exception {
         assertThat(SERVER.getMBeanInfo(name).getAttributes())
                 .extracting(MBeanAttributeInfo::getName)
-                .containsExactlyInAnyOrder("RunCount", "RunningTaskCount", "Runs");
+                .containsExactlyInAnyOrder("RunCount", "RunningTaskCount", "Runs", "WaitingFor");
     }
 
     /** A small runtime image may lack the module. */
