@@ -95,3 +95,14 @@ test('one failure in a thousand tasks is seen, and does not colour the run', asy
   });
   assert.ok(share > 0.001 && share < 0.03, `${share} of the picture has the colour of failures`);
 });
+
+test('a task shows what it waited for, with the name of the pool as plain text', async () => {
+  const page = await report('queued', { viewport: { width: 360, height: 640 } });
+  const reason = 'waiting for permits of </script><b>database</b> (1 in use, ';
+  await awaitText(page, '#reasons', reason);
+  await awaitText(page, '#tasks-table', reason);
+  await page.click('#reasons a');
+  await awaitText(page, '#task dl', reason);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
+  assert.deepEqual(page.errors, []);
+});

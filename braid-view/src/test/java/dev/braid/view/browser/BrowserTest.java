@@ -11,6 +11,7 @@ import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.Permits;
 import dev.braid.Retry;
 import dev.braid.TaskRunnable;
 import dev.braid.pipeline.Pipeline;
@@ -188,6 +189,9 @@ class BrowserTest {
         });
         record("many", policy -> policy.outcomes(
                 IntStream.range(0, 150_000).boxed().toList(), number -> work(number, 1) % 997 == 0 ? failDeep(0) : number));
+        record("queued", policy -> assertThatThrownBy(() -> policy.withPermits(Permits.of(1).withName("</script><b>database</b>"))
+                .withTimeout(ofSeconds(1))
+                .forEach(names("query-%d", 4), query -> work(query, 900))));
         recordComparison();
 
         NodeTests.runInBrowser("troubles.test.js", Map.of("REPORTS", folder.toString()), line -> {});

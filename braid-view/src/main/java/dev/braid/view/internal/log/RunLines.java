@@ -52,6 +52,9 @@ final class RunLines {
     /** Whether the last line has told how much time is left. */
     private boolean hasTimeLeft;
 
+    /** The queues as of the last line. */
+    private Map<String, Integer> queues = Map.of();
+
     private long lastWritten;
 
     /** @param micros converts the recorder's time to that of the log */
@@ -126,7 +129,7 @@ final class RunLines {
      */
     void writeIfDue(long now, long interval, long silence) {
         long since = now - lastWritten;
-        boolean hasNews = hasTasks() || (hasTimeLeft && run.timeLeft(now).isEmpty());
+        boolean hasNews = hasTasks() || (hasTimeLeft && run.timeLeft(now).isEmpty()) || !queues.equals(run.queues());
         if (since >= (hasNews ? Math.max(interval, merger.isMerging() ? LONG_RUN_INTERVAL : 0) : silence)) {
             writeTasks(now);
         }
@@ -148,6 +151,7 @@ final class RunLines {
             }
             writeTimeLeft(json, now);
             writeStage(json);
+            writeQueues(json);
             entries.writeRunning(json, begun);
             entries.writeEnded(json, ended, failures, explained());
             entries.writeBlocks(json, merger.takeBlocks(), merger.takeLatencies());
@@ -174,6 +178,17 @@ final class RunLines {
             long[] numbers = {waits.get().pipeline(), MICROSECONDS.convert(waits.get().forInput()), MICROSECONDS.convert(waits.get().forOutput())};
             json.writeFieldName("stage");
             json.writeArray(numbers, 0, numbers.length);
+        }
+    }
+
+    private void writeQueues(JsonGenerator json) throws IOException {
+        queues = run.queues();
+        if (!queues.isEmpty()) {
+            json.writeObjectFieldStart("queues");
+            for (Map.Entry<String, Integer> queue : queues.entrySet()) {
+                json.writeNumberField(queue.getKey(), queue.getValue());
+            }
+            json.writeEndObject();
         }
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.braid.view.internal.log.FailureCauses.Cause;
 import dev.braid.view.internal.log.FailureCauses.Failure;
 import dev.braid.view.internal.model.FailureDetails;
+import dev.braid.view.internal.model.QueueWait;
 import dev.braid.view.internal.model.RecordedAttempt;
 import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.TaskEnd;
@@ -32,6 +33,7 @@ final class TaskEntries {
     private final FailureCauses causes;
     private final DetailBudget details;
     private String lastName = "";
+    private String lastReason = "";
 
     /** @param micros converts the recorder's time to that of the log */
     TaskEntries(LongUnaryOperator micros, FailureCauses causes, DetailBudget details) {
@@ -61,15 +63,21 @@ final class TaskEntries {
 
     /** @param isNeeded whether something follows, so that an empty name must be there too */
     private void writeName(JsonGenerator json, String name, boolean isNeeded) throws IOException {
-        int shared = sharedLength(name, lastName);
+        if (isNeeded || !name.isEmpty()) {
+            writeShortened(json, name, lastName);
+        }
         lastName = name;
+    }
+
+    private static void writeShortened(JsonGenerator json, String text, String previous) throws IOException {
+        int shared = sharedLength(text, previous);
         if (shared >= MIN_SHARED) {
             json.writeStartArray();
             json.writeNumber(shared);
-            json.writeString(name.substring(shared));
+            json.writeString(text.substring(shared));
             json.writeEndArray();
-        } else if (isNeeded || !name.isEmpty()) {
-            json.writeString(name);
+        } else {
+            json.writeString(text);
         }
     }
 
@@ -96,6 +104,7 @@ final class TaskEntries {
             return;
         }
         lastName = "";
+        lastReason = "";
         json.writeArrayFieldStart("ended");
         for (RecordedTask task : tasks) {
             writeStart(json, task);
@@ -138,12 +147,23 @@ final class TaskEntries {
         if (waited > 0) {
             json.writeNumberField("waited", waited);
         }
+        writeQueued(json, task.longestWait());
         if (attempts.size() > 1) {
             writeAttempts(json, task, attempts);
         }
         writeIfAny(json, "member", task.member());
         writeIfAny(json, "key", task.key());
         json.writeEndObject();
+    }
+
+    private void writeQueued(JsonGenerator json, @Nullable QueueWait wait) throws IOException {
+        if (wait != null && wait.nanos() >= MIN_WAIT_NANOS) {
+            json.writeArrayFieldStart("queued");
+            json.writeNumber(wait.nanos() / NANOS_PER_MICRO);
+            writeShortened(json, wait.reason(), lastReason);
+            json.writeEndArray();
+            lastReason = wait.reason();
+        }
     }
 
     private static void writeIfAny(JsonGenerator json, String field, String text) throws IOException {

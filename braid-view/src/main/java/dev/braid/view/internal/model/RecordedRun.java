@@ -8,7 +8,10 @@ import dev.braid.Observer.Task;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -29,6 +32,7 @@ public final class RecordedRun implements OfRun {
     private final long start;
     private final LongAdder forked = new LongAdder();
     private final LongAdder retries = new LongAdder();
+    private final Map<String, Integer> queues = new ConcurrentHashMap<>();
 
     /** Null if the run itself knows it; set before the first task begins. */
     private volatile @Nullable Supplier<TaskTotal> total;
@@ -91,6 +95,12 @@ public final class RecordedRun implements OfRun {
         if (events.addEnded(task) > MAX_BACKLOG) {
             recorder.tryUpdate();
         }
+    }
+
+    /** Counts tasks by their reason without its trailing numbers in parentheses, which differ from task to task. */
+    void countQueued(String reason, int change) {
+        int numbers = reason.lastIndexOf(" (");
+        queues.merge(numbers < 0 ? reason : reason.substring(0, numbers), change, (a, b) -> a + b == 0 ? null : a + b);
     }
 
     void countRetry() {
@@ -174,6 +184,11 @@ public final class RecordedRun implements OfRun {
     /** Returns how many attempts followed a failed one. */
     public long retries() {
         return retries.sum();
+    }
+
+    /** Returns how many tasks are queued right now, by reason, such as {@code waiting for permits of database}. */
+    public Map<String, Integer> queues() {
+        return new TreeMap<>(queues);
     }
 
     /** Returns how many tasks have begun. */

@@ -55,6 +55,11 @@ public final class RecordedTask implements OfTask {
     /** All attempts, if the policy has several. Guarded by this. */
     private @Nullable List<RecordedAttempt> attempts;
 
+    // The current wait and the longest finished one. Only one attempt waits at a time: a hedge starts after the first attempt's wait.
+    private @Nullable String queueReason;
+    private long queuedAt;
+    private @Nullable QueueWait longestWait;
+
     RecordedTask(RecordedRun run, Task task, String name, long observed) {
         this.run = run;
         this.index = task.index();
@@ -93,6 +98,11 @@ public final class RecordedTask implements OfTask {
 
     /** Begins the task, unless it has begun. Returns the time, now: a first attempt begins with its task. */
     public synchronized long begin() {
+        dequeue();
+        return beginOnce();
+    }
+
+    private long beginOnce() {
         long now = run.recorder().nanoTime();
         if (!hasBegun) {
             hasBegun = true;
@@ -104,7 +114,7 @@ public final class RecordedTask implements OfTask {
 
     /** Ends the task's time, unless another attempt follows. Returns the time, now. */
     public synchronized long finish() {
-        long now = begin(); // if the function was never called
+        long now = beginOnce(); // if the function was never called
         if (!hasEnded) {
             hasReturned = true;
             endTime = now;
@@ -132,6 +142,27 @@ public final class RecordedTask implements OfTask {
     }
 
     @Override
+    public synchronized void queued(String reason) {
+        dequeue();
+        queueReason = reason;
+        queuedAt = run.recorder().nanoTime();
+        run.countQueued(reason, 1);
+    }
+
+    /** Finishes the current wait for permits or a rate limit, if any. */
+    public synchronized void dequeue() {
+        if (queueReason == null) {
+            return;
+        }
+        long nanos = run.recorder().nanoTime() - queuedAt;
+        if (longestWait == null || nanos > longestWait.nanos()) {
+            longestWait = new QueueWait(ShortText.of(queueReason, MAX_NAME), nanos);
+        }
+        run.countQueued(queueReason, -1);
+        queueReason = null;
+    }
+
+    @Override
     public void keyed(String text) {
         key = ShortText.of(text, MAX_NAME);
     }
@@ -145,6 +176,7 @@ public final class RecordedTask implements OfTask {
     public void ended(Outcome<?> outcome, Duration elapsed) {
         Throwable snapshot = TaskEnd.thrown(outcome);
         synchronized (this) {
+            dequeue();
             if (!hasReturned) {
                 finish();
             }
@@ -190,6 +222,11 @@ public final class RecordedTask implements OfTask {
     /** Returns how long it waited for a thread, for permits and for its turn. */
     public long waitedNanos() {
         return waitedBefore + start - observed;
+    }
+
+    /** Returns the longest wait of its attempts for permits or a rate limit; null if none has waited. */
+    public synchronized @Nullable QueueWait longestWait() {
+        return longestWait;
     }
 
     /** Returns how long it took, if it has ended. */

@@ -10,6 +10,7 @@ import { whereOf } from './stack.js';
 import { totalsOf } from './summary.js';
 
 const MOST_FAILURES = 3;  // causes
+const MOST_QUEUES = 3;
 const MOST_LETTERS = 160;  // of a message
 const STOPPED = { deadline: 'when the deadline passed', interrupted: 'when the run was interrupted' };
 
@@ -20,6 +21,8 @@ export function diagnose(analysis) {
   const troubles = [
     describeCutOff(analysis),
     ...isStoppedByFailure ? [...failures, hung] : [hung ?? describeStop(analysis), ...failures],
+    ...describeQueues(analysis),
+    describeStarved(analysis),
     describeEarlyEnd(analysis),
     describeBottleneck(analysis),
     describeRetries(analysis),
@@ -41,7 +44,7 @@ function describeCutOff({ log, counted }) {
 function describeHung({ log, longest, usual }) {
   const hangs = ({ outcome, duration: took, run }) => took > 3 * (usual.p99 ?? Infinity)
     && (outcome === 'running' ? took >= 2e6 : outcome === 'cancelled' && took >= 50_000 && run.ended?.outcome !== 'satisfied');
-  const [outer, ...others] = longest.filter(hangs);
+  const [outer, ...others] = longest.filter(task => hangs(task) && !isStarved(task));
   if (!outer) return undefined;
   const task = innermost(outer);
   const took = duration(task.duration), where = whereOf(task.detail);
@@ -79,7 +82,30 @@ function describeStop({ scope, counted, run, log }) {
     ? `${own} after ${duration(single.length)}, with ${number(succeeded + failed)} of ${plural(all, 'task')} done`
     : `The deadline of ${plural(late.length, 'run')} passed`;
   const [task] = slowest(own ? counted : late, 1, CANCELLED), where = whereOf(task?.detail);
-  return task ? [`${text}; `, { task }, ` had been running for ${duration(task.duration)}${where && `, ${where}`}`] : [text];
+  if (!task || isStarved(task)) return [text];
+  return [`${text}; `, { task }, ` had been running for ${duration(task.duration)}${where && `, ${where}`}`];
+}
+
+/** What the tasks of unfinished runs are queued for, the longest queue first. */
+function describeQueues({ log, scope }) {
+  const counts = new Map(), verbs = log.isAlive ? ['task is', 'tasks are'] : ['task was', 'tasks were'];
+  for (const [reason, count] of scope.flatMap(run => Object.entries(run.queues))) counts.set(reason, (counts.get(reason) ?? 0) + count);
+  return [...counts].sort(([, a], [, b]) => b - a).slice(0, MOST_QUEUES)
+    .map(([reason, count]) => [`${plural(count, ...verbs)} ${middle(reason, MOST_LETTERS)}`]);
+}
+
+/** Whether a task spent most of its time waiting for permits or a rate limit. */
+const isStarved = ({ queued, waited = 0, duration: took }) => queued?.time > (waited + took) / 2;
+
+/** Tasks that were cancelled after they had mostly waited. That is no surprise in a run that failed or had enough results. */
+function describeStarved({ scope }) {
+  const tasks = scope.filter(run => run.ended && !['failed', 'satisfied'].includes(run.ended.outcome))
+    .flatMap(run => [...run.more.keys()].filter(row => run.tasks.outcome[row] === CANCELLED).map(row => run.task(row)))
+    .filter(isStarved);
+  if (!tasks.length) return undefined;
+  const task = tasks.reduce((longest, other) => other.queued.time > longest.queued.time ? other : longest);
+  const others = tasks.length > 1 ? `; ${plural(tasks.length - 1, 'other cancelled task')} mostly waited too` : '';
+  return [{ task }, ` was cancelled after ${duration(task.queued.time)} ${middle(task.queued.reason, MOST_LETTERS)}${others}`];
 }
 
 function describeFailures({ failures, groups, scope }) {

@@ -66,6 +66,7 @@ export class Run {
   limit;  // how many tasks may run at once, if they are limited
   left;  // how long it will probably last from `now` on, if known
   stage;  // of a stage of a pipeline: { pipeline, input, output }, the time it has waited for each
+  queues = {};  // how many tasks are queued at `now`, by reason
   inner = [];  // the runs that its tasks have started
   outerRun;  // id of the run that this one is in
   outerTask;  // index of the task there
@@ -100,6 +101,7 @@ export class Run {
     this.#counts = undefined;
     this.total = line.total ?? this.total;
     if ('now' in line) this.left = line.left;
+    if ('now' in line || 'end' in line) this.queues = line.queues ?? {};
     const [pipeline, input, output] = listOf(line.stage);
     if (pipeline !== undefined) this.stage = { pipeline, input, output };
     this.#readEnded(listOf(line.ended));
@@ -112,13 +114,18 @@ export class Run {
   }
 
   #readEnded(entries) {
-    let name = '';
+    let name = '', reason = '';
     for (const [index, lane, start, duration, outcome, shortened, more] of entries) {
       name = fullName(shortened, name);
       const row = this.#running.get(index) ?? this.#begin(index, lane, start, name);
       this.#running.delete(index);
       this.tasks.duration[row] = duration;
       this.tasks.outcome[row] = outcome;
+      if (more?.queued) {
+        const [time, text] = listOf(more.queued);
+        reason = fullName(text, reason);
+        more.queued = { time, reason };
+      }
       if (more) this.more.set(row, more);
       this.began = Math.min(this.began, start);  // the lines of a command do not say when it began, only when it read each of them
       this.now = Math.max(this.now, start + duration);
@@ -242,6 +249,7 @@ export class Run {
       isDetailOfOther: more.detail === undefined && more.text !== undefined,
       command: more.command,
       waited: more.waited,
+      queued: more.queued,
       key: more.key,
       member: more.member,
       attempts,

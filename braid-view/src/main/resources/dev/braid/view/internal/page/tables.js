@@ -28,6 +28,7 @@ export function showTasks(run, found) {
     { name: 'Began', key: row => start[row], cell: row => duration(start[row] - run.began) },
     { name: 'Took', key: row => took[row], cell: row => duration(took[row]), isDescending: true },
     ...ifAny('waited', { name: 'Waited', key: row => more(row, 'waited') ?? 0, cell: row => duration(more(row, 'waited')), isDescending: true }),
+    ...ifAny('queued', ofText('Queued', row => more(row, 'queued')?.reason ?? '')),
     ...ifAny('attempts', { name: 'Attempts', key: tries, cell: tries, isDescending: true }),
     ...ifAny('key', ofText('Key', row => more(row, 'key') ?? '')),
     ...ifAny('member', ofText('Member', row => more(row, 'member') ?? '')),

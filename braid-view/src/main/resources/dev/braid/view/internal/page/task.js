@@ -42,6 +42,7 @@ function factsOf(task, log) {
     'Began': clock(log.clockAt(task.start), { fractionalSecondDigits: 3 }),
     'After': duration(task.start - task.run.began),
     'Waited': task.waited === undefined ? undefined : duration(task.waited),
+    'Queued': task.queued && `${duration(task.queued.time)} ${task.queued.reason}`,
     'Index': task.index,
     'Lane': task.lane,
     'Key': task.key,

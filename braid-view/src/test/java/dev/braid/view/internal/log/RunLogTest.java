@@ -14,6 +14,8 @@ import dev.braid.Observer.Run;
 import dev.braid.Observer.Summary;
 import dev.braid.Observer.Task;
 import dev.braid.Outcome;
+import dev.braid.Permits;
+import dev.braid.Rate;
 import dev.braid.Retry;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;
@@ -81,6 +83,49 @@ class RunLogTest {
                 "{\"now\":30000,\"ended\":[[1,1,0,10000,0,\"10\"],[2,1,10000,5000,0,\"5\"],[0,0,0,30000,0,\"30\"]]}");
         assertThat(linesOf("end")).containsExactly(
                 "{\"end\":30000,\"outcome\":\"completed\",\"succeeded\":3,\"failed\":0,\"cancelled\":0,\"notStarted\":0}");
+    }
+
+    @VirtualTimeTest
+    void a_task_records_what_it_waited_for() throws Exception {
+        crawl.withPermits(Permits.of(1).withName("db")).withObserver(recorder(VIRTUAL)).map(List.of(10, 10, 10), RunLogTest::sleep);
+
+        assertThat(linesOf("ended").getFirst())
+                .contains("\"queued\":[10000,\"waiting for permits of db (1 in use, 1 waiting)\"]", "\"queued\":[10000,[47,\"\"]]")
+                .doesNotContain("queues");
+    }
+
+    @VirtualTimeTest
+    void a_retry_that_is_cancelled_in_the_queue_records_its_wait() {
+        FanOut policy = crawl.withRate(Rate.of(1, ofDays(1))).withRetry(Retry.times(1)).withTimeout(ofSeconds(1));
+
+        assertThatThrownBy(() -> policy.withObserver(recorder(VIRTUAL)).run(() -> {
+            throw new IOException("down");
+        })).isInstanceOf(DeadlineExceededException.class);
+
+        assertThat(linesOf("ended").getFirst()).contains("\"queued\":[1000000,\"waiting for rate ").doesNotContain("queues");
+    }
+
+    @Test
+    void a_queued_task_is_counted_in_its_current_queue_and_keeps_its_longest_wait() {
+        var now = new AtomicLong();
+        Recorder recorder = recorder(now::get);
+        var known = new Run(1, "crawl", OptionalInt.empty(), OptionalLong.empty());
+        RecordedTask task = recorder.observe(known).taskStarted(new Task(known, 0), "page");
+
+        task.queued("waiting for permits of db (eu) (1 in use, 1 waiting)");
+        now.set(ofSeconds(2).toNanos());
+        recorder.update();
+        task.queued("waiting for rate 1 per 1 s (1 waiting)");
+        now.set(ofSeconds(3).toNanos());
+        recorder.update();
+        task.ended(new Outcome.Success<>("page", 1), ofSeconds(3));
+        now.set(ofSeconds(4).toNanos());
+        recorder.update();
+
+        assertThat(linesOf("queues")).containsExactly(
+                "{\"now\":2000000,\"queues\":{\"waiting for permits of db (eu)\":1}}",
+                "{\"now\":3000000,\"queues\":{\"waiting for rate 1 per 1 s\":1}}");
+        assertThat(linesOf("ended").getFirst()).contains("\"queued\":[2000000,\"waiting for permits of db (eu) (1 in use");
     }
 
     @VirtualTimeTest

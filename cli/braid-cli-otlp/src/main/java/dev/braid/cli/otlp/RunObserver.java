@@ -165,6 +165,11 @@ final class RunObserver implements Observer {
         }
 
         @Override
+        public void queued(String reason) {
+            traced.queued(reason);
+        }
+
+        @Override
         public void ended(Outcome<?> outcome, Duration elapsed) {
             traced.ended(toReportedOutcome(outcome), elapsed);
         }

@@ -139,6 +139,7 @@ final class LineObserver implements Observer {
 
         @Override
         public Propagator.Restore enter() {
+            recorded.dequeue();
             CURRENT.set(this);
             return CURRENT::remove;
         }
@@ -163,12 +164,18 @@ final class LineObserver implements Observer {
         }
 
         @Override
+        public void queued(String reason) {
+            recorded.queued(reason);
+        }
+
+        @Override
         public void retried(Outcome<?> attempt, Duration backOff) {
             recorded.retried(attempt, backOff);
         }
 
         @Override
         public void ended(Outcome<?> outcome, Duration elapsed) {
+            recorded.dequeue();
             if (process != null) {
                 recorded.ended(toReportedOutcome(process, outcome), elapsed);
             }

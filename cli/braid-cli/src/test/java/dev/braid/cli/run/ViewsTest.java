@@ -194,6 +194,17 @@ class ViewsTest {
     }
 
     @Test
+    void the_report_shows_the_jobs_that_are_waiting_for_the_rate_limit() throws Exception {
+        String queues = "\"queues\":{\"waiting for rate ";
+        String failOnceReported = "until grep -qF \"$1\" \"$2\"; do sleep 0.1; done; exit 1";
+
+        Command.reading("1\n2\n").run(command(List.of("--rate", "1/h", "-j", "2", "--halt", "soon", "--report", page.toString()),
+                "sh", "-c", failOnceReported, "_", queues, page.toString()));
+
+        assertThat(log()).contains(queues);
+    }
+
+    @Test
     void a_user_of_the_live_page_can_cancel_the_run() throws Exception {
         var address = new CompletableFuture<String>();
         var err = new ByteArrayOutputStream() {
