@@ -143,9 +143,9 @@ public final class Rate {
      * Lets no attempt start under this rate for {@code duration}, in any policy; for example, after a 429 response with a
      * {@link RetryAfterHeader Retry-After} header. Running attempts continue. Does not block.
      *
-     * <p>Afterward, attempts resume evenly spaced at the average rate, and the capacity for a burst has to build up again. So if a policy
-     * has several rates, pause the one with the shortest period. Overlapping pauses last until the later end, and a duration that is not
-     * positive has no effect.
+     * <p>Afterward, attempts resume evenly spaced at the average rate, and the capacity for a burst has to build up again. So pause a
+     * per-second or per-minute rate rather than a daily quota. Pause before you {@linkplain #settle settle}, or the refund may let further
+     * attempts start. Overlapping pauses last until the later end, and a duration that is not positive has no effect.
      */
     public void pause(Duration duration) {
         if (Objects.requireNonNull(duration, "duration").isPositive()) {

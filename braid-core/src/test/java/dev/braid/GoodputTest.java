@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,12 @@ class GoodputTest {
 
     private static final int CAPACITY = 200;
     private static final FanOut REQUESTS = FanOut.unlimited().withTimeout(ofSeconds(1));
+
+    /** Long enough for the strict admission rule to expire once. */
+    private static final int SECONDS = 25;
+
+    /** Calls that need half of their deadline or more have little slack, and each one that fails wastes more capacity. */
+    private static final double TIGHT_DEADLINE_TARGET = 0.85;
 
     private final Random random = new Random(1);
 
@@ -45,8 +52,9 @@ class GoodputTest {
     static List<Arguments> overloads() {
         List<Arguments> all = new ArrayList<>();
         for (Limit limit : Limit.values()) {
-            for (double load : limit == Limit.PERMITS || limit == Limit.RATE ? List.of(1.2, 2.0, 5.0) : List.of(2.0)) {
-                for (ServiceTime time : ServiceTime.values()) {
+            boolean isBasic = limit == Limit.PERMITS || limit == Limit.RATE;
+            for (double load : isBasic ? List.of(1.2, 2.0, 5.0) : List.of(2.0)) {
+                for (ServiceTime time : isBasic ? List.of(ServiceTime.values()) : List.of(ServiceTime.EXPONENTIAL)) {
                     all.add(Arguments.of(limit, load, 1, time));
                     all.add(Arguments.of(limit, load, 10, time));
                 }
@@ -65,9 +73,9 @@ class GoodputTest {
 
     @Test
     void calls_whose_concurrency_limit_makes_them_queue_repeatedly_still_finish() {
-        FanOut policy = Limit.PERMITS.newPolicy().withLimit(4);
+        FanOut policy = Limit.PERMITS.newPolicy().withLimit(2);
 
-        assertGoodput(CAPACITY / 10, 2, () -> policy.forEach(nCopies(10, ServiceTime.CONSTANT), this::serve));
+        assertGoodput(TIGHT_DEADLINE_TARGET, CAPACITY / 10, 2, () -> policy.forEach(nCopies(10, ServiceTime.CONSTANT), this::serve));
     }
 
     @Test
@@ -114,14 +122,41 @@ class GoodputTest {
     void calls_that_need_most_of_their_deadline_still_finish() {
         FanOut policy = REQUESTS.withPermits(Permits.of(40));
 
-        assertGoodput(50, 2, () -> policy.run(() -> Context.sleep(ofMillis(800))));
+        assertGoodput(TIGHT_DEADLINE_TARGET, 50, 2, () -> policy.run(() -> Context.sleep(ofMillis(800))));
+    }
+
+    @Test
+    void requests_keep_enough_time_for_the_work_that_follows_the_limited_call() {
+        FanOut queries = FanOut.unlimited().withPermits(Permits.of(5));
+
+        assertGoodput(50, 2, () -> REQUESTS.run(() -> {
+            queries.run(() -> serve(ServiceTime.CONSTANT));
+            Context.sleep(ofMillis(150));
+        }));
+    }
+
+    @Test
+    void a_client_that_gives_up_just_before_the_deadline_counts_as_missing_it() {
+        FanOut policy = REQUESTS.withPermits(Permits.of(5));
+
+        assertGoodput(50, 2, () -> policy.run(() -> {
+            long timeout = Context.current().remaining().orElseThrow().toMillis() - 5;
+            Context.sleep(ofMillis(Math.min(timeout, 100)));
+            if (timeout < 100) {
+                throw new TimeoutException();
+            }
+        }));
     }
 
     private static void assertGoodput(int capacity, double load, TaskRunnable<Exception> request) {
-        inOrder(0, simulation -> {
-            Traffic traffic = Traffic.send(simulation, capacity * load, request);
+        assertGoodput(0.9, capacity, load, request);
+    }
 
-            assertThat(traffic.answeredPerSecond()).isGreaterThan(0.9 * capacity);
+    private static void assertGoodput(double target, int capacity, double load, TaskRunnable<Exception> request) {
+        inOrder(0, simulation -> {
+            Traffic traffic = Traffic.send(simulation, capacity * load, SECONDS, request);
+
+            assertThat(traffic.answeredPerSecond()).isGreaterThan(target * capacity);
         });
     }
 

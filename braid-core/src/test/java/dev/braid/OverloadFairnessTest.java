@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -130,10 +131,52 @@ class OverloadFairnessTest {
                 simulation.runConcurrently(() -> FanOut.limit(1).toleratingAll().forEach(List.of(400), time -> work(limited, time)));
                 Context.sleep(ofNanos(1));
             }
-            Context.sleep(ofMillis(500));
+            Context.sleep(ofMillis(600));
             long arrived = simulation.nanos();
 
             assertThat(ofNanos(limited.call(simulation::nanos) - arrived)).isLessThanOrEqualTo(ofMillis(10));
+            Simulation.awaitOthers();
+        });
+    }
+
+    @Test
+    void policies_that_are_derived_for_each_call_keep_the_estimates_of_their_origins() {
+        FanOut shortCalls = calls.withLimit(1);
+
+        inOrder(0, simulation -> {
+            simulation.runConcurrently(() -> Traffic.send(simulation, 100, () -> work(calls.withTimeout(ofSeconds(1)), 400)));
+
+            assertThat(Traffic.send(simulation, 50, () -> work(shortCalls.withTimeout(ofSeconds(1)), 10)).answeredFraction()).isEqualTo(1);
+            Simulation.awaitOthers();
+        });
+    }
+
+    @Test
+    void a_few_timeouts_in_a_long_but_stable_queue_cause_no_skipping() {
+        var random = new Random(1);
+        pool.resize(5);
+
+        inOrder(0, _ -> {
+            var outcomes = FanOut.limit(20).outcomes(nCopies(2_000, 120), mean -> {
+                work(calls, (int) (mean * random.nextExponential()));
+                return mean;
+            });
+
+            assertThat(Outcomes.failures(outcomes)).hasSizeBetween(4, 20);
+            assertThat(pool.skipped()).isZero();
+        });
+    }
+
+    @Test
+    void calls_that_will_probably_finish_are_not_skipped_in_favor_of_a_batch_without_a_deadline() {
+        var sent = new AtomicInteger();
+
+        inOrder(0, simulation -> {
+            simulation.runConcurrently(() -> FanOut.limit(100).withPermits(pool).forEach(nCopies(2_500, ofMillis(100)), Context::sleep));
+
+            Traffic traffic = Traffic.send(simulation, 20, () -> work(calls, sent.incrementAndGet() % 4 == 0 ? 900 : 50));
+
+            assertThat(traffic.answeredFraction()).isGreaterThan(0.74);
             Simulation.awaitOthers();
         });
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Settling the actual cost of an attempt. */
 class RateSettleTest {
@@ -46,6 +47,22 @@ class RateSettleTest {
             });
 
             assertThat(starts).containsExactlyInAnyOrder(0L, 10L, 20L);
+        });
+    }
+
+    @ParameterizedTest(name = "refund at {0} s")
+    @ValueSource(ints = {55, 70})
+    void a_refund_does_not_cancel_the_later_debit_of_another_attempt(int refundAt) {
+        inManySchedules(simulation -> {
+            Rate rate = Rate.slidingWindow(100, ofSeconds(60)).weighing(_ -> 50);
+            simulation.runConcurrently(() -> rate.run(() -> {
+                sleep(refundAt);
+                rate.settle(0);
+            }));
+            sleep(50);
+            rate.run(() -> rate.settle(100));
+
+            assertThat(rate.call(simulation::seconds)).isEqualTo(110);
         });
     }
 

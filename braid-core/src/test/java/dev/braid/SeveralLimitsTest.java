@@ -41,10 +41,10 @@ class SeveralLimitsTest {
         inManySchedules(simulation -> {
             Rate shared = Rate.of(1, ofSeconds(1));
             FanOut tenant = ALL.withRate(shared, Rate.slidingWindow(2, ofDays(1)));
-            simulation.runConcurrently(() -> tenant.forEach(nCopies(6, "request"), _ -> {}));
-            sleep(10);
+            simulation.runConcurrently(() -> tenant.forEach(nCopies(12, "request"), _ -> {}));
+            sleep(3);
 
-            assertThat(ALL.withRate(shared).map(List.of(1, 2), _ -> simulation.seconds())).containsExactlyInAnyOrder(10L, 11L);
+            assertThat(ALL.withRate(shared).map(List.of(1, 2), _ -> simulation.seconds())).containsExactlyInAnyOrder(3L, 4L);
             Simulation.awaitOthers();
         });
     }

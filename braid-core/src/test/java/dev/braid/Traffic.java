@@ -3,31 +3,37 @@ package dev.braid;
 import static java.time.Duration.ofNanos;
 
 import java.util.Random;
+import java.util.concurrent.TimeoutException;
 
 /** Requests that arrive at random in virtual time, however slowly they are answered. */
 final class Traffic {
 
     private static final int WARM_UP_SECONDS = 3;
-    private static final int MEASURED_SECONDS = 10;
 
     private final Simulation simulation;
     private final long start;
+    private final int seconds;
 
     private int sent;
     private int answered;
     private int answeredWhileMeasuring;
 
-    private Traffic(Simulation simulation) {
+    private Traffic(Simulation simulation, int seconds) {
+        this.seconds = seconds;
         this.simulation = simulation;
         this.start = simulation.seconds();
     }
 
     /** Sends the requests, and returns when all have finished. */
     static Traffic send(Simulation simulation, double perSecond, TaskRunnable<Exception> request) throws Exception {
-        var traffic = new Traffic(simulation);
+        return send(simulation, perSecond, 10, request);
+    }
+
+    static Traffic send(Simulation simulation, double perSecond, int seconds, TaskRunnable<Exception> request) throws Exception {
+        var traffic = new Traffic(simulation, seconds);
         var random = new Random((long) perSecond);
         FanOut.unlimited().scopeRun((Scope<Exception> requests) -> {
-            while (traffic.secondsAfterWarmUp() < MEASURED_SECONDS) {
+            while (traffic.secondsAfterWarmUp() < seconds) {
                 requests.fork(request, traffic::trySend);
                 Context.sleep(ofNanos((long) (random.nextExponential() * 1e9 / perSecond)));
             }
@@ -37,7 +43,7 @@ final class Traffic {
 
     /** Returns the goodput between the warm-up and the last arrival. This includes the onset of a mild overload. */
     double answeredPerSecond() {
-        return (double) answeredWhileMeasuring / MEASURED_SECONDS;
+        return (double) answeredWhileMeasuring / seconds;
     }
 
     double answeredFraction() {
@@ -48,11 +54,11 @@ final class Traffic {
         sent++;
         try {
             request.run();
-        } catch (DeadlineExceededException _) {
+        } catch (DeadlineExceededException | TimeoutException _) {
             return false;
         }
         answered++;
-        answeredWhileMeasuring += secondsAfterWarmUp() >= 0 && secondsAfterWarmUp() < MEASURED_SECONDS ? 1 : 0;
+        answeredWhileMeasuring += secondsAfterWarmUp() >= 0 && secondsAfterWarmUp() < seconds ? 1 : 0;
         return true;
     }
 

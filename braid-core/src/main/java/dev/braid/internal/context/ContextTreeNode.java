@@ -6,6 +6,8 @@ import dev.braid.internal.host.Host;
 import dev.braid.internal.host.IntrusiveList;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.host.Timer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,9 @@ public abstract class ContextTreeNode extends ContextState {
     /** Whether the link stays open without listeners; set by {@link #link()}. */
     @GuardedBy("this")
     private boolean keepsLink;
+
+    @GuardedBy("this")
+    private @Nullable List<Runnable> expiryWatchers;
 
     ContextTreeNode(@Nullable ContextTreeNode parent, Host host, long deadline) {
         super(parent, host, deadline);
@@ -72,11 +77,14 @@ public abstract class ContextTreeNode extends ContextState {
         }
         ContextLink closing;
         IntrusiveList<CancelListener> all;
+        List<Runnable> watchers;
         try {
             cancelled();
         } finally {
             synchronized (this) {
                 listenersTaken = true;
+                watchers = newEnd.expired() ? expiryWatchers : null;
+                expiryWatchers = null;
                 all = listeners;
                 listeners = null;
                 closing = link;
@@ -87,6 +95,9 @@ public abstract class ContextTreeNode extends ContextState {
             }
         }
         ContextLink.close(closing); // otherwise the parent would retain its cancelled children for its whole lifetime
+        for (int i = 0; watchers != null && i < watchers.size(); i++) {
+            watchers.get(i).run();
+        }
         return true;
     }
 
@@ -103,6 +114,17 @@ public abstract class ContextTreeNode extends ContextState {
         var listener = new CancelCallback(this, action);
         addListener(listener);
         return listener;
+    }
+
+    /**
+     * Registers an internal action, which must be quick and not throw, for when the deadline cancels this context. Unlike a listener, it
+     * starts no timer. So it runs only if other code is still using the context at the deadline.
+     */
+    public final synchronized void watchExpiry(Runnable action) {
+        if (expiryWatchers == null) {
+            expiryWatchers = new ArrayList<>(1);
+        }
+        expiryWatchers.add(action);
     }
 
     final void addListener(CancelListener listener) {

@@ -23,6 +23,9 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
     /** The position in arrival order, from 1; 0 until the entry is queued. */
     long ticket;
 
+    /** The sort key in the queue: the ticket, or less if the entry was promoted. */
+    long position;
+
     /** Whether the entry has been chosen to be served next, and when. From then on it is never skipped. */
     boolean selected;
 

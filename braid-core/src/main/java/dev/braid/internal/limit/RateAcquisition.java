@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>The attempt keeps its ticket, so it queues ahead of later arrivals.
  * <li>The oldest attempt ignores all other reservations, so attempts that reserve in opposite orders cannot deadlock.
- * <li>A reservation is a lease, at first for the time in which its rate refills. So a wait for tomorrow's quota does not block the other
- *     users of a per-second rate. Each further lease is twice as long, so that the attempt cannot starve between two busy rates.
+ * <li>A reservation is a lease, at first for the time in which its rate refills, and is given up at once if the other wait will be longer.
+ *     So a wait for tomorrow's quota does not block the other users of a per-second rate. Each further lease is twice as long, so that the
+ *     attempt cannot starve between two busy rates.
  * </ul>
  */
 public final class RateAcquisition {
@@ -73,7 +74,7 @@ public final class RateAcquisition {
         for (RateClaim bottleneck = lockAndCharge(0); bottleneck != null; bottleneck = lockAndCharge(0)) {
             for (RateClaim claim : claims) {
                 if (claim != bottleneck) {
-                    claim.startLease();
+                    claim.startLease(bottleneck);
                 }
             }
             var entry = new QueueEntry(context, policy, bottleneck.cost());

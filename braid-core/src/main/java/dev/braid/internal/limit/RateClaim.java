@@ -80,11 +80,16 @@ final class RateClaim {
         }
     }
 
-    /** Limits how long the attempt keeps its reservation, if it has one. */
-    void startLease() {
+    /** Limits how long the attempt keeps its reservation, if it has one, while it waits for {@code bottleneck}. */
+    void startLease(RateClaim bottleneck) {
         QueueEntry reservation = entry;
-        if (reservation != null && lease == null) {
-            leaseNanos = Math.clamp(2 * leaseNanos, limiter.refillNanos(), Durations.MAX_NANOS);
+        if (reservation == null || lease != null) {
+            return;
+        }
+        leaseNanos = Math.clamp(2 * leaseNanos, limiter.refillNanos(), Durations.MAX_NANOS);
+        if (bottleneck.expectedWait > leaseNanos) {
+            limiter.withdraw(reservation);
+        } else {
             lease = host.schedule(leaseNanos, () -> limiter.withdraw(reservation));
             limiter.onBlockedElsewhere(reservation);
         }

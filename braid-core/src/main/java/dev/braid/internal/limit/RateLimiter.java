@@ -7,6 +7,7 @@ import dev.braid.internal.host.IntrusiveList;
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.limit.RateAlgorithm.Charge;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ public final class RateLimiter {
     /** The time until tokens are available, if an attempt that has a reservation must start first. */
     private static final long UNKNOWN = Long.MAX_VALUE;
 
+    private static final ToLongFunction<QueueEntry> BY_TICKET = entry -> entry.ticket;
     private static final AtomicLong IDS = new AtomicLong();
 
     private final long id = IDS.incrementAndGet();
@@ -113,7 +115,7 @@ public final class RateLimiter {
             return nanosUntil(now, cost, 0); // a pause, a debit or an older attempt may have come in between
         }
         long wait = nanosUntil(now, cost, reservedBefore(ticket));
-        long backlog = first == null || first.ticket > ticket ? 0 : nanosFor((double) cost * waiting.size());
+        long backlog = first == null || first.position > ticket ? 0 : nanosFor((double) cost * waiting.size());
         return (wait == UNKNOWN ? refillNanos() : wait) + backlog;
     }
 
@@ -199,7 +201,7 @@ public final class RateLimiter {
     @GuardedBy("this")
     private void grant(QueueEntry entry) {
         waiting.remove(entry);
-        reservations.addSorted(entry, WaitQueue.BY_TICKET);
+        reservations.addSorted(entry, BY_TICKET);
         reservedTokens += entry.cost;
         entry.granted = true;
         checking = entry.needsOtherRates ? entry : checking;

@@ -28,28 +28,38 @@ public final class SlidingWindowLog implements RateAlgorithm {
 
     private long debt;
 
-    private final class Entry extends IntrusiveList.Node<Entry> implements Charge {
+    private static final class Entry extends IntrusiveList.Node<Entry> {
 
         private long chargedAt;
 
         /** 0 once the entry has left the log. */
         private int tokens;
+    }
+
+    /** One charge: the part that went into {@link #entry}, and the excess that became a debt. */
+    private final class LoggedCharge implements Charge {
+
+        private final Entry entry;
+        private long inEntry;
+        private long excess;
+
+        LoggedCharge(Entry entry, long inEntry, long excess) {
+            this.entry = entry;
+            this.inEntry = inEntry;
+            this.excess = excess;
+        }
 
         @Override
         public void refund(long now, long amount) {
             expire(now);
-            if (tokens > 0) { // otherwise they have come back already
-                long ofDebt = Math.min(amount, debt);
-                debt -= ofDebt;
-                subtract((int) Math.min(amount - ofDebt, tokens));
-            }
-        }
-
-        private void subtract(int amount) {
-            tokens -= amount;
-            logged -= amount;
-            if (tokens == 0) {
-                log.remove(this);
+            if (entry.tokens > 0) { // otherwise they have come back already
+                long ofExcess = Math.min(amount, excess);
+                long ofEntry = Math.min(amount - ofExcess, inEntry);
+                excess -= ofExcess;
+                inEntry -= ofEntry;
+                debt = Math.max(0, debt - ofExcess);
+                subtract(entry, (int) ofEntry);
+                logDebt(now);
             }
         }
     }
@@ -105,19 +115,9 @@ public final class SlidingWindowLog implements RateAlgorithm {
     @Override
     public Charge charge(long now, long tokens) {
         expire(now);
-        int fitting = (int) Math.min(tokens, permits - logged);
-        Entry entry = log.last();
-        if (entry == null || (fitting > 0 && entry.tokens >= minTokensPerEntry)) {
-            entry = new Entry();
-            log.add(entry);
-        }
-        if (fitting > 0) {
-            entry.chargedAt = now;
-            entry.tokens += fitting;
-            logged += fitting;
-        }
-        debt += tokens - fitting;
-        return entry;
+        debt += tokens;
+        int fitting = logDebt(now);
+        return new LoggedCharge(Objects.requireNonNull(log.last()), fitting, tokens - fitting);
     }
 
     @Override
@@ -133,7 +133,7 @@ public final class SlidingWindowLog implements RateAlgorithm {
     public void reset(long now) {
         debt = 0;
         for (Entry entry = log.first(); entry != null; entry = log.first()) {
-            entry.subtract(entry.tokens);
+            subtract(entry, entry.tokens);
         }
     }
 
@@ -141,19 +141,41 @@ public final class SlidingWindowLog implements RateAlgorithm {
         moveEntries(now + 1, now); // if the clock has gone back
         skipPeriodsOfDebt(now);
         for (Entry oldest = log.first(); oldest != null && now - oldest.chargedAt >= period; oldest = log.first()) {
-            int repaid = (int) Math.min(debt, oldest.tokens);
-            debt -= repaid;
-            oldest.subtract(oldest.tokens - repaid);
-            if (log.remove(oldest)) {
-                oldest.chargedAt += period;
-                log.add(oldest);
+            subtract(oldest, oldest.tokens);
+            logDebt(oldest.chargedAt + period);
+        }
+        logDebt(now); // in case an earlier call had no memory for an entry
+    }
+
+    /** Moves as much of the debt into the log as fits, and returns how much that was. */
+    private int logDebt(long at) {
+        int fitting = (int) Math.min(debt, permits - logged);
+        if (fitting > 0) {
+            Entry entry = log.last();
+            if (entry == null || entry.tokens >= minTokensPerEntry) {
+                entry = new Entry();
+                log.add(entry);
             }
+            entry.chargedAt = at;
+            entry.tokens += fitting;
+            logged += fitting;
+            debt -= fitting;
+        }
+        return fitting;
+    }
+
+    private void subtract(Entry entry, int tokens) {
+        entry.tokens -= tokens;
+        logged -= tokens;
+        if (entry.tokens == 0) {
+            log.remove(entry);
         }
     }
 
     /** Skips the whole periods that the debt has filled, so that a huge debt takes no more steps than a small one. */
     private void skipPeriodsOfDebt(long now) {
-        long periods = debt < permits ? 0 : Math.min(debt / permits, (now - Objects.requireNonNull(log.last()).chargedAt) / period);
+        Entry last = log.last();
+        long periods = debt < permits || last == null ? 0 : Math.min(debt / permits, (now - last.chargedAt) / period);
         debt -= periods * permits;
         for (Entry entry = log.first(); entry != null && periods > 0; entry = log.next(entry)) {
             entry.chargedAt += periods * period;

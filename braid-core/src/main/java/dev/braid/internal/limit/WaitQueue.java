@@ -6,21 +6,22 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attempts that wait for a pool or a rate. They are served in arrival order, except for those that {@link OverloadControl} considers
- * hopeless. These move to a second list, so that each is examined only once, and are served only while no other attempt waits, the one
- * with the most time first. Not thread-safe.
+ * The attempts that wait for a pool or a rate. They are served in arrival order, except for those that {@link OverloadControl} promotes
+ * or considers hopeless. Hopeless ones move to a second list, so that each is examined only once, and are served only while no other
+ * attempt waits, the one with the most time first. Not thread-safe.
  */
 final class WaitQueue {
 
-    static final ToLongFunction<QueueEntry> BY_TICKET = entry -> entry.ticket;
-
+    private static final ToLongFunction<QueueEntry> BY_POSITION = entry -> entry.position;
     private static final ToLongFunction<QueueEntry> BY_DEADLINE = QueueEntry::deadline;
 
     private final OverloadControl overload;
     private final IntrusiveList<QueueEntry> inOrder = new IntrusiveList<>();
     private final IntrusiveList<QueueEntry> hopeless = new IntrusiveList<>();
 
-    private long highestSelectedTicket;
+    private long highestSelectedPosition;
+    private long highestTicketWithoutDeadline;
+    private int withoutDeadline;
     private long skipped;
 
     WaitQueue(OverloadControl overload) {
@@ -40,14 +41,28 @@ final class WaitQueue {
         return skipped;
     }
 
+    /** Adds an entry. If it is promoted, it still stays behind the selected entry and behind all that have no deadline. */
     void add(QueueEntry entry, long ticket) {
         entry.ticket = ticket;
-        inOrder.addSorted(entry, BY_TICKET);
+        entry.position = ticket;
+        if (!entry.hasDeadline()) {
+            withoutDeadline++;
+            highestTicketWithoutDeadline = Math.max(highestTicketWithoutDeadline, ticket);
+        } else if (overload.isActive(entry.host())) {
+            if (isEmpty()) {
+                overload.onFoundQueueEmpty(entry);
+            } else if (overload.tryPromote(entry)) {
+                entry.position = Math.min(ticket, Math.max(highestSelectedPosition, highestTicketWithoutDeadline));
+            }
+        }
+        inOrder.addSorted(entry, BY_POSITION);
     }
 
     /** Removes {@code entry} if it is in the queue. */
     void remove(QueueEntry entry) {
-        if (!inOrder.remove(entry) && hopeless.remove(entry) && entry.ticket < highestSelectedTicket) {
+        if (inOrder.remove(entry)) {
+            withoutDeadline -= entry.hasDeadline() ? 0 : 1;
+        } else if (hopeless.remove(entry) && entry.position < highestSelectedPosition) {
             skipped++;
         }
     }
@@ -76,7 +91,8 @@ final class WaitQueue {
     }
 
     private QueueEntry selectViable() {
-        for (QueueEntry first = inOrder.first(); first != null && overload.isHopeless(first); first = inOrder.first()) {
+        double withDeadline = 1 - (double) withoutDeadline / size();
+        for (QueueEntry first = inOrder.first(); first != null && overload.isHopeless(first, withDeadline); first = inOrder.first()) {
             inOrder.remove(first);
             first.skipped = true;
             hopeless.addSorted(first, BY_DEADLINE);
@@ -102,7 +118,7 @@ final class WaitQueue {
 
     private void restore(QueueEntry entry) {
         if (hopeless.remove(entry)) {
-            inOrder.addSorted(entry, BY_TICKET);
+            inOrder.addSorted(entry, BY_POSITION);
         }
     }
 
@@ -111,7 +127,7 @@ final class WaitQueue {
             entry.selectedAt = entry.host().nanoTime();
         }
         entry.selected = true;
-        highestSelectedTicket = Math.max(highestSelectedTicket, entry.ticket);
+        highestSelectedPosition = Math.max(highestSelectedPosition, entry.position);
         return entry;
     }
 }

@@ -7,7 +7,7 @@
  * <li><b>Rates.</b> A {@code RateAcquisition} takes the tokens for one or more {@code RateRequest}s, with a {@code RateClaim} on each
  *     {@code RateLimiter}. A {@code RateAlgorithm} counts the tokens, and a {@code RateContext} lets the function settle its cost.
  * <li><b>Waiting.</b> Both keep a {@code QueueEntry} for each waiting attempt in a {@code WaitQueue}. Under overload,
- *     {@code OverloadControl} decides which entries to skip, using a {@code DurationEstimate} for each policy.
+ *     {@code OverloadControl} decides which entries to skip, using an {@code AdmissionRule} and a {@code DurationEstimate} per policy.
  * </ul>
  */
 @NullMarked

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record SharedLimitOptions(List<Permits> permits, List<Rate> rates, UnaryOperator<Object> elementOf, PolicyIdentity identity) {
 
-    static final SharedLimitOptions NONE = new SharedLimitOptions(List.of(), List.of(), UnaryOperator.identity(), new PolicyIdentity());
+    static final SharedLimitOptions NONE = new SharedLimitOptions(List.of(), List.of(), UnaryOperator.identity(), new PolicyIdentity(null));
 
     SharedLimitOptions withPermits(List<Permits> permits) {
         return new SharedLimitOptions(permits, rates, elementOf, identity);
@@ -30,7 +30,7 @@ public record SharedLimitOptions(List<Permits> permits, List<Rate> rates, UnaryO
     }
 
     SharedLimitOptions withNewIdentity() {
-        return new SharedLimitOptions(permits, rates, elementOf, new PolicyIdentity());
+        return new SharedLimitOptions(permits, rates, elementOf, new PolicyIdentity(identity == NONE.identity ? null : identity));
     }
 
     @Override
