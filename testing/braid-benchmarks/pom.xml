@@ -81,7 +81,28 @@
       <artifactId>channels</artifactId>
       <version>1.1.1</version>
     </dependency>
+    <dependency>
+      <groupId>io.github.resilience4j</groupId>
+      <artifactId>resilience4j-bulkhead</artifactId>
+      <version>${resilience4j.version}</version>
+      <exclusions>
+        <!-- The bulkhead does not log, and other peers would send their warnings to SLF4J if they found it. -->
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-api</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.bucket4j</groupId>
+      <artifactId>bucket4j_jdk17-core</artifactId>
+      <version>8.21.0</version>
+    </dependency>
 
+    <dependency>
+      <groupId>dev.braid</groupId>
+      <artifactId>braid-test</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.braid</groupId>
       <artifactId>braid-hazelcast</artifactId>

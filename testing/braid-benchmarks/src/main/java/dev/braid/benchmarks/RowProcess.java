@@ -42,6 +42,7 @@ final class RowProcess {
         String heap = plan.size() == Size.FULL ? "4g" : "1g";
         command.addAll(List.of("-Xms" + heap, "-Xmx" + heap));
         command.addAll(JVM_OPTIONS);
+        command.add("--add-opens=java.base/java.lang=ALL-UNNAMED"); // for rows in virtual time
         command.add("-D" + HOME + "=" + System.getProperty(HOME, "testing/braid-benchmarks"));
         go.ifPresent(program -> command.add("-D" + GoProcess.PROGRAM + "=" + program));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), RowProcess.class.getName()));

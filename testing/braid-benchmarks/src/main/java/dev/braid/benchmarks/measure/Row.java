@@ -8,7 +8,7 @@ import java.util.function.Supplier;
  *
  * @param id the name on the command line
  * @param title describes the work
- * @param unit the unit of the values; lower values are better
+ * @param unit the unit of the values; lower values are better, unless the section says otherwise
  * @param turns how often a candidate runs in one turn
  * @param candidates creates the candidates, in the process that measures them
  * @param targets the targets for Braid

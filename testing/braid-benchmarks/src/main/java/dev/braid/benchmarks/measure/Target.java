@@ -53,6 +53,20 @@ public sealed interface Target {
         }
     }
 
+    /** Braid's value must be at least {@code min}, in a row where higher values are better. */
+    record Minimum(double min) implements Target {
+
+        @Override
+        public String candidate() {
+            return Braid.NAME;
+        }
+
+        @Override
+        public String toString() {
+            return "at least %,.0f".formatted(min);
+        }
+    }
+
     /** Returns the target to be at least {@code factor} times faster than a peer. */
     static Target faster(double factor, String peer) {
         return new Ratio(peer, 1 / factor);

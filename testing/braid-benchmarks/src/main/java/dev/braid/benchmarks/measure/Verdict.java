@@ -15,7 +15,7 @@ public record Verdict(Target target, double measured) {
                 switch (target) {
                     case Target.Ratio ratio -> result.ratio(Braid.NAME, ratio.peer());
                     case Target.VariantRatio ratio -> result.ratio(ratio.variant(), ratio.peer());
-                    case Target.Value _ -> result.median(Braid.NAME);
+                    case Target.Value _, Target.Minimum _ -> result.median(Braid.NAME);
                 };
         return new Verdict(target, measured);
     }
@@ -32,6 +32,7 @@ public record Verdict(Target target, double measured) {
                 ratio.max() == Target.AHEAD ? measured < ratio.max() : measured <= ratio.max();
             case Target.VariantRatio ratio -> measured <= ratio.max();
             case Target.Value value -> measured <= value.max();
+            case Target.Minimum minimum -> measured >= minimum.min();
         };
     }
 }

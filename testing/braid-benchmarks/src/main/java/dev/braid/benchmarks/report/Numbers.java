@@ -17,7 +17,7 @@ final class Numbers {
     }
 
     static String ratio(double ratio) {
-        return Double.isNaN(ratio) ? "–" : String.format(Locale.ROOT, ratio < 0.1 ? "%.4f" : "%.3f", ratio);
+        return !Double.isFinite(ratio) ? "–" : String.format(Locale.ROOT, ratio < 0.1 ? "%.4f" : "%.3f", ratio);
     }
 
     /** Returns the target and whether it was met, with the ratio of a variant, for which tables have no column. */

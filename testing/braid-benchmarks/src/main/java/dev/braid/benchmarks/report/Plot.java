@@ -2,6 +2,7 @@ package dev.braid.benchmarks.report;
 
 import dev.braid.benchmarks.measure.Result;
 import dev.braid.benchmarks.peer.Braid;
+import dev.braid.benchmarks.row.Section;
 import java.awt.Color;
 import java.awt.Font;
 import java.awt.geom.Rectangle2D;
@@ -25,7 +26,7 @@ import org.jfree.data.category.DefaultCategoryDataset;
 import org.jfree.data.general.DatasetUtils;
 import org.jfree.svg.SVGGraphics2D;
 
-/** Draws the medians of a section's rows as bars, in an SVG file. */
+/** Draws the medians of a section's rows as bars or lines, in an SVG file. */
 public final class Plot {
 
     private static final int WIDTH = 900;
@@ -37,8 +38,17 @@ public final class Plot {
 
     private Plot() {}
 
-    /** Writes the plot, with a logarithmic axis if the values are far apart. */
+    /** Writes the plot. Bars get a logarithmic axis if their values are far apart. */
     public static void write(ResultsPage.Part part, Path file) throws IOException {
+        SVGGraphics2D svg = switch (part.section().chart()) {
+            case Section.Bars _ -> drawBars(part);
+            case Section.Lines lines -> draw(LineChart.of(part, lines), LineChart.HEIGHT);
+        };
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, svg.getSVGElement(part.section().id()) + "\n");
+    }
+
+    private static SVGGraphics2D drawBars(ResultsPage.Part part) {
         var data = new DefaultCategoryDataset();
         List<String> candidates = part.results().stream()
                 .flatMap(result -> result.candidates().stream())
@@ -50,11 +60,13 @@ public final class Plot {
                 data.addValue(Double.isNaN(median) ? null : median, result.row().title(), candidate);
             }
         }
-        int height = FRAME + BAR * candidates.size() * (part.results().size() + 1);
+        return draw(chart(part, data), FRAME + BAR * candidates.size() * (part.results().size() + 1));
+    }
+
+    private static SVGGraphics2D draw(JFreeChart chart, int height) {
         var svg = new SVGGraphics2D(WIDTH, height);
-        chart(part, data).draw(svg, new Rectangle2D.Double(0, 0, WIDTH, height));
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, svg.getSVGElement(part.section().id()) + "\n");
+        chart.draw(svg, new Rectangle2D.Double(0, 0, WIDTH, height));
+        return svg;
     }
 
     private static JFreeChart chart(ResultsPage.Part part, DefaultCategoryDataset data) {

@@ -63,6 +63,7 @@ public record Claim(String row, String work, String usualPeer) {
             new Claim("traced", "100,000 tasks that do almost nothing, with traces", TracedThreads.NAME),
             new Claim("executor", "200,000 `CompletableFuture`s, at most 64 at once", SemaphoreExecutor.NAME),
             new Claim("slowing-service-p50", "latency of a service that has become slow, with adaptive permits", SlowingService.RIGHT_BEFORE),
+            new Claim("token-quota", "600 prompts against a token quota", TokenQuota.BUCKET4J),
             new Claim("cluster-trivial", "tasks that do almost nothing, on a Hazelcast cluster", Clusters.RAW),
             new Claim("page-latency", "a page of a shop in Spring Boot, with twelve calls over HTTP", ShopPages.FUTURES));
 

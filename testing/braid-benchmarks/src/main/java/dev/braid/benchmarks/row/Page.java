@@ -15,6 +15,7 @@ public enum Page {
     TELEMETRY("telemetry", Sections::telemetry),
     EXECUTORS("executors", Sections::executors),
     PERMITS("permits", Sections::permits),
+    LIMITS("limits", Sections::limits),
     CLUSTERS("clusters", Sections::clusters),
     SPRING("spring", Sections::spring);
 

@@ -10,4 +10,19 @@ import java.util.List;
  * @param title the heading on the page
  * @param text explains the rows to the reader
  */
-public record Section(String id, String title, String text, List<Row> rows) {}
+public record Section(String id, String title, String text, List<Row> rows, Chart chart) {
+
+    /** How the rows are plotted. */
+    public sealed interface Chart {}
+
+    /** A bar for each candidate in each row. */
+    public record Bars() implements Chart {}
+
+    /** A line for each candidate, over an x-axis that has one of the {@code values} for each row. */
+    public record Lines(String axis, List<Integer> values) implements Chart {}
+
+    /** Creates a section that is plotted as bars. */
+    public Section(String id, String title, String text, List<Row> rows) {
+        this(id, title, text, rows, new Bars());
+    }
+}

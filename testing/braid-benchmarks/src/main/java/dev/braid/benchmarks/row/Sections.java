@@ -73,6 +73,10 @@ public final class Sections {
         return List.of(SlowingService.section(size));
     }
 
+    static List<Section> limits(Size size) {
+        return List.of(new Goodput(size).section(), new TokenQuota(size).section());
+    }
+
     static List<Section> clusters(Size size) {
         return List.of(Clusters.section(size));
     }

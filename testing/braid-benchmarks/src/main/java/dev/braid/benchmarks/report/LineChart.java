@@ -1,0 +1,58 @@
+package dev.braid.benchmarks.report;
+
+import dev.braid.benchmarks.peer.Braid;
+import dev.braid.benchmarks.row.Section;
+import java.awt.BasicStroke;
+import java.awt.Color;
+import java.awt.Font;
+import java.util.List;
+import org.jfree.chart.JFreeChart;
+import org.jfree.chart.axis.NumberAxis;
+import org.jfree.chart.plot.SeriesRenderingOrder;
+import org.jfree.chart.plot.XYPlot;
+import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
+import org.jfree.chart.ui.RectangleEdge;
+import org.jfree.data.xy.XYSeries;
+import org.jfree.data.xy.XYSeriesCollection;
+
+/** Draws a line for each candidate through its medians in a section's rows. */
+final class LineChart {
+
+    static final int HEIGHT = 480;
+
+    private static final List<Color> COLORS =
+            List.of(new Color(0x1b6ca8), Color.DARK_GRAY, new Color(0xe69f00), new Color(0x009e73), new Color(0xcc4400));
+
+    private LineChart() {}
+
+    static JFreeChart of(ResultsPage.Part part, Section.Lines lines) {
+        var data = new XYSeriesCollection();
+        var renderer = new XYLineAndShapeRenderer();
+        // Sorted by name, so that a candidate keeps its color when the ranking changes.
+        for (String candidate : part.results().getFirst().candidates().stream().sorted().toList()) {
+            var series = new XYSeries(candidate);
+            for (int row = 0; row < part.results().size(); row++) {
+                series.add(lines.values().get(row).doubleValue(), part.results().get(row).median(candidate));
+            }
+            int index = data.getSeriesCount();
+            renderer.setSeriesPaint(index, COLORS.get(index % COLORS.size()));
+            renderer.setSeriesStroke(index, candidate.equals(Braid.NAME) ? new BasicStroke(3.5f) : dashed(3f * index + 2));
+            data.addSeries(series);
+        }
+        var plot = new XYPlot(data, new NumberAxis(lines.axis()), new NumberAxis(part.results().getFirst().row().unit()), renderer);
+        plot.setSeriesRenderingOrder(SeriesRenderingOrder.FORWARD);
+        plot.setOutlineVisible(false);
+        plot.setDomainGridlinePaint(Color.LIGHT_GRAY);
+        plot.setRangeGridlinePaint(Color.LIGHT_GRAY);
+        plot.getRangeAxis().setLowerBound(-0.03 * plot.getRangeAxis().getUpperBound()); // keeps a line at zero visible
+        var chart = new JFreeChart(part.section().title(), new Font(Font.SANS_SERIF, Font.BOLD, 15), plot, true);
+        chart.setBackgroundPaint(Color.WHITE);
+        chart.getLegend().setPosition(RectangleEdge.RIGHT);
+        return chart;
+    }
+
+    /** Dashes of different lengths keep overlapping lines visible. */
+    private static BasicStroke dashed(float length) {
+        return new BasicStroke(2, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 1, new float[] {length, length / 2}, 0);
+    }
+}
