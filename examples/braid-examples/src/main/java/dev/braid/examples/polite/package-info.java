@@ -1,0 +1,5 @@
+/** A polite pace per host, as described in docs/recipes.md. */
+@NullMarked
+package dev.braid.examples.polite;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** A batch against a token quota, as described in docs/recipes.md. */
+@NullMarked
+package dev.braid.examples.quota;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,43 @@
+package dev.braid.examples.resume;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/** Stores each answer in a file that is named after the hash of its request. Survives a crash of the process, but not a power failure. */
+final class AnswerStore {
+
+    private final Path directory;
+
+    AnswerStore(Path directory) throws IOException {
+        this.directory = Files.createDirectories(directory);
+    }
+
+    boolean contains(String request) {
+        return Files.exists(fileOf(request));
+    }
+
+    String get(String request) throws IOException {
+        return Files.readString(fileOf(request));
+    }
+
+    /** Renames a complete file into place, so that a crash never leaves a truncated answer. */
+    void put(String request, String answer) throws IOException {
+        Path partial = Files.writeString(Files.createTempFile(directory, null, ".partial"), answer);
+        Files.move(partial, fileOf(request), ATOMIC_MOVE);
+    }
+
+    private Path fileOf(String request) {
+        try {
+            return directory.resolve(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(request.getBytes(UTF_8))));
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK has SHA-256", e);
+        }
+    }
+}
