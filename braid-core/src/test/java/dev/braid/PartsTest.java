@@ -324,4 +324,14 @@ class PartsTest {
 
         assertThat(unstarted).isEmpty();
     }
+
+    @Test
+    void P9_a_part_that_reports_its_timeout_after_the_deadline_does_not_mask_the_deadline() {
+        FanOut pages = FanOut.unlimited().withTaskTimeout(ofSeconds(1)).withTimeout(ofSeconds(2));
+
+        Simulation.inManySchedules(simulation -> assertThatThrownBy(() -> pages.parts(page -> page.required("slow", () -> {
+            simulation.sleepUninterruptibly(3);
+            throw new InterruptedException();
+        }).get())).isInstanceOf(DeadlineExceededException.class));
+    }
 }

@@ -132,7 +132,8 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         if (scope.isInBlock() && scope.isCancelled()) {
             scope.join("parts"); // throws the failure; after the deadline it returns
         }
-        Throwable cause = Objects.requireNonNull(ended).cause().orElseThrow();
+        // A part can still fail after the deadline has cancelled it, but the deadline came first.
+        Throwable cause = (scope.givesPartial() ? scope.context().cause() : Objects.requireNonNull(ended).cause()).orElseThrow();
         throw cause instanceof DeadlineExceededException exceeded
                 ? Exceptions.copyOf(exceeded)
                 : Exceptions.cancelledBy(scope.label() + ": there is no part " + name, cause);
