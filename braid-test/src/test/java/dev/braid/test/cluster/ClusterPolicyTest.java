@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
+import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.Permits;
 import dev.braid.Rate;
@@ -129,6 +130,13 @@ class ClusterPolicyTest {
         assertThat(inUse).allMatch(permits -> permits > 0 && permits <= 2);
         assertThat(Journal.mostAtOnce()).isEqualTo(2);
         assertThat(PERMITS.inUse()).isZero();
+    }
+
+    @VirtualTimeTest
+    void a_cost_function_runs_at_the_caller_and_receives_the_values_of_a_map() throws Exception {
+        FanOut weighted = CALLS.withPermits(PERMITS.weighing(String::length));
+
+        assertThat(weighted.on(Members.ofSlots(4, "a")).map(Map.of(1, "ab"), _ -> PERMITS.inUse())).containsEntry(1, 2);
     }
 
     @VirtualTimeTest
