@@ -334,7 +334,7 @@ public final class AttemptStress {
                     "map",
                     parent,
                     ThreadlessRun.list(tasks),
-                    AttemptLayers.<Integer, Integer>wrap(function, settings.attempts(), parent),
+                    AttemptLayers.<Integer, Integer>wrap(function, settings, parent),
                     fanIn);
             run.whenTasksEnd(() -> {}).start(); // nothing concludes the run
             return run;
