@@ -66,7 +66,7 @@ public final class Rate {
      *
      * <p>Attempts of other JVMs, and of this one before a restart, are not counted.
      *
-     * <p>With more than 10,000 permits, up to 0.01 % of them may be used again only later than that; this bounds the memory to about 400 kB.
+     * <p>With more than 10,000 permits, up to 0.01 % of them may be used again only later than that; this bounds the memory to 400 kB.
      *
      * @throws IllegalArgumentException if {@code permits} is less than 1, or {@code period} is not longer than zero
      */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An overloaded limit keeps answering at more than 90 % of its capacity, which is 200 tasks of 100 ms per second. */
@@ -76,6 +77,21 @@ class GoodputTest {
         FanOut policy = Limit.PERMITS.newPolicy().withLimit(2);
 
         assertGoodput(TIGHT_DEADLINE_TARGET, CAPACITY / 10, 2, () -> policy.forEach(nCopies(10, ServiceTime.CONSTANT), this::serve));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RATE", "TWO_RATES"})
+    void started_calls_go_first_under_rates_too(Limit limit) {
+        FanOut policy = limit.newPolicy().withLimit(1);
+
+        assertGoodput(CAPACITY / 10, 2, () -> policy.forEach(nCopies(10, ofMillis(20)), Context::sleep));
+    }
+
+    @Test
+    void a_queue_bound_that_is_too_generous_does_not_weaken_the_protection() {
+        FanOut policy = REQUESTS.withPermits(Permits.of(5).withMaxWaiting(70));
+
+        assertGoodput(50, 10, () -> policy.run(() -> Context.sleep(ofMillis(random.nextInt(201)))));
     }
 
     @Test

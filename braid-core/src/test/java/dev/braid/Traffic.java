@@ -54,7 +54,7 @@ final class Traffic {
         sent++;
         try {
             request.run();
-        } catch (DeadlineExceededException | TimeoutException _) {
+        } catch (DeadlineExceededException | QueueFullException | TimeoutException _) {
             return false;
         }
         answered++;

@@ -66,8 +66,9 @@ class WaitMessagesTest {
     void a_task_in_its_backoff_says_so_until_the_next_attempt_starts() {
         inManySchedules(simulation -> {
             simulation.noteAt(1, () -> task().waitingFor());
+            Retry retry = Retry.times(1).onResult(_ -> true).backoff(ofMillis(1_500));
 
-            CALLS.withRetry(Retry.times(1).onResult(_ -> true).backoff(ofMillis(1_500))).run(() -> assertThat(task().waitingFor()).isEmpty());
+            CALLS.withRetry(retry).run(() -> assertThat(task().waitingFor()).isEmpty());
 
             assertThat(simulation.notes()).containsExactly("Optional[waiting to retry] at 1");
         });

@@ -145,7 +145,7 @@ final class OverloadControl {
 
     /** Records that the attempt of {@code entry} has thrown, in the queue or later. */
     void onThrew(QueueEntry entry) {
-        if (entry.hasDeadline()) {
+        if (entry.hasDeadline() && entry.ticket != 0) { // rejected calls never queued, and would dilute the fraction that times out
             long now = entry.host().nanoTime();
             if (entry.deadline() - now <= (long) (DEADLINE_TOLERANCE * entry.budget())) {
                 record(entry, now, Ending.MISSED_DEADLINE);

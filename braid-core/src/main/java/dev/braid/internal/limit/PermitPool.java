@@ -141,13 +141,15 @@ public final class PermitPool {
 
     /** Queues {@code entry}, whose waiter is signalled once it has its permits. Returns false if too many requests would be waiting. */
     synchronized boolean tryEnqueue(QueueEntry entry, int maxWaiting) {
-        waiting.add(entry, ++lastTicket);
-        STATE.getAndBitwiseOr(this, QUEUED);
-        serve(); // permits may have been released meanwhile
-        if (entry.granted || waiting.size() <= maxWaiting) {
-            return true;
+        if (waiting.isEmpty() || waiting.size() < maxWaiting) {
+            waiting.add(entry, ++lastTicket);
+            STATE.getAndBitwiseOr(this, QUEUED);
+            serve(); // permits may have been released meanwhile
+            if (entry.granted || maxWaiting > 0) {
+                return true;
+            }
+            abandon(entry);
         }
-        abandon(entry);
         rejected++;
         return false;
     }

@@ -64,9 +64,9 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
         return deadline() - arrivedAt;
     }
 
-    /** Returns the ticket, for comparison with reservations. An entry that has been skipped ranks behind all of them. */
+    /** Returns the position, for comparison with reservations. An entry that has been skipped ranks behind all of them. */
     long rank() {
-        return skipped ? Long.MAX_VALUE : ticket;
+        return skipped ? Long.MAX_VALUE : position;
     }
 
     Host host() {

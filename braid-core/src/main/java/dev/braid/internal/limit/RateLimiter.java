@@ -7,7 +7,6 @@ import dev.braid.internal.host.IntrusiveList;
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.limit.RateAlgorithm.Charge;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,6 @@ public final class RateLimiter {
     /** The time until tokens are available, if an attempt that has a reservation must start first. */
     private static final long UNKNOWN = Long.MAX_VALUE;
 
-    private static final ToLongFunction<QueueEntry> BY_TICKET = entry -> entry.ticket;
     private static final AtomicLong IDS = new AtomicLong();
 
     private final long id = IDS.incrementAndGet();
@@ -110,12 +108,13 @@ public final class RateLimiter {
             return pauseNanosLeft(now);
         }
         QueueEntry first = waiting.peek();
-        boolean outranked = isCheckingBefore(ticket) || (first != null && first.rank() < ticket);
+        long rank = last == null ? ticket : last.position;
+        boolean outranked = isCheckingBefore(rank) || (first != null && first.rank() < rank);
         if (last != null && last.granted && !(outranked && last.needsOtherRates)) {
             return nanosUntil(now, cost, 0); // a pause, a debit or an older attempt may have come in between
         }
-        long wait = nanosUntil(now, cost, reservedBefore(ticket));
-        long backlog = first == null || first.position > ticket ? 0 : nanosFor((double) cost * waiting.size());
+        long wait = nanosUntil(now, cost, reservedBefore(rank));
+        long backlog = first == null || first.position > rank ? 0 : nanosFor((double) cost * waiting.size());
         return (wait == UNKNOWN ? refillNanos() : wait) + backlog;
     }
 
@@ -201,7 +200,7 @@ public final class RateLimiter {
     @GuardedBy("this")
     private void grant(QueueEntry entry) {
         waiting.remove(entry);
-        reservations.addSorted(entry, BY_TICKET);
+        reservations.addSorted(entry, WaitQueue.BY_POSITION);
         reservedTokens += entry.cost;
         entry.granted = true;
         checking = entry.needsOtherRates ? entry : checking;
@@ -210,17 +209,17 @@ public final class RateLimiter {
 
     /** Returns the reserved tokens that an attempt has to respect: none if it is older than all reservations. */
     @GuardedBy("this")
-    private long reservedBefore(long ticket) {
-        if (isCheckingBefore(ticket)) {
+    private long reservedBefore(long rank) {
+        if (isCheckingBefore(rank)) {
             return algorithm.capacity();
         }
         QueueEntry oldest = reservations.first();
-        return oldest == null || ticket < oldest.ticket ? 0 : reservedTokens;
+        return oldest == null || rank < oldest.position ? 0 : reservedTokens;
     }
 
     @GuardedBy("this")
-    private boolean isCheckingBefore(long ticket) {
-        return checking != null && checking.rank() < ticket;
+    private boolean isCheckingBefore(long rank) {
+        return checking != null && checking.rank() < rank;
     }
 
     /** Returns the time until {@code cost} tokens, or all if there are fewer, are available beyond those reserved; or {@link #UNKNOWN}. */

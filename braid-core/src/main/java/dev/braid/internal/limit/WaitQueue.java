@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class WaitQueue {
 
-    private static final ToLongFunction<QueueEntry> BY_POSITION = entry -> entry.position;
+    static final ToLongFunction<QueueEntry> BY_POSITION = entry -> entry.position;
+
     private static final ToLongFunction<QueueEntry> BY_DEADLINE = QueueEntry::deadline;
 
     private final OverloadControl overload;
