@@ -16,7 +16,7 @@ public abstract class Watchdog {
 
     private final Host host;
 
-    /** Whether the timer is set, or about to be. Set under the lock, and cleared by the thread that stops the timer. */
+    /** Whether the timer is set, or is running its check. Set under the lock, and cleared by the thread that stops the timer. */
     private volatile boolean watching;
 
     @GuardedBy("this")
@@ -51,8 +51,8 @@ public abstract class Watchdog {
         if (watching || stopped) {
             return false;
         }
-        watching = true;
         setTimer(delayNanos);
+        watching = pending; // only now, or other tasks would start and rely on a timer that is not running yet
         return true;
     }
 

@@ -1,0 +1,48 @@
+package dev.braid.internal.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.ManualHost;
+import org.junit.jupiter.api.Test;
+
+/** The shared timer of a watchdog. */
+class WatchdogTest {
+
+    private final ManualHost host = new ManualHost();
+
+    /** Otherwise a thread that stalls while it sets the timer would delay the timeouts of all tasks that start meanwhile. */
+    @Test
+    void a_second_caller_does_not_proceed_until_the_timer_is_set() throws InterruptedException {
+        var watchdog = new Watchdog(host) {
+            @Override
+            protected long check() {
+                return IDLE;
+            }
+
+            @Override
+            protected void onFailed(Throwable thrown) {
+                throw new AssertionError(thrown);
+            }
+        };
+        Thread first;
+        Thread second;
+
+        synchronized (host) { // blocks the scheduling of the timer
+            first = runUntilBlocked(() -> watchdog.begin(1));
+            second = runUntilBlocked(() -> watchdog.begin(1));
+            assertThat(second.isAlive()).isTrue();
+        }
+        first.join();
+        second.join();
+
+        assertThat(host.pendingTimers()).isEqualTo(1);
+    }
+
+    private static Thread runUntilBlocked(Runnable action) {
+        Thread thread = Thread.ofPlatform().start(action);
+        while (thread.isAlive() && thread.getState() != Thread.State.BLOCKED) {
+            Thread.yield();
+        }
+        return thread;
+    }
+}
