@@ -33,7 +33,7 @@ public final class MemberNode {
     private final Event.Offer offer;
     private final @Nullable ClassLoader loader;
     private final ObjectCodec codec;
-    private final ResourcePool resources = new ResourcePool();
+    private final ResourcePool resources;
 
     /** Made in advance, because it is needed when the heap is full. */
     private final byte[] failed = Response.FAILED.toBytes();
@@ -52,10 +52,22 @@ public final class MemberNode {
      * @param filter decides which classes are deserialised; null for the filter of the JVM, if it has one
      */
     public MemberNode(int slots, Event.Offer offer, @Nullable ClassLoader loader, @Nullable ObjectInputFilter filter) {
+        this(slots, offer, loader, filter, new ResourcePool());
+    }
+
+    private MemberNode(
+            int slots, Event.Offer offer, @Nullable ClassLoader loader, @Nullable ObjectInputFilter filter, ResourcePool resources) {
+        this.resources = resources;
         this.slots = slots;
         this.offer = offer;
         this.loader = loader;
         this.codec = new ObjectCodec(loader, filter);
+    }
+
+    /** Closes this node and returns its replacement. Cancelled tasks keep their resources until they finish, so both share the pool. */
+    public MemberNode restart(int newSlots, Event.Offer newOffer, @Nullable ClassLoader newLoader, @Nullable ObjectInputFilter filter) {
+        close();
+        return new MemberNode(newSlots, newOffer, newLoader, filter, resources);
     }
 
     Host host() {

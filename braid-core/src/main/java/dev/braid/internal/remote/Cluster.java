@@ -15,6 +15,7 @@ import dev.braid.internal.wire.IncompatibleException;
 import dev.braid.internal.wire.Payload;
 import dev.braid.internal.wire.Response;
 import dev.braid.internal.wire.RunSettings;
+import java.io.ObjectInputFilter;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -183,6 +184,10 @@ public final class Cluster {
     /** Returns the member that owns the data of {@code key}; null if it is unknown. May block. */
     @Nullable String ownerOf(Object key) {
         return transport.ownerOf(key);
+    }
+
+    @Nullable ObjectInputFilter resultFilter() {
+        return transport.resultFilter();
     }
 
     void send(SentTask task) {

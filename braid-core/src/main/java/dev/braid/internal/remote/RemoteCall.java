@@ -27,10 +27,11 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
     private static final int MAX_UNREADABLE = 3;
 
     private final RemoteRun run;
-    private final ObjectCodec codec = new ObjectCodec(ContextClassLoader.current(), null);
+    private final ObjectCodec codec;
 
     RemoteCall(RemoteRun run) {
         this.run = run;
+        this.codec = new ObjectCodec(ContextClassLoader.current(), run.cluster().resultFilter());
     }
 
     @Override

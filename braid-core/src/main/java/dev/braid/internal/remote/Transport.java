@@ -1,5 +1,6 @@
 package dev.braid.internal.remote;
 
+import java.io.ObjectInputFilter;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -15,4 +16,9 @@ public interface Transport {
 
     /** Returns the member that owns the data of {@code key}; null if it is unknown. May block. */
     @Nullable String ownerOf(Object key);
+
+    /** Returns the engine's deserialization filter for results and exceptions; null if it has none. */
+    default @Nullable ObjectInputFilter resultFilter() {
+        return null;
+    }
 }
