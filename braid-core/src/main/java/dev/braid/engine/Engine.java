@@ -5,6 +5,8 @@ import dev.braid.internal.context.SafeText;
 import dev.braid.internal.remote.Cluster;
 import dev.braid.internal.remote.Rendezvous;
 import dev.braid.internal.remote.Transport;
+import dev.braid.internal.wire.RequestSigner;
+import java.io.ObjectInputFilter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class Engine {
 
+    private final RequestSigner signer;
+
     private final Cluster cluster = new Cluster(new Transport() {
         @Override
         public List<String> members() {
@@ -31,17 +35,34 @@ public abstract class Engine {
 
         @Override
         public CompletionStage<byte[]> send(String member, byte[] request) {
-            return Engine.this.send(member, request);
+            return signer.send(member, request);
         }
 
         @Override
         public @Nullable String ownerOf(Object key) {
             return Engine.this.memberOwning(key);
         }
+
+        @Override
+        public @Nullable ObjectInputFilter resultFilter() {
+            return Engine.this.resultFilter();
+        }
     });
 
-    /** Creates an engine. */
-    protected Engine() {}
+    /** Creates an engine without a secret. It can use only members that have none. */
+    protected Engine() {
+        this(null);
+    }
+
+    /**
+     * Creates an engine that can use only members whose {@link TaskServer} has the same secret.
+     *
+     * @param secret authenticates all requests and responses; null for none
+     */
+    @SuppressWarnings("this-escape") // the signer calls nothing before the first request
+    protected Engine(@Nullable ClusterSecret secret) {
+        this.signer = new RequestSigner(ClusterSecret.taskKey(secret), this::send, member -> members().contains(member));
+    }
 
     /**
      * Returns the names of the members that are there now, such as {@code 10.0.0.5:5701}. A member that has died and come back may have its
@@ -64,6 +85,14 @@ public abstract class Engine {
      */
     protected @Nullable String memberOwning(Object key) {
         return Rendezvous.choose(key, members(), member -> member).orElse(null);
+    }
+
+    /**
+     * Returns the deserialization filter for the results and exceptions of tasks; by default null, for none. The JVM's filter ({@code
+     * jdk.serialFilter}) applies as well, and either can reject a class. Called for each call, so it must be quick.
+     */
+    protected @Nullable ObjectInputFilter resultFilter() {
+        return null;
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.braid.engine;
 
 import dev.braid.internal.member.MemberNode;
 import dev.braid.internal.wire.Event;
+import dev.braid.internal.wire.RequestVerifier;
 import java.io.ObjectInputFilter;
 import java.time.Duration;
 import java.util.Objects;
@@ -12,19 +13,19 @@ import org.jspecify.annotations.Nullable;
  * Runs the tasks that callers send to this member of a cluster. Made by the module of an {@link Engine}; applications do not need it.
  * Thread-safe.
  *
- * <p><b>Tasks are code.</b> Whoever can send requests to a member can run code there. An engine must accept requests from trusted callers
- * only.
+ * <p><b>Tasks are code.</b> Without a {@link ClusterSecret}, anyone who can send requests to a member can run code there.
  */
 public final class TaskServer implements AutoCloseable {
 
     private final MemberNode member;
+    private final RequestVerifier verifier;
 
     /**
-     * Creates a server.
+     * Creates a server without a secret.
      *
      * @param slots how many tasks of one run it runs at once
      * @param classes finds the classes of tasks
-     * @param filter decides which classes are deserialised; null for the filter of the JVM, if it has one
+     * @param filter a deserialization filter that applies in addition to the JVM's ({@code jdk.serialFilter}); null for none
      * @throws IllegalArgumentException if {@code slots} is less than 1
      */
     public TaskServer(int slots, @Nullable ClassLoader classes, @Nullable ObjectInputFilter filter) {
@@ -33,7 +34,27 @@ public final class TaskServer implements AutoCloseable {
 
     /** Like {@link #TaskServer(int, ClassLoader, ObjectInputFilter)}, for a member with tags or resources. */
     public TaskServer(MemberProfile profile, @Nullable ClassLoader classes, @Nullable ObjectInputFilter filter) {
-        this.member = new MemberNode(profile.slots(), new Event.Offer(profile.tags(), profile.resources()), classes, filter);
+        this(profile, classes, filter, null);
+    }
+
+    /**
+     * Like {@link #TaskServer(MemberProfile, ClassLoader, ObjectInputFilter)}, for callers whose {@link Engine} has the same secret. Other
+     * requests are rejected unread, and a warning is logged at most once a minute.
+     *
+     * @param secret authenticates all requests and responses; null for none
+     */
+    public TaskServer(
+            MemberProfile profile, @Nullable ClassLoader classes, @Nullable ObjectInputFilter filter, @Nullable ClusterSecret secret) {
+        this(new MemberNode(profile.slots(), offerOf(profile), classes, filter), secret);
+    }
+
+    private TaskServer(MemberNode member, @Nullable ClusterSecret secret) {
+        this.member = member;
+        this.verifier = new RequestVerifier(ClusterSecret.taskKey(secret), member::answer);
+    }
+
+    private static Event.Offer offerOf(MemberProfile profile) {
+        return new Event.Offer(profile.tags(), profile.resources());
     }
 
     private static MemberProfile profileOf(int slots) {
@@ -48,7 +69,7 @@ public final class TaskServer implements AutoCloseable {
      * tasks again.
      */
     public CompletionStage<byte[]> answer(byte[] request) {
-        return member.answer(Objects.requireNonNull(request, "request"));
+        return verifier.answer(Objects.requireNonNull(request, "request"));
     }
 
     /**
@@ -58,6 +79,17 @@ public final class TaskServer implements AutoCloseable {
      */
     public void drain(Duration timeout) throws InterruptedException {
         member.drain(timeout);
+    }
+
+    /**
+     * {@linkplain #close Closes} this server, if it is still open, and returns its replacement, with the given settings. Unlike a new
+     * server, the replacement counts the resources of this server's cancelled tasks until they finish. Does not block.
+     *
+     * @param secret the replacement's secret; null for none, even if this server has one
+     */
+    public TaskServer restart(
+            MemberProfile profile, @Nullable ClassLoader classes, @Nullable ObjectInputFilter filter, @Nullable ClusterSecret secret) {
+        return new TaskServer(member.restart(profile.slots(), offerOf(profile), classes, filter), secret);
     }
 
     /** Cancels all tasks. They run elsewhere if the cluster has another member. Does not block. */

@@ -5,7 +5,8 @@
  * dev.braid.engine.RemoteTask} tells a task how often it has begun.
  *
  * <p>An {@link dev.braid.engine.Engine} carries messages to the members of one kind of cluster, and a {@link dev.braid.engine.TaskServer}
- * answers them there, with the slots, tags and resources of its {@link dev.braid.engine.MemberProfile}.
+ * answers them there, with the slots, tags and resources of its {@link dev.braid.engine.MemberProfile}. A {@link
+ * dev.braid.engine.ClusterSecret} authenticates these messages.
  */
 @NullMarked
 package dev.braid.engine;

@@ -72,7 +72,7 @@ class ArchitectureTest {
         Stream<String> api = BELOW_THE_API.contains(layer)
                 ? Stream.empty()
                 : layer.equals("remote") ? Stream.of("dev.braid", ENGINE) : Stream.of("dev.braid");
-        Stream<String> jdk = Stream.of("java..", "javax.sql", "jdk.jfr", NULLNESS, LOCKS);
+        Stream<String> jdk = Stream.of("java..", "javax.crypto..", "javax.sql", "jdk.jfr", NULLNESS, LOCKS);
 
         classes()
                 .that()
@@ -243,7 +243,7 @@ class ArchitectureTest {
                 .resideOutsideOfPackage("dev.braid.observe")
                 .should()
                 .onlyDependOnClassesThat()
-                .resideInAnyPackage("dev.braid..", "java..", "javax.sql", "jdk.jfr", NULLNESS, LOCKS)
+                .resideInAnyPackage("dev.braid..", "java..", "javax.crypto..", "javax.sql", "jdk.jfr", NULLNESS, LOCKS)
                 .check(CORE);
     }
 

@@ -1,5 +1,6 @@
 package dev.braid.test;
 
+import dev.braid.engine.ClusterSecret;
 import dev.braid.engine.Engine;
 import dev.braid.engine.MemberProfile;
 import dev.braid.internal.host.Host;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -40,6 +42,7 @@ public final class TestCluster extends Engine {
 
     private final Host host = Host.ofCaller();
     private final int slots;
+    private final @Nullable ClusterSecret secret;
 
     /** The members that are there, in the order of their start. All callers of a cluster share it, and it guards itself. */
     private final Map<String, TestMember> members;
@@ -47,7 +50,9 @@ public final class TestCluster extends Engine {
     /** The faulty links of this caller, by member. Guarded by this. */
     private final Map<String, FaultyLink> links = new HashMap<>();
 
-    private TestCluster(int slots, Map<String, TestMember> members) {
+    private TestCluster(int slots, Map<String, TestMember> members, @Nullable ClusterSecret secret) {
+        super(secret);
+        this.secret = secret;
         this.slots = slots;
         this.members = members;
     }
@@ -64,7 +69,16 @@ public final class TestCluster extends Engine {
      * @throws IllegalArgumentException if {@code slots} is less than 1
      */
     public static TestCluster ofSlots(int slots, String... members) {
-        var cluster = new TestCluster(slots, new LinkedHashMap<>());
+        return create(slots, null, members);
+    }
+
+    /** Like {@link #of}, but the members and the caller authenticate their messages with {@code secret}. */
+    public static TestCluster ofSecret(ClusterSecret secret, String... members) {
+        return create(SLOTS, Objects.requireNonNull(secret, "secret"), members);
+    }
+
+    private static TestCluster create(int slots, @Nullable ClusterSecret secret, String... members) {
+        var cluster = new TestCluster(slots, new LinkedHashMap<>(), secret);
         for (String member : members) {
             cluster.start(member);
         }
@@ -73,13 +87,18 @@ public final class TestCluster extends Engine {
 
     /** Returns another caller of the same members, like one in another process. */
     public TestCluster newCaller() {
-        return new TestCluster(slots, members);
+        return newCaller(secret);
+    }
+
+    /** Like {@link #newCaller()}, for a caller with its own secret, or with none if {@code secret} is null. */
+    public TestCluster newCaller(@Nullable ClusterSecret secret) {
+        return new TestCluster(slots, members, secret);
     }
 
     // Commands
 
     /**
-     * Starts a member.
+     * Starts a member, with this caller's secret if it has one.
      *
      * @throws IllegalArgumentException if there is one with that name
      */
@@ -93,7 +112,7 @@ public final class TestCluster extends Engine {
             if (members.containsKey(name)) {
                 throw new IllegalArgumentException("TestCluster.start(\"" + name + "\"): this member is there; kill it first");
             }
-            members.put(name, new TestMember(profile));
+            members.put(name, new TestMember(profile, secret));
         }
     }
 

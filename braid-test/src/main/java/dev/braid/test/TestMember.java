@@ -1,5 +1,6 @@
 package dev.braid.test;
 
+import dev.braid.engine.ClusterSecret;
 import dev.braid.engine.MemberProfile;
 import dev.braid.engine.TaskServer;
 import dev.braid.internal.host.Host;
@@ -19,8 +20,8 @@ final class TestMember {
     private boolean dead;
     private @Nullable List<Runnable> heldBack; // deliveries while the member hangs; null otherwise
 
-    TestMember(MemberProfile profile) {
-        this.server = new TaskServer(profile, Thread.currentThread().getContextClassLoader(), null);
+    TestMember(MemberProfile profile, @Nullable ClusterSecret secret) {
+        this.server = new TaskServer(profile, Thread.currentThread().getContextClassLoader(), null, secret);
     }
 
     void receive(byte[] request, Consumer<byte[]> respond) {

@@ -6,6 +6,8 @@
  * <p>{@code ObjectCodec} makes bytes of users' objects, by an {@code ObjectWriter}; {@code FunctionCodec} of their functions, with the {@code
  * ClassVersion}s of their lambdas; and {@code ThrownCodec} of what tasks throw. {@code UnserializablePart} finds what cannot be sent. A {@code
  * Payload} has the bytes of one object, and {@code RunSettings} is the part of a policy that members apply.
+ *
+ * <p>With a cluster secret, a {@code RequestSigner} and a {@code RequestVerifier} authenticate the bytes with a {@code MessageKey}.
  */
 @NullMarked
 package dev.braid.internal.wire;

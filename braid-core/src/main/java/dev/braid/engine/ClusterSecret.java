@@ -1,0 +1,176 @@
+package dev.braid.engine;
+
+import dev.braid.EngineException;
+import dev.braid.internal.wire.MessageKey;
+import dev.braid.internal.wire.RequestSigner;
+import dev.braid.internal.wire.RequestVerifier;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The secret that the callers and members of a cluster share. With it, each request and response is authenticated with HMAC-SHA256 before
+ * anything in it is deserialized, and a replayed request never starts a task again. Messages are <b>not encrypted</b>. Immutable.
+ *
+ * <p>A secret has 32 to 4,096 bytes and must be random, because anyone who sees a message can test guesses offline. Use {@link
+ * #generateText} or {@code openssl rand -hex 32}. In text, a byte order mark, surrounding whitespace and the style of line endings are
+ * ignored.
+ */
+public final class ClusterSecret {
+
+    private static final int MIN_BYTES = 32;
+    private static final int MAX_BYTES = 4096;
+
+    private final byte[] bytes;
+    private final String description;
+
+    private ClusterSecret(byte[] content, String description) {
+        this.bytes = normalize(content);
+        this.description = description;
+        if (content.length > MAX_BYTES || bytes.length < MIN_BYTES) {
+            String problem = content.length > MAX_BYTES ? "too long" : bytes.length == 0 ? "empty" : "too short";
+            throw new IllegalArgumentException(description + " is " + problem + ": a secret must have " + MIN_BYTES + " to " + MAX_BYTES
+                    + " bytes; generate one, for example with: openssl rand -hex 32");
+        }
+    }
+
+    /**
+     * Returns the same secret as a file that contains {@code text}.
+     *
+     * @throws IllegalArgumentException if the secret is too short or too long
+     */
+    public static ClusterSecret of(String text) {
+        return of(Objects.requireNonNull(text, "text").getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Returns the same secret as a file that contains {@code content}, which may be text or binary.
+     *
+     * @throws IllegalArgumentException if the secret is too short or too long
+     */
+    public static ClusterSecret of(byte[] content) {
+        return new ClusterSecret(Objects.requireNonNull(content, "content"), "the configured cluster secret");
+    }
+
+    /**
+     * Like {@link #of(byte[])}, with the secret's origin for error messages.
+     *
+     * @param source a file name, a property name or the like; completes the phrase "the cluster secret in"
+     */
+    public static ClusterSecret of(byte[] content, String source) {
+        return new ClusterSecret(Objects.requireNonNull(content, "content"), describe(Objects.requireNonNull(source, "source")));
+    }
+
+    /**
+     * Reads a secret from a file, once. Does not check the file's permissions.
+     *
+     * @throws IOException if the file cannot be read, or the secret is too short or too long; the message names the file
+     */
+    public static ClusterSecret read(Path file) throws IOException {
+        String description = describe(file.toAbsolutePath().toString());
+        try (InputStream in = Files.newInputStream(file)) {
+            return new ClusterSecret(in.readNBytes(MAX_BYTES + 1), description);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        } catch (IOException e) {
+            String reason = switch (e) {
+                case NoSuchFileException _ -> "no such file; copy it from a member, or correct the path";
+                case AccessDeniedException _ -> "permission denied; make the file readable by this user";
+                default -> e.getMessage();
+            };
+            throw new IOException("cannot read " + description + ": " + reason, e);
+        }
+    }
+
+    /** Returns the text of a new secret, to store in a file or pass to {@link #of(String)}: 256 random bits in hexadecimal. */
+    public static String generateText() {
+        byte[] random = new byte[MIN_BYTES];
+        new SecureRandom().nextBytes(random);
+        return HexFormat.of().formatHex(random);
+    }
+
+    /** Returns 32 hexadecimal digits that depend on this secret and {@code purpose}, and from which the secret cannot be computed. */
+    public String deriveName(String purpose) {
+        return HexFormat.of().formatHex(MessageKey.derive(bytes, "name " + Objects.requireNonNull(purpose, "purpose")), 0, 16);
+    }
+
+    /**
+     * Authenticates the caller's side of an engine's own messages; tasks do not need this. The member must answer through {@link
+     * #verifying} with the same {@code purpose}. Keep the returned function, because its first request to each member takes an extra round
+     * trip. It is thread-safe and blocks only if {@code send} does.
+     *
+     * @param send sends a request to the named member, and returns the reply
+     * @return a function like {@code send}, whose stage fails with an {@link EngineException} if the member does not have this secret. The
+     *     message continues a sentence that begins with the member
+     */
+    public BiFunction<String, byte[], CompletionStage<byte[]>> signing(
+            String purpose, BiFunction<String, byte[], CompletionStage<byte[]>> send) {
+        return new RequestSigner(engineKey(purpose), Objects.requireNonNull(send, "send"), _ -> false)::send;
+    }
+
+    /**
+     * Authenticates the member's side of the messages from {@link #signing}. Create one function for each member, and keep it. It passes
+     * only requests that were signed for it to {@code handler}, and logs rejected ones at most once a minute. It is thread-safe and blocks
+     * only if {@code handler} does.
+     *
+     * @param handler must be idempotent, because requests may be repeated. Its responses are signed; its exceptions propagate unsigned
+     */
+    public Function<byte[], CompletionStage<byte[]>> verifying(String purpose, Function<byte[], CompletionStage<byte[]>> handler) {
+        return new RequestVerifier(engineKey(purpose), Objects.requireNonNull(handler, "handler"))::answer;
+    }
+
+    static @Nullable MessageKey taskKey(@Nullable ClusterSecret secret) {
+        return secret == null ? null : new MessageKey(secret.bytes, "tasks", secret.description);
+    }
+
+    private MessageKey engineKey(String purpose) {
+        return new MessageKey(bytes, "engine " + Objects.requireNonNull(purpose, "purpose"), description);
+    }
+
+    private static String describe(String source) {
+        return "the cluster secret in " + source;
+    }
+
+    private static byte[] normalize(byte[] content) {
+        int mark = content.length < 2 ? 0 : ByteBuffer.wrap(content).getChar();
+        Charset charset = mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8; // PowerShell writes UTF-16
+        try {
+            String text = charset.newDecoder().decode(ByteBuffer.wrap(content)).toString();
+            return text.replace("\uFEFF", "").replace("\r\n", "\n").strip().getBytes(StandardCharsets.UTF_8);
+        } catch (CharacterCodingException e) {
+            return content.clone(); // binary, so every byte counts
+        }
+    }
+
+    /** Returns whether {@code other} is the same secret, wherever it came from. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ClusterSecret secret && MessageDigest.isEqual(bytes, secret.bytes);
+    }
+
+    @Override
+    public int hashCode() {
+        return deriveName("hashCode").hashCode();
+    }
+
+    /** Returns a phrase for messages, such as "the cluster secret in /run/secrets/braid". It never contains the secret. */
+    @Override
+    public String toString() {
+        return description;
+    }
+}
