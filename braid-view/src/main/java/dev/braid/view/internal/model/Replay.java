@@ -28,9 +28,11 @@ public final class Replay {
         view.begin(this.run);
     }
 
-    /** Shows a task that has ended. */
-    public void addEnded(long index, String name, int lane, long start, Outcome<?> outcome, Duration elapsed) {
-        view.update(run, List.of(), List.of(new RecordedTask(run, new Task(run.run(), index), name, lane, start, outcome, elapsed)));
+    /** Shows a task that has ended; {@code member} is empty unless it ran on a cluster. */
+    public void addEnded(long index, String name, String member, int lane, long start, Outcome<?> outcome, Duration elapsed) {
+        var task = new RecordedTask(run, new Task(run.run(), index), name, lane, start, outcome, elapsed);
+        task.ranAt(member);
+        view.update(run, List.of(), List.of(task));
         count();
     }
 

@@ -21,20 +21,24 @@ public interface Cluster extends AutoCloseable {
     /** Returns the members that are there now. */
     List<Member> members();
 
+    /** Returns the members that are there now and have {@code tag}; all of them if it is empty. */
+    default List<Member> members(Optional<String> tag) {
+        return members().stream().filter(member -> tag.isEmpty() || member.tags().contains(tag.get())).toList();
+    }
+
     /**
-     * Returns how many processes the members run at a time.
+     * Checks that the members can run processes.
      *
      * @param version of Braid that they must have
      * @param tag of the members that count; empty for all
      * @throws EngineException if a member cannot run processes; the message says why
      */
-    default int requireSlots(String version, Optional<String> tag) {
-        List<Member> members = members().stream().filter(member -> tag.isEmpty() || member.tags().contains(tag.get())).toList();
+    default void requireSlots(String version, Optional<String> tag) {
+        List<Member> members = members(tag);
         if (members.isEmpty() && tag.isPresent()) {
             throw new EngineException("--member-tag " + tag.get() + ": no member has this tag; braid members lists their tags, and"
                     + " braid member --tags sets them");
         }
-        int slots = 0;
         for (Member member : members) {
             if (member.slots() == 0) {
                 throw new EngineException("the member " + member.address() + " runs no processes; start all members with braid member");
@@ -43,9 +47,7 @@ public interface Cluster extends AutoCloseable {
                 throw new EngineException("the member " + member.address() + " has Braid " + member.version() + ", and this is " + version
                         + "; use the same version on all machines");
             }
-            slots += member.slots();
         }
-        return slots;
     }
 
     /** Returns the engine that runs tasks at the members. */

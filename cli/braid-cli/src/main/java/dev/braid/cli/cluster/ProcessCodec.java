@@ -1,6 +1,7 @@
 package dev.braid.cli.cluster;
 
 import dev.braid.cli.cluster.ProcessReply.StreamStart;
+import dev.braid.cli.cluster.ProcessRequest.Failures;
 import dev.braid.cli.process.TerminationStatus;
 import dev.braid.cli.task.ProcessRunner.ProcessEnd;
 import dev.braid.cli.text.Bytes;
@@ -11,10 +12,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Makes bytes of requests and replies, and reads them. Java's serialisation of these records would take longer than the start of a process.
- * The format has no version, because callers refuse members with another version of Braid.
+ * The format has no version, because callers refuse members with another version of Braid. Builds of one version can still differ, so a
+ * request grows only at its end, which older members ignore.
  */
 final class ProcessCodec {
 
@@ -30,7 +33,10 @@ final class ProcessCodec {
         request.command().forEach(out::putBytes);
         out.putInt(request.variables().size());
         request.variables().forEach((name, value) -> out.putText(name).putText(value));
-        return out.putLong(request.grace().toSeconds()).putInt(request.grace().toNanosPart()).toArray();
+        return out.putDuration(request.grace())
+                .putDuration(request.timeout().orElse(Duration.ZERO))
+                .putInt(request.failures() == Failures.THROWN ? 1 : 0)
+                .toArray();
     }
 
     static ProcessRequest readRequest(byte[] bytes) {
@@ -43,7 +49,12 @@ final class ProcessCodec {
         for (int left = in.getInt(); left > 0; left--) {
             variables.put(getBytes(in).text(), getBytes(in).text());
         }
-        return new ProcessRequest(command, variables, Duration.ofSeconds(in.getLong(), in.getInt()));
+        Duration grace = getDuration(in);
+        if (!in.hasRemaining()) {
+            return new ProcessRequest(command, variables, grace, Optional.empty(), Failures.RETURNED);
+        }
+        Optional<Duration> timeout = Optional.of(getDuration(in)).filter(Duration::isPositive);
+        return new ProcessRequest(command, variables, grace, timeout, in.getInt() == 0 ? Failures.RETURNED : Failures.THROWN);
     }
 
     static byte[] write(ProcessReply reply) {
@@ -88,6 +99,10 @@ final class ProcessCodec {
         };
     }
 
+    private static Duration getDuration(ByteBuffer in) {
+        return Duration.ofSeconds(in.getLong(), in.getInt());
+    }
+
     private static Bytes getBytes(ByteBuffer in) {
         byte[] bytes = new byte[in.getInt()];
         in.get(bytes);
@@ -106,6 +121,10 @@ final class ProcessCodec {
 
         Output putLong(long number) {
             return putInt((int) (number >> Integer.SIZE)).putInt((int) number);
+        }
+
+        Output putDuration(Duration duration) {
+            return putLong(duration.toSeconds()).putInt(duration.toNanosPart());
         }
 
         Output putBytes(Bytes bytes) {

@@ -1,5 +1,6 @@
 package dev.braid.cli.cluster;
 
+import dev.braid.Context;
 import dev.braid.cli.cluster.ProcessReply.StreamStart;
 import dev.braid.cli.os.Environment;
 import dev.braid.cli.output.ScratchSpace;
@@ -86,7 +87,7 @@ public final class ProcessHost implements AutoCloseable {
         address.complete(member);
     }
 
-    /** Runs a process until it has ended, by itself or because the calling task was cancelled. */
+    /** Runs a process until it has ended, by itself, by its timeout, or because the calling task was cancelled. */
     ProcessReply run(ProcessRequest request) throws InterruptedException {
         if (request.command().isEmpty()) {
             return new ProcessReply.NotStarted(0, "there is no command");
@@ -94,6 +95,14 @@ public final class ProcessHost implements AutoCloseable {
         if (!slots.tryAcquire(MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
             return new ProcessReply.Busy();
         }
+        try {
+            return request.timeout().map(Context.current()::withTimeout).orElse(Context.current()).call(() -> runInSlot(request));
+        } finally {
+            slots.release();
+        }
+    }
+
+    private ProcessReply runInSlot(ProcessRequest request) throws InterruptedException {
         Spool out = new Spool(scratch);
         Spool err = new Spool(scratch);
         boolean isStored = false;
@@ -120,11 +129,10 @@ public final class ProcessHost implements AutoCloseable {
             }
             return reply;
         } catch (SpawnException e) {
-            return new ProcessReply.NotStarted(e.exitStatus(), e.getMessage() + " (at " + address.join() + ")");
+            return new ProcessReply.NotStarted(e.exitStatus(), e.getMessage() + ProcessReply.memberSuffix(address.join()));
         } catch (IOException e) {
-            return new ProcessReply.NotStored(e.getMessage() + " (at " + address.join() + ")");
+            return new ProcessReply.NotStored(e.getMessage() + ProcessReply.memberSuffix(address.join()));
         } finally {
-            slots.release();
             if (!isStored) {
                 out.close();
                 err.close();

@@ -6,6 +6,11 @@ import dev.braid.cli.text.Bytes;
 /** What a member has done with a {@link ProcessRequest}. */
 sealed interface ProcessReply {
 
+    /** Returns the end of a reply's message, from which older callers learn the member. */
+    static String memberSuffix(String member) {
+        return " (at " + member + ")";
+    }
+
     /**
      * The process has ended.
      *

@@ -4,11 +4,21 @@ import dev.braid.cli.text.Bytes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Asks a member to run a process.
  *
  * @param variables changes to the environment of the member; an empty value removes the variable
  * @param grace how long processes may take to end before they are killed
+ * @param timeout how long the process may run once it has a slot
+ * @param failures how the caller wants to receive the reply for a failed job
  */
-record ProcessRequest(List<Bytes> command, Map<String, String> variables, Duration grace) {}
+record ProcessRequest(List<Bytes> command, Map<String, String> variables, Duration grace, Optional<Duration> timeout, Failures failures) {
+
+    enum Failures {
+        /** For older callers, which lack {@link JobFailedException}. */
+        RETURNED,
+        THROWN
+    }
+}

@@ -5,8 +5,11 @@ import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.EngineException;
 import dev.braid.FanOut;
+import dev.braid.Observer;
+import dev.braid.Outcome;
 import dev.braid.TaskTimeoutException;
 import dev.braid.cli.cluster.ProcessReply.StreamStart;
+import dev.braid.cli.cluster.ProcessRequest.Failures;
 import dev.braid.cli.process.ProcessSpec;
 import dev.braid.cli.process.Sink;
 import dev.braid.cli.process.SpawnException;
@@ -14,13 +17,11 @@ import dev.braid.cli.task.ProcessRunner;
 import dev.braid.engine.RemoteFanOut;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,20 +34,27 @@ public final class RemoteProcessRunner implements ProcessRunner {
     /** The library's own time-out for silent members comes first. */
     private static final Duration NO_WARNING = Duration.ofDays(10_000);
 
+    /**
+     * Older members ignore the timeout in a request, so the library's task timeout stops their processes. It includes the wait for a slot,
+     * and is longer by this margin so that it does not fire first.
+     */
+    private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(2);
+
     private static final RemoteProcess PROCESS = new RemoteProcess();
 
     private final Cluster cluster;
     private final Optional<String> tag;
-    private final int slots;
+    private final Optional<Duration> timeout;
     private final Duration grace;
     private final Consumer<String> onMember;
     private final Semaphore fetches = new Semaphore(MAX_FETCHES);
     private final AtomicInteger running = new AtomicInteger();
 
-    private RemoteProcessRunner(Cluster cluster, Optional<String> tag, int slots, Duration grace, Consumer<String> onMember) {
+    private RemoteProcessRunner(
+            Cluster cluster, Optional<String> tag, Optional<Duration> timeout, Duration grace, Consumer<String> onMember) {
         this.cluster = cluster;
         this.tag = tag;
-        this.slots = slots;
+        this.timeout = timeout;
         this.grace = grace;
         this.onMember = onMember;
     }
@@ -55,21 +63,25 @@ public final class RemoteProcessRunner implements ProcessRunner {
      * Connects to a cluster.
      *
      * @param version of Braid that the members must have
+     * @param timeout for each process; its member measures it, from when the process has a slot
      * @param grace how long processes may take to end before they are killed
      * @param printError prints a message for the user, such as the loss of a member
      * @param onMember receives the address of the member that has run a process, on the thread of its task
      * @throws EngineException if the cluster cannot run processes; the message says why
      */
     public static RemoteProcessRunner connect(
-            ClusterOptions options, String version, Duration grace, Consumer<String> printError, Consumer<String> onMember) {
-        return of(ClusterLoader.provider().connect(options.addresses(), printError), options.tag(), version, grace, onMember);
+            ClusterOptions options, String version, Optional<Duration> timeout, Duration grace,
+            Consumer<String> printError, Consumer<String> onMember) {
+        return of(ClusterLoader.provider().connect(options.addresses(), printError), options.tag(), version, timeout, grace, onMember);
     }
 
     /** Returns a runner that owns {@code cluster}. */
-    static RemoteProcessRunner of(Cluster cluster, Optional<String> tag, String version, Duration grace, Consumer<String> onMember) {
+    static RemoteProcessRunner of(
+            Cluster cluster, Optional<String> tag, String version, Optional<Duration> timeout, Duration grace, Consumer<String> onMember) {
         try {
-            RemoteProcessRunner runner = new RemoteProcessRunner(cluster, tag, cluster.requireSlots(version, tag), grace, onMember);
-            runner.warmUp();
+            cluster.requireSlots(version, tag);
+            RemoteProcessRunner runner = new RemoteProcessRunner(cluster, tag, timeout, grace, onMember);
+            runner.checkAccess();
             return runner;
         } catch (EngineException e) {
             cluster.close();
@@ -77,11 +89,11 @@ public final class RemoteProcessRunner implements ProcessRunner {
         }
     }
 
-    /** Sends an empty request to each member. The first calls take long, and must not use up the time-outs of lines. */
-    private void warmUp() {
-        byte[] request = ProcessCodec.write(new ProcessRequest(List.of(), Map.of(), grace));
+    /** Sends one empty request, so that a cluster that rejects this caller fails the run once, before any job. */
+    private void checkAccess() {
+        byte[] request = ProcessCodec.write(new ProcessRequest(List.of(), Map.of(), grace, Optional.empty(), Failures.RETURNED));
         try {
-            onCluster(FanOut.unlimited()).map(Collections.nCopies(cluster.members().size(), request), PROCESS);
+            onCluster(FanOut.unlimited()).map(List.of(request), PROCESS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -94,24 +106,17 @@ public final class RemoteProcessRunner implements ProcessRunner {
 
     @Override
     public ProcessEnd run(ProcessSpec process, Sink out, Sink err, Listener listener) throws SpawnException, InterruptedException, IOException {
-        running.incrementAndGet();
-        ProcessReply reply;
-        try {
-            byte[] request = ProcessCodec.write(new ProcessRequest(process.command(), process.variables(), grace));
-            for (reply = call(request); reply instanceof ProcessReply.Busy; reply = call(request)) {
-                if (Context.current().isCancelled()) {
-                    throw new InterruptedException();
-                }
-            }
-        } finally {
-            running.decrementAndGet();
-        }
-        return switch (reply) {
+        Call call = callUntilAccepted(process, listener);
+        onMember.accept(call.member);
+        listener.onMember(call.member);
+        return switch (call.reply) {
             case ProcessReply.Ended ended -> {
-                onMember.accept(ended.member());
                 listener.onStart(ended.file(), ended.pid());
                 if (ended.end().wasStopped() && !Context.current().isCancelled()) {
-                    throw new IOException("the member " + ended.member() + " has ended it");
+                    if (timeout.isEmpty()) {
+                        throw new IOException("the member has stopped it");
+                    }
+                    listener.onTimeout();
                 }
                 Context.shielded().<@Nullable Object, IOException>call(() -> {
                     fetch(ended, out, err);
@@ -119,29 +124,99 @@ public final class RemoteProcessRunner implements ProcessRunner {
                 });
                 yield ended.end();
             }
-            case ProcessReply.Busy() -> throw new AssertionError(reply);
-            case ProcessReply.NotStarted(int exitStatus, String message) -> throw SpawnException.elsewhere(exitStatus, message);
-            case ProcessReply.NotStored(String message) -> throw new IOException(message);
+            case ProcessReply.Busy() -> throw new AssertionError(call);
+            case ProcessReply.NotStarted(int status, String message) -> throw SpawnException.elsewhere(status, call.withoutMember(message));
+            case ProcessReply.NotStored(String message) -> throw new IOException(call.withoutMember(message));
         };
     }
 
-    /** Returns the reply of the member that has run the process, also if the current context was cancelled meanwhile. */
-    private ProcessReply call(byte[] request) throws InterruptedException, IOException {
-        AtomicReference<byte @Nullable []> late = new AtomicReference<>();
+    /** A finished call. */
+    private record Call(String member, ProcessReply reply) {
+
+        String withoutMember(String message) {
+            return message.replace(ProcessReply.memberSuffix(member), "");
+        }
+    }
+
+    private Call callUntilAccepted(ProcessSpec process, Listener listener) throws InterruptedException, IOException {
+        byte[] request = ProcessCodec.write(new ProcessRequest(process.command(), process.variables(), grace, timeout, Failures.THROWN));
+        running.incrementAndGet();
         try {
-            FanOut policy = FanOut.limit(1).withGrace(NO_WARNING).handlingDiscarded(byte[].class, late::set);
+            while (true) {
+                var observer = new CallObserver();
+                ProcessReply reply = call(request, observer);
+                if (!(reply instanceof ProcessReply.Busy)) {
+                    return new Call(observer.member, reply);
+                }
+                if (Context.current().isCancelled()) {
+                    throw new InterruptedException();
+                }
+                listener.onRequeue();
+            }
+        } finally {
+            running.decrementAndGet();
+        }
+    }
+
+    /** Returns the reply of the member that has run the process, also if the current context was cancelled meanwhile. */
+    private ProcessReply call(byte[] request, CallObserver observer) throws InterruptedException, IOException {
+        FanOut policy = FanOut.limit(1).withName("job").withGrace(NO_WARNING).withObserver(observer);
+        policy = timeout.map(TIMEOUT_MARGIN::plus).map(policy::withTaskTimeout).orElse(policy);
+        try {
             return ProcessCodec.readReply(onCluster(policy).map(List.of(request), PROCESS).getFirst());
+        } catch (JobFailedException e) {
+            return e.reply();
+        } catch (TaskTimeoutException e) {
+            return observer.reply().orElseGet(ProcessReply.Busy::new); // without a reply, the process has not started
         } catch (EngineException e) {
             throw new IOException("it " + String.valueOf(e.getMessage()).replaceFirst("^\\S+ ", ""), e); // without the name of the task
-        } catch (CancelledException | DeadlineExceededException | TaskTimeoutException | InterruptedException e) {
-            byte[] reply = late.get();
-            if (reply == null) {
-                throw e instanceof InterruptedException interrupt ? interrupt : new InterruptedException();
-            }
-            if (e instanceof InterruptedException) {
-                Thread.currentThread().interrupt(); // the line's task still has to notice it
-            }
-            return ProcessCodec.readReply(reply);
+        } catch (CancelledException | DeadlineExceededException e) {
+            return observer.reply().orElseThrow(InterruptedException::new);
+        } catch (InterruptedException e) {
+            ProcessReply reply = observer.reply().orElseThrow(() -> e);
+            Thread.currentThread().interrupt(); // the line's task still has to notice it
+            return reply;
+        }
+    }
+
+    /** Records what a call of one task does not return: its member, and a reply that arrived after cancellation. */
+    private static final class CallObserver implements Observer, Observer.OfTask {
+
+        // Written by the task's thread, and read when the call has returned.
+        private String member = "";
+        private @Nullable Object resultOrException;
+
+        @Override
+        public OfRun observe(Run run) {
+            return new OfRun() {
+                @Override
+                public OfTask taskStarted(Task task) {
+                    return CallObserver.this;
+                }
+            };
+        }
+
+        @Override
+        public void ranAt(String address) {
+            member = address;
+        }
+
+        @Override
+        public void ended(Outcome<?> outcome, Duration elapsed) {
+            resultOrException = switch (outcome) {
+                case Outcome.Success<?> success -> success.value();
+                case Outcome.Failure<?> failure -> failure.exception();
+                case Outcome.Cancelled<?> cancelled -> cancelled.thrown().orElse(null);
+                default -> null;
+            };
+        }
+
+        Optional<ProcessReply> reply() {
+            return switch (resultOrException) {
+                case byte[] bytes -> Optional.of(ProcessCodec.readReply(bytes));
+                case JobFailedException failure -> Optional.of(failure.reply());
+                case null, default -> Optional.empty();
+            };
         }
     }
 
@@ -168,10 +243,10 @@ public final class RemoteProcessRunner implements ProcessRunner {
             try {
                 piece = cluster.ask(ended.member(), new OutputRequest.Read(ended.output(), isError, offset));
             } catch (IOException e) {
-                throw new IOException("its output could not be fetched from " + ended.member() + ": " + e.getMessage(), e);
+                throw new IOException("its output could not be fetched: " + e.getMessage(), e);
             }
             if (piece.length == 0) {
-                throw new IOException("its output could not be fetched from " + ended.member() + ": the rest is missing");
+                throw new IOException("its output could not be fetched: the rest is missing");
             }
             accept(piece, sink);
         }
@@ -191,10 +266,10 @@ public final class RemoteProcessRunner implements ProcessRunner {
         }
     }
 
-    /** More lines than slots would only wait at the members, while their time-outs pass. */
-    @Override
-    public int limitJobs(int wanted) {
-        return wanted == 0 ? slots : Math.min(wanted, slots);
+    /** Returns how many slots the members have now. */
+    public int slots() {
+        long slots = cluster.members(tag).stream().mapToLong(Cluster.Member::slots).sum();
+        return Math.clamp(slots, 0, Integer.MAX_VALUE);
     }
 
     @Override

@@ -35,14 +35,16 @@ final class FailureText {
     }
 
     private static String describe(TaskResult result) {
-        String duration = result.problem().isEmpty() ? " after " + DurationText.format(result.duration()) + attempts(result) : "";
+        String member = result.member().isEmpty() ? "" : " at " + result.member();
+        String details =
+                result.problem().isEmpty() ? " after " + DurationText.format(result.duration()) + member + attempts(result) : member;
         if (result.outcome() == LineOutcome.TIMEOUT) {
-            return "timed out" + duration;
+            return "timed out" + details;
         }
         if (result.terminationIfAny().isEmpty()) {
-            return "failed";
+            return "failed" + member;
         }
-        return result.terminationIfAny().get().describe() + duration;
+        return result.terminationIfAny().get().describe() + details;
     }
 
     private static String attempts(TaskResult result) {

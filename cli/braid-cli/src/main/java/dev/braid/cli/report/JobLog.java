@@ -92,8 +92,9 @@ public final class JobLog implements AutoCloseable {
         TerminationStatus exit = result.terminationIfAny().orElse(new TerminationStatus(NO_STATUS, 0));
         return String.format(
                 Locale.ROOT,
-                "%d\t:\t%.3f\t%10.3f\t0\t%d\t%d\t%d\t%s\n",
+                "%d\t%s\t%.3f\t%10.3f\t0\t%d\t%d\t%d\t%s\n",
                 result.line().number(),
+                result.member().isEmpty() ? ":" : result.member(),
                 seconds(Duration.between(Instant.EPOCH, result.start())),
                 seconds(result.duration()),
                 result.outputBytes(),

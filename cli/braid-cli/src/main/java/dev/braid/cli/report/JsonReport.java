@@ -106,6 +106,9 @@ public final class JsonReport implements Report {
                 try (JsonGenerator json = start(result.line(), toOut)) {
                     writeTexts(json, "argv", result.command());
                     json.writeNumberField("slot", result.slot());
+                    if (!result.member().isEmpty()) {
+                        json.writeStringField("member", result.member());
+                    }
                     writeInstant(json, "start", result.start());
                     writeInstant(json, "end", result.end());
                     writeTermination(json, result.terminationIfAny());

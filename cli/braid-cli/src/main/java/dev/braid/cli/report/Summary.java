@@ -32,12 +32,12 @@ public final class Summary {
             return style.faint("braid run: there was no line to run" + skippedLines());
         }
         String text = "braid run: " + counts(counts) + notStarted(counts) + skippedLines() + " in " + DurationText.format(duration);
-        return tally.hasFailures() ? style.failure(text + ": " + tally.failedLines()) : style.success(text);
+        return tally.hasFailures() ? style.failure(text + ": " + tally.failedLines() + failuresByMember()) : style.success(text);
     }
 
     /** Returns the summary of a run that was stopped because it had failed. */
     public String stopped(String reason, Duration duration) {
-        return style.failure(describeStop(reason, duration));
+        return style.failure(describeStop(reason, duration) + failuresByMember());
     }
 
     /** Returns the summary of a run that was stopped because it had enough. */
@@ -56,6 +56,11 @@ public final class Summary {
         OptionalLong notStarted = input.isCountFinal() ? OptionalLong.of(input.lineCount() - counts.started()) : OptionalLong.empty();
         return new EndedRun(
                 status, end, reason, counts.of(LineOutcome.OK), counts.failed(), counts.of(LineOutcome.CANCELLED), notStarted, decisiveFailure.map(TaskTrace::toEndedProcess));
+    }
+
+    private String failuresByMember() {
+        String members = tally.failuresByMember();
+        return members.isEmpty() ? "" : "; failures by member: " + members;
     }
 
     private static String counts(Tally.Counts counts) {

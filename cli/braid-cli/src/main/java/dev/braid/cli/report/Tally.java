@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,13 +44,16 @@ public final class Tally {
     private long started;
     private final Map<LineOutcome, Long> byOutcome = new EnumMap<>(LineOutcome.class);
     private final List<Line> failedLines = new ArrayList<>();
+    private final Map<String, Long> failuresByMember = new TreeMap<>();
 
     public synchronized void countStarted() {
         started++;
     }
 
-    public synchronized void countEnded(Line line, LineOutcome outcome) {
+    /** @param member the cluster member that ran the line; empty if none did */
+    public synchronized void countEnded(Line line, LineOutcome outcome, String member) {
         byOutcome.merge(outcome, 1L, Long::sum);
+        countAtMember(outcome, member, 1);
         if (outcome.isFailure() && failedLines.size() < MAX_KEPT) {
             failedLines.add(line);
         }
@@ -61,9 +65,17 @@ public final class Tally {
     }
 
     /** Takes back {@link #countEnded} for a line that is retried. */
-    public synchronized void uncountEnded(Line line, LineOutcome outcome) {
+    public synchronized void uncountEnded(Line line, LineOutcome outcome, String member) {
         byOutcome.merge(outcome, -1L, Long::sum);
+        countAtMember(outcome, member, -1);
         failedLines.remove(line);
+    }
+
+    private void countAtMember(LineOutcome outcome, String member, long change) {
+        if (outcome.isFailure() && !member.isEmpty()) {
+            failuresByMember.merge(member, change, Long::sum);
+            failuresByMember.remove(member, 0L);
+        }
     }
 
     public synchronized boolean hasStartedAll(Input input) {
@@ -82,6 +94,15 @@ public final class Tally {
     /** Returns whether any line has failed. */
     public boolean hasFailures() {
         return counts().failed() > 0;
+    }
+
+    /** Returns the members with the most failures, as in {@code 9 at 10.0.0.5:5701, 1 at 10.0.0.6:5701}; empty if there are none. */
+    synchronized String failuresByMember() {
+        return failuresByMember.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .limit(MAX_NAMED)
+                .map(member -> member.getValue() + " at " + member.getKey())
+                .collect(Collectors.joining(", ", "", failuresByMember.size() > MAX_NAMED ? ", …" : ""));
     }
 
     /** Returns the first failed lines, as in {@code lines 4 ("d"), 17 ("q") and 80 ("x")}. */

@@ -45,6 +45,7 @@ final class FanOutRun {
 
     private final RunOptions options;
     private final Pace pace;
+    private final JobLimit jobs;
     private final CancellableContext context;
     private final Input input;
     private final LineRunner runner;
@@ -67,10 +68,11 @@ final class FanOutRun {
 
     /** @param context all tasks run in it; failures cancel it */
     FanOutRun(
-            RunOptions options, CancellableContext context, Input input, LineRunner runner, MachineGate gate,
+            RunOptions options, JobLimit jobs, CancellableContext context, Input input, LineRunner runner, MachineGate gate,
             Report report, RecordFiles files, Tally tally, Screen screen, Trace trace) {
         this.options = options;
         this.pace = options.pace();
+        this.jobs = jobs;
         this.context = context;
         this.input = input;
         this.runner = runner;
@@ -108,8 +110,10 @@ final class FanOutRun {
 
     private FanOut policy() {
         FanOut policy = trace.observe(
-                FanOut.limit(pace.jobs()).withGrace(NO_WARNING).withWindow(window()), RunResult.timedOut(options.limits().run()).reason());
-        policy = options.limits().task().map(policy::withTaskTimeout).orElse(policy);
+                jobs.policy().withGrace(NO_WARNING).withWindow(window()), RunResult.timedOut(options.limits().run()).reason());
+        if (options.cluster().isEmpty()) { // otherwise the members measure the timeout, so that it excludes the wait for a slot
+            policy = options.limits().task().map(policy::withTaskTimeout).orElse(policy);
+        }
         policy = pace.retries().isNone() && pace.room().memory() == 0 ? policy : policy.withRetry(retry());
         return pace.rate().map(policy::withRate).orElse(policy);
     }
@@ -134,7 +138,7 @@ final class FanOutRun {
 
     /** Returns how many results may wait: in order, for a slow task before them; otherwise only for the reader of the output. */
     private int window() {
-        return isOrdered() ? Math.max(WINDOW, pace.jobs()) : 2 * pace.jobs();
+        return isOrdered() ? Math.max(WINDOW, jobs.ceiling()) : 2 * jobs.ceiling();
     }
 
     private boolean isOrdered() {
@@ -161,6 +165,7 @@ final class FanOutRun {
             @Override
             public boolean hasNext() {
                 try {
+                    jobs.awaitRoom();
                     unprinted.awaitRoom();
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
@@ -176,6 +181,7 @@ final class FanOutRun {
             @Override
             public Line next() {
                 Line line = input.next();
+                jobs.onTaken();
                 if (isOrdered()) {
                     queue.add(line.number());
                 }
@@ -194,15 +200,15 @@ final class FanOutRun {
             queue.add(line.number());
             unprinted.add(done.get());
             tally.countStarted();
-            tally.countEnded(line, done.get().outcome());
+            tally.countEnded(line, done.get().outcome(), "");
             return done;
         }
         Optional<TaskResult> earlier = unprinted.get(line);
         // The count comes before the check of the limit: a thread that reaches the limit and then counts no running task knows that none
         // will start.
-        earlier.ifPresentOrElse(last -> tally.uncountEnded(line, last.outcome()), tally::countStarted);
+        earlier.ifPresentOrElse(last -> tally.uncountEnded(line, last.outcome(), last.member()), tally::countStarted);
         if (limit.isReached()) {
-            earlier.ifPresentOrElse(last -> tally.countEnded(line, last.outcome()), tally::uncountStarted);
+            earlier.ifPresentOrElse(last -> tally.countEnded(line, last.outcome(), last.member()), tally::uncountStarted);
             endIfIdle();
             return earlier;
         }
@@ -246,12 +252,14 @@ final class FanOutRun {
 
     private GatedResult runTask(Line line, Line lineWithInput) throws InterruptedException {
         LineOutcome outcome = LineOutcome.CANCELLED;
+        String member = "";
         try {
             GatedResult ended = gate.run(() -> runner.run(lineWithInput, attemptCounter.attemptNumber(line), new Listener(line)));
             outcome = ended.result().outcome();
+            member = ended.result().member();
             return ended;
         } finally {
-            tally.countEnded(line, outcome);
+            tally.countEnded(line, outcome, member);
         }
     }
 
@@ -281,6 +289,7 @@ final class FanOutRun {
         if (!limit.hasEndedRun()) { // otherwise flush prints all results, the decisive failure last
             result.ifPresent(this::printResult);
         }
+        jobs.onPrinted();
     }
 
     private void printResult(TaskResult ended) {
@@ -296,8 +305,8 @@ final class FanOutRun {
 
     /** Returns the result of a line that was to run again when the run was stopped. */
     private TaskResult cancel(TaskResult last) {
-        tally.uncountEnded(last.line(), last.outcome());
-        tally.countEnded(last.line(), LineOutcome.CANCELLED);
+        tally.uncountEnded(last.line(), last.outcome(), last.member());
+        tally.countEnded(last.line(), LineOutcome.CANCELLED, last.member());
         return last.cancelled();
     }
 

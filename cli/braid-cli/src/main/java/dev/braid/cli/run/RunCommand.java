@@ -43,6 +43,9 @@ public final class RunCommand {
     private static final Duration MIN_STALL_TIMEOUT = Duration.ofSeconds(1);
     private static final int FILES_PER_RESULT = 2;
 
+    /** Members that join a run raise the number of parallel jobs up to this. */
+    private static final int MAX_GROWN_JOBS = 10_000;
+
     private final List<Bytes> arguments;
     private final Console console;
     private final RunOptions options;
@@ -147,7 +150,8 @@ public final class RunCommand {
         return options.cluster().isEmpty()
                 ? new LocalProcessRunner(processes, grace)
                 : RemoteProcessRunner.connect(
-                        options.cluster().get(), Version.number(), grace, message -> screen.printError("braid run: " + message), views::ranAt);
+                        options.cluster().get(), Version.number(), options.limits().task(), grace,
+                        message -> screen.printError("braid run: " + message), views::ranAt);
     }
 
     private int runLines(Template template, Input input, ProcessRunner processRunner, Report report, RecordFiles files, RunCanceller canceller) {
@@ -155,9 +159,9 @@ public final class RunCommand {
                 TraceLoader.load(name -> console.variable(name).text(), arguments.stream().map(Bytes::text).toList(), console::printError), input);
         LineRunner runner = new LineRunner(template, options.command().folder(), processRunner, trace, report::open);
         Context context = options.limits().run().map(canceller.context()::withTimeout).orElse(canceller.context());
-        int jobs = jobs(processRunner.limitJobs(options.pace().jobs()));
+        JobLimit jobs = jobLimit(processRunner);
         MachineGate gate = new MachineGate(options.pace().room(), console.machine(), message -> screen.printError("braid run: " + message));
-        FanOutRun run = new FanOutRun(options.withJobs(jobs), context.withCancel(), input, runner, gate, report, files, tally, screen, trace);
+        FanOutRun run = new FanOutRun(options, jobs, context.withCancel(), input, runner, gate, report, files, tally, screen, trace);
         canceller.listen(run);
         EndedRun endedRun = runAndReport(run, input, context);
         trace.runEnded(endedRun, canceller.finishRun()).ifPresent(console::printError);
@@ -165,9 +169,25 @@ public final class RunCommand {
         return status == ExitStatus.OK && !files.isLogComplete() ? ExitStatus.FAILED : status;
     }
 
+    private JobLimit jobLimit(ProcessRunner runner) {
+        int wanted = options.pace().jobs();
+        if (!(runner instanceof RemoteProcessRunner cluster)) {
+            return new JobLimit.Fixed(jobs(wanted));
+        }
+        int slots = Math.max(1, cluster.slots());
+        int most = Math.min(wanted == 0 ? Integer.MAX_VALUE : wanted, Math.max(slots, MAX_GROWN_JOBS));
+        int atStart = jobs(Math.min(most, slots)); // warns only if the limit on open files already matters
+        int ceiling = Math.max(atStart, Processes.allowConcurrent(most, filesPerJob()));
+        return new SlotLimit(ceiling, cluster::slots, options.output().delivery(), System::nanoTime);
+    }
+
+    private int filesPerJob() {
+        return options.records().results().isEmpty() ? 0 : FILES_PER_RESULT;
+    }
+
     /** Returns how many processes run at a time: the number asked for, or fewer if the limit of open files is lower. */
     private int jobs(int wanted) {
-        int files = options.records().results().isEmpty() ? 0 : FILES_PER_RESULT;
+        int files = filesPerJob();
         if (wanted == 0) {
             return Processes.maxConcurrent(files);
         }

@@ -25,11 +25,6 @@ record RunOptions(
         CommandOptions command,
         Optional<ClusterOptions> cluster) {
 
-    /** Returns a copy with another number of concurrent processes. */
-    RunOptions withJobs(int jobs) {
-        return new RunOptions(new Pace(jobs, pace.retries(), pace.rate(), pace.room()), halt, limits, output, records, views, isDryRun, sources, command, cluster);
-    }
-
     /**
      * Concurrency, retries and rate.
      *

@@ -85,7 +85,11 @@ public final class LineRunner {
         private final TaskOutput output;
         private final Listener listener;
         private final TaskTrace taskTrace;
-        private final Instant start = Instant.now();
+
+        // Used by the task's thread only.
+        private Instant start = Instant.now();
+        private String member = "";
+        private boolean hasTimedOutAtMember;
 
         /** Set by the thread that reports the failure first. */
         private final AtomicBoolean isFailureReported = new AtomicBoolean();
@@ -149,9 +153,24 @@ public final class LineRunner {
             }
         }
 
-        private static LineOutcome outcome(ProcessEnd end) {
+        @Override
+        public void onRequeue() {
+            start = Instant.now();
+        }
+
+        @Override
+        public void onMember(String address) {
+            member = address;
+        }
+
+        @Override
+        public void onTimeout() {
+            hasTimedOutAtMember = true;
+        }
+
+        private LineOutcome outcome(ProcessEnd end) {
             if (end.wasStopped()) {
-                return outcomeOfStop(Context.current());
+                return hasTimedOutAtMember ? LineOutcome.TIMEOUT : outcomeOfStop(Context.current());
             }
             return end.termination().isSuccess() ? LineOutcome.OK : LineOutcome.FAILED;
         }
@@ -186,7 +205,9 @@ public final class LineRunner {
         }
 
         private TaskResult result(LineOutcome outcome, @Nullable TerminationStatus termination, String problem) {
-            TaskResult result = new TaskResult(line.withoutInput(), template, number, slot, start, Instant.now(), outcome, termination, problem, outputBytes, output);
+            TaskResult result = new TaskResult(
+                    line.withoutInput(), template, number, slot, member, start, Instant.now(),
+                    outcome, termination, problem, outputBytes, output);
             taskTrace.onEnd(result, this::commandForShell);
             if (outcome.isFailure()) {
                 onFailure();

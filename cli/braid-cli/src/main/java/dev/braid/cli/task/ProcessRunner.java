@@ -19,12 +19,21 @@ public interface ProcessRunner extends AutoCloseable {
 
         /** Called once or more, by any thread, if the line has certainly failed while processes of it may still run. */
         void onFailure();
+
+        /** Called when the process has waited in vain for a slot of a cluster, and is about to be sent again. */
+        default void onRequeue() {}
+
+        /** Called with the address of the member that has run the process, or has failed to. */
+        default void onMember(String address) {}
+
+        /** Called if the member has stopped the process at its timeout. */
+        default void onTimeout() {}
     }
 
     /**
      * The end of a process and all its children.
      *
-     * @param wasStopped whether it was running when the current context was cancelled
+     * @param wasStopped whether it was running when it timed out or the current context was cancelled
      * @param leftBackgroundProcesses whether others ran on after it for longer than the grace period
      */
     record ProcessEnd(TerminationStatus termination, boolean wasStopped, boolean leftBackgroundProcesses) {}
@@ -36,11 +45,6 @@ public interface ProcessRunner extends AutoCloseable {
      * @throws IOException if the output cannot be stored, or no machine can run the process
      */
     ProcessEnd run(ProcessSpec process, Sink out, Sink err, Listener listener) throws SpawnException, InterruptedException, IOException;
-
-    /** Returns how many processes can run at a time, at most {@code wanted}; 0 stands for as many as possible. */
-    default int limitJobs(int wanted) {
-        return wanted;
-    }
 
     /** Returns the number of processes that have not ended. */
     int runningCount();

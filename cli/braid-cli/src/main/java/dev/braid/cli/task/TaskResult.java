@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param template creates the command from the line
  * @param attempt from 1
+ * @param member the address of the cluster member that ran the attempt; empty if none did
  * @param termination null if the process was not started, or was ended because its output could not be stored
  * @param problem further details for the user; empty if there are none
  * @param outputBytes the length of the standard output
@@ -23,6 +24,7 @@ public record TaskResult(
         Template template,
         int attempt,
         int slot,
+        String member,
         Instant start,
         Instant end,
         LineOutcome outcome,
@@ -36,17 +38,18 @@ public record TaskResult(
     /** Returns the result of a line that an earlier run has done, and whose output is printed now. */
     public static TaskResult ofEarlierRun(Line line, Template template, LineOutcome outcome, FinishedOutput output) {
         Instant now = Instant.now();
-        return new TaskResult(line, template, 1, 0, now, now, outcome, null, "", 0, output);
+        return new TaskResult(line, template, 1, 0, "", now, now, outcome, null, "", 0, output);
     }
 
     /** Returns a copy with the same output in another place. */
     public TaskResult withOutput(FinishedOutput other) {
-        return new TaskResult(line, template, attempt, slot, start, end, outcome, termination, problem, outputBytes, other);
+        return new TaskResult(line, template, attempt, slot, member, start, end, outcome, termination, problem, outputBytes, other);
     }
 
     /** Returns a copy for a line that was to run again when the run was stopped. */
     public TaskResult cancelled() {
-        return new TaskResult(line, template, attempt, slot, start, end, LineOutcome.CANCELLED, termination, problem, outputBytes, output);
+        return new TaskResult(
+                line, template, attempt, slot, member, start, end, LineOutcome.CANCELLED, termination, problem, outputBytes, output);
     }
 
     /** Returns the command that was run. */

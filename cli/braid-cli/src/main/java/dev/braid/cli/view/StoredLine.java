@@ -33,9 +33,10 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
     /**
      * The process of a line.
      *
+     * @param member empty if it did not run on a cluster
      * @param result how it ended
      */
-    record StoredProcess(long start, long end, int slot, Outcome<?> result) {
+    record StoredProcess(long start, long end, int slot, String member, Outcome<?> result) {
 
         Duration duration() {
             return Duration.ofNanos(end - start);
@@ -54,6 +55,7 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
     static StoredLine read(JsonParser json) throws IOException {
         long number = -1;
         int slot = 0;
+        String member = "";
         String text = "";
         String outcome = "";
         String problem = "";
@@ -77,6 +79,7 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
             switch (field) {
                 case "seq" -> number = json.getLongValue();
                 case "slot" -> slot = json.getIntValue();
+                case "member" -> member = json.getText();
                 case "input" -> text = json.getText();
                 case "argv" -> command = readWords(json, word -> Bytes.of(word.getText()));
                 case "argv_base64" -> command = readWords(json, word -> Bytes.of(word.getBinaryValue(), 0, word.getBinaryValue().length));
@@ -101,7 +104,8 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
             case "cancelled" -> ProcessFailure.cancelled(transcript(command, err, out), 1);
             default -> new Outcome.Success<>(text, 1);
         };
-        Optional<StoredProcess> process = start.isEmpty() ? Optional.empty() : Optional.of(new StoredProcess(nanos(start), nanos(end), slot, result));
+        Optional<StoredProcess> process =
+                start.isEmpty() ? Optional.empty() : Optional.of(new StoredProcess(nanos(start), nanos(end), slot, member, result));
         return new StoredLine(number, Bytes.of(text).toString(), outcome, nanos(queued), process);
     }
 

@@ -83,7 +83,9 @@ public final class StoredRuns {
             outcomes.merge(line.outcome(), 1L, Long::sum);
             line.process().ifPresentOrElse(process -> {
                 now = Math.max(now, process.end());
-                run.addEnded(line.number(), line.text(), process.slot() - 1, process.start(), process.result(), process.duration());
+                run.addEnded(
+                        line.number(), line.text(), process.member(), process.slot() - 1,
+                        process.start(), process.result(), process.duration());
             }, run::addNotStarted);
         }
         if (next.isEmpty() && isCutOff()) {

@@ -3,13 +3,17 @@ package dev.braid.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.cli.cluster.ProcessReply.StreamStart;
+import dev.braid.cli.cluster.ProcessRequest.Failures;
 import dev.braid.cli.process.TerminationStatus;
 import dev.braid.cli.task.ProcessRunner.ProcessEnd;
 import dev.braid.cli.text.Bytes;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -20,15 +24,28 @@ class ProcessCodecTest {
 
     static List<ProcessRequest> requests() {
         return List.of(
-                new ProcessRequest(List.of(), Map.of(), Duration.ZERO),
-                new ProcessRequest(List.of(Bytes.of("cp"), EMPTY, NO_TEXT), Map.of("NAME", "jörg €", "REMOVED", ""), Duration.ofMillis(1_500)),
-                new ProcessRequest(List.of(Bytes.of("x".repeat(100_000))), Map.of(), ChronoUnit.FOREVER.getDuration()));
+                new ProcessRequest(List.of(), Map.of(), Duration.ZERO, Optional.empty(), Failures.RETURNED),
+                new ProcessRequest(List.of(Bytes.of("cp"), EMPTY, NO_TEXT), Map.of("NAME", "jörg €", "REMOVED", ""), Duration.ofMillis(1_500),
+                        Optional.of(Duration.ofNanos(1)), Failures.THROWN),
+                new ProcessRequest(List.of(Bytes.of("x".repeat(100_000))), Map.of(), ChronoUnit.FOREVER.getDuration(),
+                        Optional.empty(), Failures.THROWN));
     }
 
     @ParameterizedTest(name = "{index}")
     @MethodSource("requests")
     void a_request_arrives_unchanged(ProcessRequest request) {
         assertThat(ProcessCodec.readRequest(ProcessCodec.write(request))).isEqualTo(request);
+    }
+
+    @Test void a_request_only_extends_that_of_older_builds() {
+        byte[] older = HexFormat.of().parseHex("00000001" + "000000026c73" + "00000001" + "0000000141" + "0000000162"
+                + "0000000000000005" + "00000000");
+
+        ProcessRequest request = ProcessCodec.readRequest(older);
+
+        assertThat(request).isEqualTo(
+                new ProcessRequest(List.of(Bytes.of("ls")), Map.of("A", "b"), Duration.ofSeconds(5), Optional.empty(), Failures.RETURNED));
+        assertThat(ProcessCodec.write(request)).startsWith(older);
     }
 
     static List<ProcessReply> replies() {

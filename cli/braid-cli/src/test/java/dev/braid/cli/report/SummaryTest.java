@@ -48,11 +48,21 @@ class SummaryTest {
                 .isEqualTo("braid run: stopped at the first failure, line 57: 56 done, 1 failed, 7 cancelled, 936 not started (0.6 s)");
     }
 
+    @Test
+    void a_summary_names_the_members_of_final_failures_with_the_worst_first() {
+        Line line = new Line(1, Bytes.of("x"), Instant.EPOCH);
+        List.of("a:1", "b:1", "b:1", "retried:1").forEach(member -> tally.countEnded(line, LineOutcome.FAILED, member));
+        tally.uncountEnded(line, LineOutcome.FAILED, "retried:1");
+        tally.countEnded(line, LineOutcome.OK, "healthy:1");
+
+        assertThat(new Summary(tally, thousand, Style.PLAIN).complete(Duration.ZERO)).endsWith("; failures by member: 2 at b:1, 1 at a:1");
+    }
+
     private void end(LineOutcome outcome, int count) {
         for (int i = 0; i < count; i++) {
             tally.countStarted();
             long number = tally.counts().ended() + 1;
-            tally.countEnded(new Line(number, Bytes.of("x"), Instant.EPOCH), outcome);
+            tally.countEnded(new Line(number, Bytes.of("x"), Instant.EPOCH), outcome, "");
         }
     }
 }

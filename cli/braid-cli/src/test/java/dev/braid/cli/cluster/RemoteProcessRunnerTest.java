@@ -1,0 +1,221 @@
+package dev.braid.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.CancellableContext;
+import dev.braid.Context;
+import dev.braid.cli.cluster.ProcessRequest.Failures;
+import dev.braid.cli.process.ProcessSpec;
+import dev.braid.cli.process.SpawnException;
+import dev.braid.cli.task.ProcessRunner;
+import dev.braid.cli.task.ProcessRunner.ProcessEnd;
+import dev.braid.cli.text.Bytes;
+import dev.braid.engine.Engine;
+import dev.braid.engine.TaskServer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs real processes at a member in this JVM, which has one slot and cannot store large outputs. */
+class RemoteProcessRunnerTest {
+
+    private static final String MEMBER = "host:1";
+    private static final Duration GRACE = Duration.ofMinutes(1);
+
+    private final Path directory;
+    private final ProcessHost host;
+    private final OneMember cluster = new OneMember();
+
+    RemoteProcessRunnerTest(@TempDir Path directory) {
+        this.directory = directory;
+        this.host = ProcessHost.start(1, Bytes.of(directory.resolve("missing").toString()), GRACE);
+        host.setAddress(MEMBER);
+    }
+
+    @AfterEach void stopMember() {
+        cluster.close();
+        host.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"false", "no-such-program", "seq 1000000"})
+    void a_failed_job_is_an_exception_except_for_older_callers(String command) throws Exception {
+        List<Bytes> words = words(command.split(" "));
+        byte[] older = ProcessCodec.write(new ProcessRequest(words, Map.of(), GRACE, Optional.empty(), Failures.RETURNED));
+        byte[] current = ProcessCodec.write(new ProcessRequest(words, Map.of(), GRACE, Optional.empty(), Failures.THROWN));
+
+        ProcessReply returned = ProcessCodec.readReply(new RemoteProcess().apply(older));
+
+        assertThatThrownBy(() -> new RemoteProcess().apply(current))
+                .isInstanceOfSatisfying(JobFailedException.class, thrown -> assertThat(thrown.reply()).hasSameClassAs(returned));
+    }
+
+    @Test void a_program_that_cannot_start_has_a_member() {
+        Job job = new Job(Optional.empty(), "no-such-program").start();
+
+        assertThatThrownBy(job.end::get).cause().isInstanceOf(SpawnException.class).hasMessageEndingWith("on the PATH");
+        assertThat(job.member).isEqualTo(MEMBER);
+    }
+
+    @Test void a_job_whose_output_cannot_be_stored_has_a_member() {
+        Job job = new Job(Optional.empty(), "seq", "1000000").start();
+
+        assertThatThrownBy(job.end::get).cause().isInstanceOf(IOException.class).hasMessageNotContaining(MEMBER);
+        assertThat(job.member).isEqualTo(MEMBER);
+    }
+
+    @Test void the_timeout_does_not_run_while_a_job_waits_for_a_slot() throws Exception {
+        Job holder = holdSlot();
+        Job waiter = new Job(Optional.of(Duration.ofMillis(1)), "sleep", "600").start();
+
+        waiter.requeued.await();
+        holder.cancel();
+
+        assertThat(waiter.end.get().wasStopped()).isTrue();
+        assertThat(waiter.hasTimedOut).isTrue();
+        assertThat(waiter.member).isEqualTo(MEMBER);
+        holder.end.get();
+    }
+
+    @Test void a_cancelled_job_keeps_its_output_and_has_not_timed_out() throws Exception {
+        Job job = holdSlot();
+
+        job.cancel();
+
+        assertThat(job.end.get().wasStopped()).isTrue();
+        assertThat(job.out.toString(StandardCharsets.UTF_8)).isEqualTo("before\n");
+        assertThat(job.hasTimedOut).isFalse();
+    }
+
+    @Test void a_failure_that_arrives_after_cancellation_keeps_its_status_and_output() throws Exception {
+        Job job = new Job(Optional.empty(), "sh", "-c", "echo why; exit 7");
+        cluster.onResponse = response -> {
+            if (new String(response, StandardCharsets.ISO_8859_1).contains("exit status 7")) {
+                job.cancel();
+            }
+        };
+
+        assertThat(job.start().end.get().termination().exitStatus()).isEqualTo(7);
+        assertThat(job.context.isCancelled()).isTrue();
+        assertThat(job.out.toString(StandardCharsets.UTF_8)).isEqualTo("why\n");
+    }
+
+    private Job holdSlot() {
+        Path started = directory.resolve("started");
+        Job job = new Job(Optional.of(Duration.ofDays(36_500)), "sh", "-c", "echo before; : >\"$0\"; exec sleep 600", started.toString());
+        job.start();
+        while (Files.notExists(started)) {
+            assertThat(job.end).isNotDone();
+            LockSupport.parkNanos(1_000_000);
+        }
+        return job;
+    }
+
+    private static List<Bytes> words(String... command) {
+        return Stream.of(command).map(Bytes::of).toList();
+    }
+
+    private final class Job implements ProcessRunner.Listener {
+
+        final CancellableContext context = Context.current().withCancel();
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        final CountDownLatch requeued = new CountDownLatch(1);
+        final FutureTask<ProcessEnd> end;
+        String member = "";
+        boolean hasTimedOut;
+
+        Job(Optional<Duration> timeout, String... command) {
+            ProcessRunner runner = RemoteProcessRunner.of(cluster, Optional.empty(), "", timeout, GRACE, _ -> {});
+            var process = new ProcessSpec(words(command), Map.of());
+            end = new FutureTask<>(() -> context.<ProcessEnd, Exception>call(
+                    () -> runner.run(process, (bytes, length) -> out.write(bytes, 0, length), (_, _) -> {}, this)));
+        }
+
+        Job start() {
+            Thread.startVirtualThread(end);
+            return this;
+        }
+
+        void cancel() {
+            context.cancel(new IllegalStateException("the run was stopped"));
+        }
+
+        @Override
+        public void onStart(Bytes file, int pid) {}
+
+        @Override
+        public void onFailure() {}
+
+        @Override
+        public void onRequeue() {
+            requeued.countDown();
+        }
+
+        @Override
+        public void onMember(String address) {
+            member = address;
+        }
+
+        @Override
+        public void onTimeout() {
+            hasTimedOut = true;
+        }
+    }
+
+    private static final class OneMember implements Cluster {
+
+        /** Set by the test; sees each response before the caller does. */
+        volatile Consumer<byte[]> onResponse = _ -> {};
+
+        private final TaskServer server = new TaskServer(1, OneMember.class.getClassLoader(), null);
+        private final Engine engine = new Engine() {
+            @Override
+            protected List<String> members() {
+                return List.of(MEMBER);
+            }
+
+            @Override
+            protected CompletionStage<byte[]> send(String member, byte[] request) {
+                return server.answer(request).whenCompleteAsync((response, _) -> onResponse.accept(response), Thread::startVirtualThread);
+            }
+        };
+
+        @Override
+        public List<Member> members() {
+            return List.of(new Member(MEMBER, 1, "", List.of()));
+        }
+
+        @Override
+        public Engine engine() {
+            return engine;
+        }
+
+        @Override
+        public byte[] ask(String member, OutputRequest request) throws IOException {
+            return request.answer();
+        }
+
+        @Override
+        public void close() {
+            server.close();
+        }
+    }
+}
