@@ -3,14 +3,17 @@ package dev.braid.hazelcast;
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.client.config.ClientConnectionStrategyConfig.ReconnectMode;
+import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.ListenerConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import com.hazelcast.core.LifecycleListener;
 import dev.braid.EngineException;
+import dev.braid.engine.ClusterSecret;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Connects a client to a cluster. */
 final class ClientConnection {
@@ -19,21 +22,47 @@ final class ClientConnection {
 
     private ClientConnection() {}
 
-    static HazelcastInstance open(String cluster, List<String> addresses) {
+    static String clusterName(ClusterSecret secret) {
+        return "braid-" + secret.deriveName("hazelcast cluster");
+    }
+
+    static HazelcastInstance open(String cluster, @Nullable ClusterSecret secret, List<String> addresses) {
         var connected = new CountDownLatch(1);
-        HazelcastInstance client = HazelcastClient.newHazelcastClient(config(cluster, addresses, connected));
+        ClientConfig config = config(cluster, addresses, connected);
+        if (secret != null) {
+            InstanceSetting.SECRET.put(config.getUserContext(), secret);
+            restrictDeserialization(config);
+        }
+        HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
+        boolean isDerived = secret != null && cluster.equals(clusterName(secret)); // such a name is a credential, so messages omit it
         String problem;
         try {
             if (connected.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 return client;
             }
-            problem = "no answer for " + PATIENCE_SECONDS + " s; check that a member runs there, and that its cluster has this name";
+            problem = "no answer for " + PATIENCE_SECONDS + " s; check that a member runs there, and that "
+                    + (isDerived ? "it was started with the same secret" : "its cluster has this name")
+                    + (secret == null ? "; if the member has a cluster secret, connect with that secret" : "");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             problem = "interrupted";
         }
         client.shutdown();
-        throw new EngineException("cannot connect to the Hazelcast cluster \"" + cluster + "\" at " + String.join(", ", addresses) + ": " + problem);
+        throw new EngineException("cannot connect to the Hazelcast cluster " + (isDerived ? "named after " + secret : '"' + cluster + '"')
+                + " at " + String.join(", ", addresses) + ": " + problem);
+    }
+
+    /** Hazelcast deserializes a response before Braid can authenticate it. A real response is a byte array, which needs no class. */
+    private static void restrictDeserialization(ClientConfig config) {
+        var nothing = new JavaSerializationFilterConfig();
+        nothing.getBlacklist().addPrefixes("");
+        config.getSerializationConfig().setJavaSerializationFilterConfig(nothing);
+        // That filter covers neither DataSerializable nor Compact, which load classes by name. Hazelcast still finds its own classes.
+        ClassLoader jdkOnly = new ClassLoader("braid-responses", null) {};
+        config.setClassLoader(jdkOnly);
+        InstanceSetting.RESPONSE_LOADER.put(config.getUserContext(), jdkOnly);
+        // Authenticated results are subject only to the JVM's filter.
+        InstanceSetting.TASK_FILTER.put(config.getUserContext(), new JavaSerializationFilterConfig().setDefaultsDisabled(true));
     }
 
     private static ClientConfig config(String cluster, List<String> addresses, CountDownLatch connected) {

@@ -1,6 +1,5 @@
 package dev.braid.hazelcast;
 
-import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.ExecutorConfig;
@@ -9,8 +8,10 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import com.hazelcast.partition.Partition;
 import dev.braid.EngineException;
+import dev.braid.engine.ClusterSecret;
 import dev.braid.engine.Engine;
 import dev.braid.engine.MemberProfile;
+import java.io.ObjectInputFilter;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +28,18 @@ import org.jspecify.annotations.Nullable;
  * A Hazelcast cluster whose members run tasks. Members need only this module and the classes of the tasks on their class path.
  *
  * <pre>{@code
- * HazelcastEngine cluster = HazelcastEngine.of(hazelcast);
+ * ClusterSecret secret = ClusterSecret.read(Path.of("/etc/braid/cluster-secret"));
+ * HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(MemberConfigs.requireSecret(Config.load(), secret));
+ * HazelcastEngine cluster = HazelcastEngine.of(hazelcast, secret);
  * List<Page> pages = CRAWL.on(cluster).map(urls, Crawler::fetch);
  * }</pre>
  *
  * <p><b>Configuration of members.</b> They find the classes of tasks with the class loader of their configuration. If that has a filter for
  * Java serialisation, it must accept {@code dev.braid.} and these classes. Each caller needs one or two threads of the executor {@value
  * #EXECUTOR}, which has {@value #THREADS} if it is not configured.
+ *
+ * <p><b>Security.</b> The caller's serialization filter applies to results and exceptions in the same way. A secret authenticates Braid's
+ * messages, but it encrypts nothing and does not protect Hazelcast's own services, so restrict access to the members' ports as well.
  *
  * <p>Thread-safe.
  */
@@ -52,14 +59,28 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     private final HazelcastInstance hazelcast;
     private final String name;
     private final boolean owned;
+    private final @Nullable ObjectInputFilter resultFilter;
+
+    /** The loader that Hazelcast may use for responses; null if it is not restricted. */
+    private final @Nullable ClassLoader responseLoader;
+
+    /** The members as last seen by any thread. A racing write may restore an older snapshot, until the next refresh. */
+    private volatile Membership membership = Membership.EMPTY;
 
     /** Configures the executor, which must happen before its first use. */
     private final Thread configuration;
 
     private HazelcastEngine(HazelcastInstance hazelcast, boolean owned) {
+        this(hazelcast, InstanceSetting.SECRET.get(hazelcast.getUserContext()), owned);
+    }
+
+    private HazelcastEngine(HazelcastInstance hazelcast, @Nullable ClusterSecret secret, boolean owned) {
+        super(secret);
         this.hazelcast = hazelcast;
         this.name = hazelcast.getName();
         this.owned = owned;
+        this.resultFilter = TaskClassFilter.of(hazelcast);
+        this.responseLoader = InstanceSetting.RESPONSE_LOADER.get(hazelcast.getUserContext());
         this.configuration = Thread.ofVirtual().name("braid-hazelcast").start(() -> configureExecutor(hazelcast));
     }
 
@@ -73,7 +94,10 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
         }
     }
 
-    /** Returns the cluster of an application's own member or client. Such a member runs tasks too, unless it is drained. */
+    /**
+     * Returns the cluster of an application's own member or client. Such a member runs tasks too, unless it is drained. A member uses the
+     * secret that it {@linkplain MemberConfigs#requireSecret started with}, and logs a warning once if it has none.
+     */
     public static HazelcastEngine of(HazelcastInstance hazelcast) {
         if (isMember(hazelcast)) {
             MemberServer.of(hazelcast);
@@ -82,8 +106,28 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     }
 
     /**
+     * Like {@link #of(HazelcastInstance)}, and authenticates all requests and responses with {@code secret}.
+     *
+     * @throws IllegalStateException if {@code hazelcast} is a member that did not {@linkplain MemberConfigs#requireSecret start with} this
+     *     secret. That member keeps running as it was configured, so shut it down
+     */
+    public static HazelcastEngine of(HazelcastInstance hazelcast, ClusterSecret secret) {
+        Objects.requireNonNull(secret, "secret");
+        if (isMember(hazelcast)) {
+            ClusterSecret actual = InstanceSetting.SECRET.get(hazelcast.getUserContext());
+            if (!secret.equals(actual)) {
+                throw new IllegalStateException("the member " + hazelcast.getName() + " should require " + secret + ", but it started with "
+                        + (actual == null ? "no secret" : "a different one, " + actual)
+                        + "; call MemberConfigs.requireSecret(config, secret) before Hazelcast.newHazelcastInstance(config)");
+            }
+            MemberServer.of(hazelcast);
+        }
+        return new HazelcastEngine(hazelcast, secret, false);
+    }
+
+    /**
      * Returns the cluster of an application's own member, and sets how many tasks that member runs. Call it when the member starts: tasks
-     * that are there already begin again. A {@linkplain #drain drained} member takes tasks again.
+     * that are there already begin again. A {@linkplain #drain drained} member takes tasks again. The member keeps its secret.
      *
      * @param slots how many tasks of one call the member runs at once; {@value MemberServer#DEFAULT_SLOTS} if this is not called
      * @throws IllegalArgumentException if {@code slots} is less than 1, or {@code hazelcast} is a client, which runs no tasks
@@ -123,22 +167,59 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
         return connectToCluster(Config.DEFAULT_CLUSTER_NAME, addresses);
     }
 
-    /** As {@link #connect}, to a cluster with another name. For more settings, give a client of your own to {@link #of(HazelcastInstance)}. */
+    /**
+     * Connects to the cluster whose {@linkplain #clusterName name is derived from} {@code secret}, such as one that {@code braid member}
+     * started, and authenticates all requests and responses. {@link #close} shuts the client down.
+     *
+     * <p>The client is meant for Braid only: Hazelcast's Java deserialization is disabled in it. To read objects from maps too, pass your
+     * own client to {@link #of(HazelcastInstance, ClusterSecret)}.
+     *
+     * @param addresses of one or more members, such as {@code 10.0.0.5:5701}
+     * @throws EngineException if none of them accepts the connection within 5 seconds, which is also how a wrong secret shows
+     */
+    public static HazelcastEngine connect(ClusterSecret secret, String... addresses) {
+        return connectToCluster(clusterName(secret), secret, addresses);
+    }
+
+    /** Like {@link #connect(String...)}, for a cluster with another name. For more settings, use {@link #of(HazelcastInstance)}. */
     public static HazelcastEngine connectToCluster(String name, String... addresses) {
+        return open(name, null, addresses);
+    }
+
+    /** Like {@link #connect(ClusterSecret, String...)}, for a cluster with a name of its own, such as an application's. */
+    public static HazelcastEngine connectToCluster(String name, ClusterSecret secret, String... addresses) {
+        return open(name, Objects.requireNonNull(secret, "secret"), addresses);
+    }
+
+    private static HazelcastEngine open(String name, @Nullable ClusterSecret secret, String... addresses) {
         if (addresses.length == 0) {
             throw new IllegalArgumentException("HazelcastEngine.connect(): needs the address of a member, such as 10.0.0.5:5701");
         }
-        return new HazelcastEngine(ClientConnection.open(name, List.of(addresses)), true);
+        return new HazelcastEngine(ClientConnection.open(name, secret, List.of(addresses)), true);
+    }
+
+    /**
+     * Returns the cluster name that {@code braid member} and {@link #connect(ClusterSecret, String...)} derive from {@code secret}. The
+     * derivation is one-way. Keep the name private anyway, because it is all that Hazelcast asks of a client.
+     */
+    public static String clusterName(ClusterSecret secret) {
+        return ClientConnection.clusterName(Objects.requireNonNull(secret, "secret"));
+    }
+
+    @Override
+    protected @Nullable ObjectInputFilter resultFilter() {
+        return resultFilter;
     }
 
     @Override
     protected List<String> members() {
-        return hazelcast.getCluster().getMembers().stream().map(HazelcastEngine::name).toList();
+        return refreshMembership().names();
     }
 
-    private static String name(Member member) {
-        Address address = member.getAddress();
-        return address.getHost() + ":" + address.getPort();
+    private Membership refreshMembership() {
+        Membership current = membership.updatedTo(hazelcast.getCluster().getMembers());
+        membership = current;
+        return current;
     }
 
     @Override
@@ -158,15 +239,28 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     }
 
     private byte[] call(String name, byte[] request) throws InterruptedException, ExecutionException, TimeoutException {
-        for (Member member : hazelcast.getCluster().getMembers()) {
-            if (name(member).equals(name)) {
-                boolean _ = configuration.join(MAX_CONFIGURATION_TIME);
-                return hazelcast.getExecutorService(EXECUTOR)
-                        .submitToMember(new MemberCall(request), member)
-                        .get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
-            }
+        Member member = memberNamed(name);
+        boolean _ = configuration.join(MAX_CONFIGURATION_TIME);
+        Future<byte[]> response = hazelcast.getExecutorService(EXECUTOR).submitToMember(new MemberCall(request), member);
+        // Hazelcast deserializes the response on this thread, and falls back to the context class loader for classes that it cannot find.
+        Thread thread = Thread.currentThread();
+        ClassLoader original = thread.getContextClassLoader();
+        thread.setContextClassLoader(responseLoader == null ? original : responseLoader);
+        try {
+            return response.get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+        } finally {
+            thread.setContextClassLoader(original);
         }
-        throw new IllegalStateException(name + " has left the cluster");
+    }
+
+    /** Relies on {@link #members} to keep the snapshot fresh, because a client copies its member list each time it is asked for it. */
+    private Member memberNamed(String name) {
+        Member known = membership.byName().get(name);
+        Member member = known == null ? refreshMembership().byName().get(name) : known;
+        if (member == null) {
+            throw new IllegalStateException(name + " has left the cluster");
+        }
+        return member;
     }
 
     /** A member that lacks Braid cannot read the request. Other such errors, as for lack of memory, pass. */
@@ -182,12 +276,20 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
                 thrown);
     }
 
-    /** Returns the member with the partition of {@code key}, as for the keys of Hazelcast's maps. */
+    /**
+     * Returns the member with the partition of {@code key}, as for the keys of Hazelcast's maps. A key that Hazelcast cannot serialize,
+     * such as a {@code Path}, is in no map, so its hash code selects the member.
+     */
     @Override
     protected @Nullable String memberOwning(Object key) {
-        Partition partition = hazelcast.getPartitionService().getPartition(key);
+        Partition partition;
+        try {
+            partition = hazelcast.getPartitionService().getPartition(key);
+        } catch (HazelcastSerializationException | StackOverflowError e) { // Compact serialization follows cyclic references forever
+            return super.memberOwning(key);
+        }
         Member owner = partition == null ? null : partition.getOwner();
-        return owner == null ? super.memberOwning(key) : name(owner); // without data no partition is assigned
+        return owner == null ? super.memberOwning(key) : Membership.nameOf(owner); // without data no partition is assigned
     }
 
     /** Returns the member or client that this uses. */
@@ -214,7 +316,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
 
     /**
      * Has a {@linkplain #drain drained} member take tasks again, with the settings that it had. If the drain is still waiting for tasks,
-     * they are cancelled and begin again. Does nothing if the member is not drained.
+     * they are cancelled and begin again. A cancelled task keeps its resources until it exits. Does nothing if the member is not drained.
      *
      * @throws IllegalStateException if this uses a client, which runs no tasks
      */

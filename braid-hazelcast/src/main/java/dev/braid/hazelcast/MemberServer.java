@@ -1,15 +1,16 @@
 package dev.braid.hazelcast;
 
-import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.LifecycleEvent.LifecycleState;
 import com.hazelcast.spi.properties.ClusterProperty;
 import com.hazelcast.spi.properties.HazelcastProperties;
+import dev.braid.engine.ClusterSecret;
 import dev.braid.engine.MemberProfile;
 import dev.braid.engine.TaskServer;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +31,14 @@ record MemberServer(MemberProfile profile, @Nullable ClassLoader classes, TaskSe
 
     private static final System.Logger LOG = System.getLogger("dev.braid.hazelcast");
 
+    /** Logs only the warning about a missing secret, so that a program with its own warning can turn this one off. */
+    private static final System.Logger SECRET_LOG = System.getLogger("dev.braid.hazelcast.secret");
+
     /** Returns the server of a member, drained or not; creates it if nobody has. */
     static TaskServer of(HazelcastInstance member) {
         return member.getUserContext().get(KEY) instanceof MemberServer server
                 ? server.tasks
-                : update(member, DEFAULT_PROFILE, UnaryOperator.identity()).tasks;
+                : update(member, UnaryOperator.identity()).tasks;
     }
 
     /** Sets the profile of a member. If its server has another or is drained, it is replaced; callers then send their tasks to the new one. */
@@ -45,14 +49,18 @@ record MemberServer(MemberProfile profile, @Nullable ClassLoader classes, TaskSe
 
     /** Drains the server of a member, and closes it. It stays in its place, and refuses the tasks of later requests. */
     static void drain(HazelcastInstance member, Duration timeout) throws InterruptedException {
-        TaskServer tasks = update(member, DEFAULT_PROFILE, server -> new MemberServer(server.profile, server.classes, server.tasks, true)).tasks;
+        TaskServer tasks = update(member, server -> new MemberServer(server.profile, server.classes, server.tasks, true)).tasks;
         tasks.drain(timeout);
         tasks.close();
     }
 
     /** Replaces a drained server by a new one with its settings. */
     static void resume(HazelcastInstance member) {
-        update(member, DEFAULT_PROFILE, server -> server.isDrained ? server.replace(member, server.profile, server.classes) : server);
+        update(member, server -> server.isDrained ? server.replace(member, server.profile, server.classes) : server);
+    }
+
+    private static MemberServer update(HazelcastInstance member, UnaryOperator<MemberServer> change) {
+        return update(member, Objects.requireNonNullElse(InstanceSetting.PROFILE.get(member.getUserContext()), DEFAULT_PROFILE), change);
     }
 
     /** Changes the server of a member atomically. A member without a server first gets one with {@code profile}. */
@@ -64,13 +72,15 @@ record MemberServer(MemberProfile profile, @Nullable ClassLoader classes, TaskSe
         });
         if (isFirst.get()) {
             warnOfShutdownHook(member); // outside compute(), where a slow logging back end would block every request
+            warnOfMissingSecret(member);
         }
         return updated;
     }
 
+    /** Safe inside compute(): the onCancel actions of the old server's tasks run on other threads. */
     private MemberServer replace(HazelcastInstance member, MemberProfile newProfile, @Nullable ClassLoader newClasses) {
-        tasks.close(); // safe inside compute(): onCancel actions run on other threads
-        return start(member, newProfile, newClasses);
+        ClusterSecret secret = InstanceSetting.SECRET.get(member.getUserContext());
+        return new MemberServer(newProfile, newClasses, tasks.restart(newProfile, newClasses, TaskClassFilter.of(member), secret), false);
     }
 
     /** Starts the first server of a member, with one listener for it and all that replace it. */
@@ -81,7 +91,9 @@ record MemberServer(MemberProfile profile, @Nullable ClassLoader classes, TaskSe
                 server.tasks.close();
             }
         });
-        return start(member, profile, classes(member));
+        ClassLoader classes = classes(member);
+        var tasks = new TaskServer(profile, classes, TaskClassFilter.of(member), InstanceSetting.SECRET.get(context));
+        return new MemberServer(profile, classes, tasks, false);
     }
 
     private static void warnOfShutdownHook(HazelcastInstance member) {
@@ -92,13 +104,18 @@ record MemberServer(MemberProfile profile, @Nullable ClassLoader classes, TaskSe
         }
     }
 
-    private static @Nullable ClassLoader classes(HazelcastInstance member) {
-        ClassLoader configured = member.getConfig().getClassLoader();
-        return configured == null ? Thread.currentThread().getContextClassLoader() : configured;
+    private static void warnOfMissingSecret(HazelcastInstance member) {
+        if (InstanceSetting.SECRET.get(member.getUserContext()) == null) {
+            SECRET_LOG.log(Level.WARNING, "the member " + member.getName() + " has no cluster secret, so anyone who can connect to "
+                    + Membership.nameOf(member.getCluster().getLocalMember()) + ", including other users of this machine, can run code"
+                    + " in this process; call MemberConfigs.requireSecret before the member starts (in Spring Boot, set"
+                    + " braid.cluster.secret-file), and restrict access to the port");
+        }
     }
 
-    private static MemberServer start(HazelcastInstance member, MemberProfile profile, @Nullable ClassLoader classes) {
-        JavaSerializationFilterConfig filter = member.getConfig().getSerializationConfig().getJavaSerializationFilterConfig();
-        return new MemberServer(profile, classes, new TaskServer(profile, classes, filter == null ? null : new TaskClassFilter(filter)), false);
+    private static @Nullable ClassLoader classes(HazelcastInstance member) {
+        ClassLoader forTasks = InstanceSetting.TASK_LOADER.get(member.getUserContext());
+        ClassLoader configured = forTasks == null ? member.getConfig().getClassLoader() : forTasks;
+        return configured == null ? Thread.currentThread().getContextClassLoader() : configured;
     }
 }

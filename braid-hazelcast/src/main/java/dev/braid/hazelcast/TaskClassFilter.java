@@ -2,12 +2,23 @@ package dev.braid.hazelcast;
 
 import com.hazelcast.config.ClassFilter;
 import com.hazelcast.config.JavaSerializationFilterConfig;
+import com.hazelcast.core.HazelcastInstance;
 import java.io.ObjectInputFilter;
+import org.jspecify.annotations.Nullable;
 
 /** Accepts the classes that a member's configuration lets Hazelcast deserialise, by the same rules. */
 record TaskClassFilter(JavaSerializationFilterConfig config) implements ObjectInputFilter {
 
     private static final ClassFilter DEFAULTS = new ClassFilter().addPrefixes("com.hazelcast.", "java", "[");
+
+    /** Returns the filter for the tasks and results that a member or client receives; null if none is configured. */
+    static @Nullable TaskClassFilter of(HazelcastInstance hazelcast) {
+        JavaSerializationFilterConfig config = InstanceSetting.TASK_FILTER.get(hazelcast.getUserContext());
+        if (config == null) {
+            config = hazelcast.getConfig().getSerializationConfig().getJavaSerializationFilterConfig();
+        }
+        return config == null ? null : new TaskClassFilter(config);
+    }
 
     @Override
     public Status checkInput(FilterInfo info) {
