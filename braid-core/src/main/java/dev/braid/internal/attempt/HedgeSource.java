@@ -22,6 +22,7 @@ public final class HedgeSource implements Source {
 
     private final Object task;
     private final long taskIndex;
+    private final @Nullable TaskWorker retried;
 
     /** Changed by CAS by claiming threads, the timer and a failed first attempt; set by the thread that closes the source. */
     private final AtomicInteger state = new AtomicInteger(FIRST_READY);
@@ -36,14 +37,20 @@ public final class HedgeSource implements Source {
     /** The worker of the first attempt; written by its thread, read by reports. */
     private volatile @Nullable Worker first;
 
-    HedgeSource(Object task, long taskIndex) {
+    HedgeSource(Object task, long taskIndex, @Nullable TaskWorker retried) {
         this.task = task;
         this.taskIndex = taskIndex;
+        this.retried = retried;
     }
 
     /** Returns the index of the hedged task in its run. */
     public long taskIndex() {
         return taskIndex;
+    }
+
+    /** Returns the worker of the hedged task if it has a retry policy; otherwise null. */
+    @Nullable TaskWorker retried() {
+        return retried;
     }
 
     void setTimerFactory(Supplier<Timer> schedule) {

@@ -31,6 +31,14 @@ public final class RetryLayer extends WorkerFunction {
         this.function = function;
     }
 
+    /** Returns the worker whose task is retried if the attempt on {@code worker} fails: itself, or that attempt's hedged task. Null if none. */
+    public static @Nullable TaskWorker retriedTask(TaskWorker worker) {
+        if (worker.run().source() instanceof HedgeSource hedge) {
+            return hedge.retried();
+        }
+        return worker.plan().attempts().retry() == null ? null : worker;
+    }
+
     @Override
     public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
         if (retry.budget() != null) {

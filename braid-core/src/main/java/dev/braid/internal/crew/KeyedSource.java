@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,7 +98,7 @@ public final class KeyedSource implements Source, TaskEndListener {
 
     private final Source tasks;
     private final Function<Object, ? extends @Nullable Object> keyOf;
-    private final int limit;
+    private final ToIntFunction<Object> limitOf;
     private final long window;
 
     /** The slots of each key that is in use or was a moment ago; used by the thread that looks ahead. */
@@ -136,13 +137,13 @@ public final class KeyedSource implements Source, TaskEndListener {
      * Creates a source over {@code tasks}.
      *
      * @param keyOf returns a task's key; null for a task without a limit
-     * @param limit how many tasks with equal keys may run at once
+     * @param limitOf returns how many tasks with a key may run at once, at least 1. Called under the lock, even if the heap is full
      * @param window how many tasks may be deferred
      */
-    public KeyedSource(Source tasks, Function<Object, ? extends @Nullable Object> keyOf, int limit, long window) {
+    public KeyedSource(Source tasks, Function<Object, ? extends @Nullable Object> keyOf, ToIntFunction<Object> limitOf, long window) {
         this.tasks = tasks;
         this.keyOf = keyOf;
-        this.limit = limit;
+        this.limitOf = limitOf;
         this.window = window;
         this.ends = TaskEndListener.of(tasks);
     }
@@ -262,7 +263,7 @@ public final class KeyedSource implements Source, TaskEndListener {
     /** Acquires a slot for the task, or queues the task until one is free. */
     private synchronized boolean admit(KeyedTask keyed) {
         KeySlots slots = keyed.slots;
-        if (slots != null && slots.taken == limit) {
+        if (slots != null && (!slots.waiting.isEmpty() || slots.taken >= limitOf.applyAsInt(slots.key))) {
             if (slots.waiting.isEmpty()) {
                 full.add(slots);
             }
@@ -309,17 +310,45 @@ public final class KeyedSource implements Source, TaskEndListener {
         if (slots == null || closed) {
             return false;
         }
-        KeyedTask next = pollWaiting(slots);
-        if (next != null) {
-            ready.add(next);
-            readyCount++;
-            return true;
-        }
         slots.taken--;
-        if (slots.taken == 0) {
+        boolean handedOver = promote(slots);
+        if (handedOver) {
+            promoteAll(slots);
+        } else if (slots.taken == 0) {
             idle.add(slots);
         }
-        return false;
+        return handedOver;
+    }
+
+    /** Makes tasks ready whose limit has grown. Returns whether there were any, so that the caller must start threads. */
+    public synchronized boolean applyLimits() {
+        int before = readyCount;
+        for (KeySlots slots = closed ? null : full.first(); slots != null; ) {
+            KeySlots next = full.next(slots);
+            promoteAll(slots);
+            slots = next;
+        }
+        return readyCount > before;
+    }
+
+    @GuardedBy("this")
+    private void promoteAll(KeySlots slots) {
+        boolean promoted = true;
+        while (promoted && ends.canDequeue()) {
+            promoted = promote(slots);
+        }
+    }
+
+    /** Makes the first waiting task ready if a slot is free; returns whether it did. */
+    @GuardedBy("this")
+    private boolean promote(KeySlots slots) {
+        KeyedTask next = slots.taken < limitOf.applyAsInt(slots.key) ? pollWaiting(slots) : null;
+        if (next != null) {
+            slots.taken++;
+            ready.add(next);
+            readyCount++;
+        }
+        return next != null;
     }
 
     @GuardedBy("this")

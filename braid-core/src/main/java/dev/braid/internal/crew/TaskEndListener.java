@@ -28,6 +28,11 @@ public interface TaskEndListener {
     /** Signals that such a task has left its queue, to run or to be dropped. Called under the same lock. */
     default void onDequeued() {}
 
+    /** Returns whether a queued task may run in addition to the running ones, rather than in place of one that has finished. */
+    default boolean canDequeue() {
+        return true;
+    }
+
     /** Called by the last thread to leave, when no claimed task is running. */
     default void onIdle() {}
 }

@@ -8,12 +8,16 @@ import dev.braid.internal.member.ResourcePool.Reservation;
 import dev.braid.internal.wire.Command;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.Inbox;
+import dev.braid.internal.wire.Need;
 import dev.braid.internal.wire.Request;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -36,6 +40,7 @@ final class CallerSession {
     private final Host host;
     private final long caller;
     private final long number;
+    private final boolean acceptsWarnings;
     private final long token;
     private final Responder responder;
 
@@ -46,6 +51,7 @@ final class CallerSession {
     private final Inbox<Command> commands = new Inbox<>(Command.class);
     private final Map<Integer, MemberRun> runs = new HashMap<>();
     private final List<Runnable> answers = new ArrayList<>(); // to be sent without the lock
+    private final Set<String> conflicts = new HashSet<>(); // the shared limits that the caller was warned about
 
     // All guarded by this. Only the responder is called under that lock.
     private final Map<Long, MemberTask> tasks = new HashMap<>(); // those that have not ended
@@ -61,11 +67,12 @@ final class CallerSession {
     /** Whether commands were lost for lack of memory; written by the thread that carried them out. */
     private volatile boolean isBroken;
 
-    CallerSession(MemberNode member, long caller, long number) {
+    CallerSession(MemberNode member, Request first) {
         this.member = member;
         this.host = member.host();
-        this.caller = caller;
-        this.number = number;
+        this.caller = first.caller();
+        this.number = first.session();
+        this.acceptsWarnings = first.revision() > 0;
         this.token = host.random().nextLong(1, Long.MAX_VALUE);
         this.responder = new Responder(member, token);
         this.leaseEnd = host.nanoTime() + LEASE_NANOS;
@@ -158,6 +165,7 @@ final class CallerSession {
                 responder.dropLargeResults(result -> result.run() == run);
             }
             case Command.Reserve reserve -> reserve(reserve);
+            case Command.Standby(long id, List<Need> needs) -> send(member.resources().addStandby(newReservation(id, needs)));
             case Command.Release(long reservation) -> release(takeReservation(reservation));
         }
     }
@@ -188,12 +196,31 @@ final class CallerSession {
     }
 
     private void reserve(Command.Reserve command) {
-        var reservation = new Reservation(command.needs(), () -> report(new Event.Granted(command.reservation())));
-        synchronized (this) {
-            reservations.put(command.reservation(), reservation);
-            onPendingChanged();
-        }
+        command.needs().stream().filter(Need::isPermit).forEach(this::warnOfConflict);
+        Reservation reservation = newReservation(command.reservation(), command.needs());
         send(command.isInUse() ? member.resources().grant(reservation) : member.resources().add(reservation));
+    }
+
+    /** A conflict is not an error, because it also arises while a new limit is being rolled out. */
+    private void warnOfConflict(Need permit) {
+        Optional<Long> other = member.resources().conflictingTotal(permit);
+        if (other.isEmpty() || !conflicts.add(permit.name())) {
+            return;
+        }
+        String text = permit.name() + " is " + permit.total() + " in one call and " + other.get() + " in another; the smaller limit"
+                + " applies while both run. Pass the same number to withSharedLimit everywhere, or use different names";
+        if (acceptsWarnings) {
+            report(new Event.Warning(text));
+        } else {
+            send(() -> BraidLog.log(Level.WARNING, text, null));
+        }
+    }
+
+    private synchronized Reservation newReservation(long id, List<Need> needs) {
+        var reservation = new Reservation(needs, () -> report(new Event.Granted(id)));
+        reservations.put(id, reservation);
+        onPendingChanged();
+        return reservation;
     }
 
     private synchronized @Nullable Reservation takeReservation(long reservation) {
@@ -247,7 +274,7 @@ final class CallerSession {
 
     private void onPendingChanged() {
         int pending = tasks.size() + reservations.size();
-        responder.setPending(pending);
+        responder.setPending(tasks.size(), reservations.size());
         if (pending > 0 && lease == null) {
             lease = host.schedule(Math.max(0, leaseEnd - host.nanoTime()), () -> SystemHost.runOffTimer(this::onLeaseTimer));
         } else if (pending == 0) {
@@ -296,7 +323,7 @@ final class CallerSession {
         synchronized (this) {
             ended = List.copyOf(reservations.values());
             reservations.clear();
-            responder.setPending(tasks.size());
+            responder.setPending(tasks.size(), 0);
             stopLeaseTimer();
         }
         if (!ended.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.braid.internal.member;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Waiter;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** One member of a cluster: answers the requests of callers, and runs their tasks. */
@@ -25,6 +27,8 @@ public final class MemberNode {
 
     /** How long a caller that has ended its tasks is remembered after its lease. */
     private static final long MAX_IDLE_NANOS = Duration.ofMinutes(10).toNanos();
+
+    private static final long SWEEP_INTERVAL_NANOS = 1_000_000_000;
 
     private static final long DRAIN_STEP_NANOS = 10_000_000;
 
@@ -40,6 +44,13 @@ public final class MemberNode {
 
     /** The newest session of each caller. Guarded by this. */
     private final Map<Long, CallerSession> sessions = new HashMap<>();
+
+    /** When idle sessions were last looked for. */
+    @GuardedBy("this")
+    private long lastSweep = host.nanoTime();
+
+    /** The unfinished tasks of all callers, which responses report as load; written by the sessions. */
+    private final AtomicInteger taskCount = new AtomicInteger();
 
     /** Whether new tasks are refused; written by the thread that drains or closes the member. */
     private volatile boolean draining;
@@ -94,6 +105,14 @@ public final class MemberNode {
         return codec;
     }
 
+    int taskCount() {
+        return taskCount.get();
+    }
+
+    void addTasks(int count) {
+        taskCount.addAndGet(count);
+    }
+
     boolean isDraining() {
         return draining;
     }
@@ -126,15 +145,20 @@ public final class MemberNode {
         List<CallerSession> over = new ArrayList<>();
         CallerSession known;
         synchronized (this) {
-            long idle = host.nanoTime() - MAX_IDLE_NANOS;
-            sessions.values().stream().filter(session -> session.isOverAt(idle)).forEach(over::add);
-            over.forEach(session -> sessions.remove(session.caller()));
+            long now = host.nanoTime();
+            long idle = now - MAX_IDLE_NANOS;
+            CallerSession own = sessions.get(request.caller());
+            if (now - lastSweep >= SWEEP_INTERVAL_NANOS || (own != null && own.isOverAt(idle))) {
+                lastSweep = now;
+                sessions.values().stream().filter(session -> session.isOverAt(idle)).forEach(over::add);
+                over.forEach(session -> sessions.remove(session.caller()));
+            }
             known = sessions.get(request.caller());
             if (request.token() == 0 && (known == null || known.number() < request.session())) {
                 if (known != null) {
                     over.add(known);
                 }
-                known = new CallerSession(this, request.caller(), request.session());
+                known = new CallerSession(this, request);
                 sessions.put(request.caller(), known);
             }
         }

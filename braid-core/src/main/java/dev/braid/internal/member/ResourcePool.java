@@ -1,5 +1,6 @@
 package dev.braid.internal.member;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.wire.Need;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -7,11 +8,12 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * The reservations of all callers at one member. They are granted in the order of their arrival: one that waits holds back the later ones that
- * need the same, so that small ones cannot starve it. Thread-safe.
+ * The reservations of all callers at one member. They are granted in arrival order: a queued reservation blocks the later ones that need
+ * the same resource, so that small ones cannot starve it. If holders disagree about a total, the smallest applies. Thread-safe.
  */
 final class ResourcePool {
 
@@ -27,33 +29,68 @@ final class ResourcePool {
         }
     }
 
-    // All guarded by this.
+    @GuardedBy("this")
     private final Set<Reservation> waiting = new LinkedHashSet<>();
-    private final Set<Reservation> granted = new HashSet<>();
-    private final Map<String, Long> held = new HashMap<>();
 
-    /** Adds a reservation. Returns an action that reports the grants, to be run without any lock. */
+    /** The waiting reservations that block no others. */
+    @GuardedBy("this")
+    private final Set<Reservation> standby = new HashSet<>();
+
+    @GuardedBy("this")
+    private final Set<Reservation> granted = new HashSet<>();
+
+    /** The amounts that are held, by name and then by the total that their holders stated. */
+    @GuardedBy("this")
+    private final Map<String, Map<Long, Long>> held = new HashMap<>();
+
+    /** Queues a reservation. Returns an action that reports the grants, to be run without any lock. */
     synchronized Runnable add(Reservation reservation) {
         waiting.add(reservation);
         return serve();
     }
 
+    /** Adds a reservation that later ones may overtake. Returns as {@link #add} does. */
+    synchronized Runnable addStandby(Reservation reservation) {
+        standby.add(reservation);
+        return add(reservation);
+    }
+
     /** Grants a reservation, even beyond the totals. Returns as {@link #add} does. */
     synchronized Runnable grant(Reservation reservation) {
         granted.add(reservation);
-        reservation.needs.forEach(need -> held.merge(need.name(), need.amount(), Long::sum));
+        for (Need need : reservation.needs) {
+            addHeld(need, need.amount());
+        }
         return reservation.onGranted;
     }
 
     /** Ends a reservation, granted or not. Returns as {@link #add} does. */
     synchronized Runnable remove(Reservation reservation) {
         waiting.remove(reservation);
+        standby.remove(reservation);
         if (granted.remove(reservation)) {
-            reservation.needs.forEach(need -> held.computeIfPresent(need.name(), (_, sum) -> sum == need.amount() ? null : sum - need.amount()));
+            for (Need need : reservation.needs) {
+                addHeld(need, -need.amount());
+            }
         }
         return serve();
     }
 
+    /** Returns a different total that a current holder has stated under the same name, if any. */
+    synchronized Optional<Long> conflictingTotal(Need need) {
+        return held.getOrDefault(need.name(), Map.of()).keySet().stream().filter(total -> total != need.total()).findAny();
+    }
+
+    @GuardedBy("this")
+    private void addHeld(Need need, long amount) {
+        Map<Long, Long> byTotal = held.computeIfAbsent(need.name(), _ -> new HashMap<>());
+        byTotal.merge(need.total(), amount, (sum, more) -> sum + more == 0 ? null : sum + more);
+        if (byTotal.isEmpty()) {
+            held.remove(need.name());
+        }
+    }
+
+    @GuardedBy("this")
     private Runnable serve() {
         List<Runnable> reports = new ArrayList<>();
         Set<String> awaited = new HashSet<>();
@@ -61,14 +98,20 @@ final class ResourcePool {
             if (next.needs.stream().allMatch(need -> !awaited.contains(need.name()) && hasRoomFor(need))) {
                 waiting.remove(next);
                 reports.add(grant(next));
-            } else {
+            } else if (!standby.contains(next)) {
                 next.needs.forEach(need -> awaited.add(need.name()));
             }
         }
         return () -> reports.forEach(Runnable::run);
     }
 
-    private boolean hasRoomFor(Need need) {
-        return need.amount() <= need.total() - held.getOrDefault(need.name(), 0L);
+    private synchronized boolean hasRoomFor(Need need) {
+        long total = need.total();
+        long used = 0;
+        for (Map.Entry<Long, Long> holders : held.getOrDefault(need.name(), Map.of()).entrySet()) {
+            total = Math.min(total, holders.getKey());
+            used += holders.getValue();
+        }
+        return need.amount() <= total - used;
     }
 }

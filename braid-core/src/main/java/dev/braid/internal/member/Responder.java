@@ -41,6 +41,7 @@ final class Responder {
     private boolean hasAddedEnd; // since all events were last confirmed
     private long expected; // the number of the next command
     private int pending; // how many tasks and reservations the caller has here
+    private int tasks; // how many of those are tasks
     private @Nullable HeldRequest held;
 
     /** A request without an answer. */
@@ -82,8 +83,10 @@ final class Responder {
         };
     }
 
-    synchronized void setPending(int count) {
-        pending = count;
+    synchronized void setPending(int taskCount, int reservationCount) {
+        member.addTasks(taskCount - tasks);
+        tasks = taskCount;
+        pending = taskCount + reservationCount;
     }
 
     /** Adds the end of a task, which may wait for others. Adds nothing if the heap is full. */
@@ -142,7 +145,7 @@ final class Responder {
         held = null;
         cancel(request.hold);
         cancel(request.flush);
-        var response = new Response(token, member.host().nanoTime(), member.openSlots(), expected, events.take());
+        var response = new Response(token, member.host().nanoTime(), member.openSlots(), expected, events.take(), member.taskCount() - tasks);
         hasUrgent &= events.unsent() > 0;
         Runnable complete = () -> request.answer.complete(toBytes(response));
         return () -> SystemHost.runOffTimer(complete); // completing the future runs the engine's callbacks

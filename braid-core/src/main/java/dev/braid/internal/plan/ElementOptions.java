@@ -41,7 +41,7 @@ public record ElementOptions(
             Object element = elementOf.apply(task);
             return element == null ? null : limitPerKey.key().apply(element);
         };
-        return new KeyedSource(tasks, keyOfTask, limitPerKey.limit(), window);
+        return new KeyedSource(tasks, keyOfTask, limitPerKey::limitOf, window);
     }
 
     public ElementOptions withLimitPerKey(KeyLimit limitPerKey) {

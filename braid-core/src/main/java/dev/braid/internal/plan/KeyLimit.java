@@ -1,7 +1,31 @@
 package dev.braid.internal.plan;
 
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Limits how many tasks with equal keys run at once. */
-public record KeyLimit(Function<Object, ? extends @Nullable Object> key, int limit) {}
+public sealed interface KeyLimit {
+
+    Function<Object, ? extends @Nullable Object> key();
+
+    int limitOf(Object key);
+
+    /** The same limit for each of the user's keys. */
+    record PerKey(Function<Object, ? extends @Nullable Object> key, int limit) implements KeyLimit {
+
+        @Override
+        public int limitOf(Object anyKey) {
+            return limit;
+        }
+    }
+
+    /** The keys are the members of a cluster, and each one's limit is its current capacity. */
+    record PerMember(Function<Object, ? extends @Nullable Object> key, ToIntFunction<String> capacity) implements KeyLimit {
+
+        @Override
+        public int limitOf(Object member) {
+            return capacity.applyAsInt((String) member);
+        }
+    }
+}

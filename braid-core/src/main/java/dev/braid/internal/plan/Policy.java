@@ -236,7 +236,7 @@ public final class Policy implements FanOut {
                     + "): a limit must be at least 1; let the key function return null for tasks without one");
         }
         var anyKey = (Function<Object, ? extends @Nullable Object>) key; // a task of another type is rejected when it is claimed
-        return new Policy(plan.with(plan.elements().withLimitPerKey(new KeyLimit(anyKey, limit))));
+        return new Policy(plan.with(plan.elements().withLimitPerKey(new KeyLimit.PerKey(anyKey, limit))));
     }
 
     @Override

@@ -26,7 +26,6 @@ final class PolicyFormatter {
         AttemptOptions attempts = policy.attempts();
         ThreadOptions threads = policy.threads();
         Interruption interruption = threads.interruption();
-        KeyLimit perKey = policy.elements().limitPerKey();
 
         text.add(policy.describe());
         addTime("timeout", run.timeout(), null);
@@ -40,7 +39,7 @@ final class PolicyFormatter {
         addIfSet(policy.failures().tolerance());
         addIf(policy.failures().partialOnDeadline(), "partial on deadline");
         addIf(policy.limits().window() != LimitOptions.DEFAULT_WINDOW, "window " + policy.limits().window());
-        if (perKey != null) {
+        if (policy.elements().limitPerKey() instanceof KeyLimit.PerKey perKey) {
             text.add("limit per key " + perKey.limit());
         }
         addIf(policy.taskNames() != TaskNames.DEFAULT, "task names");

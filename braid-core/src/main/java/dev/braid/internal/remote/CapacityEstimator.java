@@ -23,10 +23,18 @@ final class CapacityEstimator {
     private double averageNanos;
     private double averageBytes;
 
-    /** A task with {@code bytes} bytes, its result included, has taken {@code nanos}. */
-    void record(long nanos, long bytes) {
+    void recordDuration(long nanos) {
         averageNanos = averaged(averageNanos, nanos);
+    }
+
+    /** Records the size of a task, including its result. */
+    void recordSize(long bytes) {
         averageBytes = averaged(averageBytes, bytes);
+    }
+
+    /** Returns how many tasks the caller can afford to hold in memory for each member; 0 before the first measurement. */
+    long affordableTasks() {
+        return averageBytes == 0 ? 0 : (long) Math.min(MAX_TASKS, MAX_BYTES / averageBytes);
     }
 
     private static double averaged(double average, long next) {
@@ -49,6 +57,6 @@ final class CapacityEstimator {
             return slots;
         }
         double busy = slots + slots * (aheadNanos / averageNanos);
-        return Math.max(slots, (long) Math.min(busy, Math.min(MAX_TASKS, MAX_BYTES / averageBytes)));
+        return Math.max(slots, Math.min((long) busy, affordableTasks()));
     }
 }

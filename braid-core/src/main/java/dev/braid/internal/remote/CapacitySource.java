@@ -3,6 +3,7 @@ package dev.braid.internal.remote;
 import dev.braid.internal.crew.Claim;
 import dev.braid.internal.crew.ClaimBound;
 import dev.braid.internal.crew.ElementSource;
+import dev.braid.internal.crew.KeyedSource;
 import dev.braid.internal.crew.Source;
 import dev.braid.internal.crew.TaskEndListener;
 import dev.braid.internal.crew.Worker;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * infinite iterator from exhausting memory.
  *
  * <p>Elements of a collection do not count while they are queued for a per-key slot, or one busy key would leave the members idle. They
- * have no thread, and are in memory anyway. Such a task resumes only in place of one that has finished, so the bound still holds.
+ * have no thread, and are in memory anyway. Queued elements of an iterator are exempt only up to a <em>lookahead</em>. A queued task
+ * resumes only if there is room, or in place of one that has finished, so the bound still holds.
  *
  * <p>Never {@linkplain Source#consumes consumes} tasks, even if the underlying source does: no member would run them after a cancellation.
  */
@@ -28,7 +30,7 @@ final class CapacitySource implements ElementSource, TaskEndListener {
     private final Runnable begin;
     private final boolean inMemory;
 
-    /** How many claimed elements of a collection wait for a per-key slot; written by the threads that queue and dequeue them. */
+    /** How many claimed elements wait for a per-key slot; written by the threads that queue and dequeue them. */
     private final AtomicLong queued = new AtomicLong();
 
     /** How many claimed tasks have finished; written by their threads. */
@@ -36,6 +38,9 @@ final class CapacitySource implements ElementSource, TaskEndListener {
 
     /** How many tasks may be claimed but unfinished; written as members respond. */
     private volatile long capacity = 1;
+
+    /** How many queued elements of an iterator do not count toward the capacity; written with it. */
+    private volatile long lookahead;
 
     /** The run that claims tasks here; written by its first claim. */
     private volatile @Nullable EnclosingRun run;
@@ -48,8 +53,9 @@ final class CapacitySource implements ElementSource, TaskEndListener {
     }
 
     /** Sets the capacity. Returns whether it grew, in which case the caller must call {@link #ensureWorkers}. */
-    boolean setCapacity(long newCapacity) {
-        boolean grows = newCapacity > capacity;
+    boolean setCapacity(long newCapacity, long newLookahead) {
+        boolean grows = newCapacity > capacity || newLookahead > lookahead;
+        lookahead = newLookahead;
         capacity = newCapacity;
         return grows;
     }
@@ -57,6 +63,14 @@ final class CapacitySource implements ElementSource, TaskEndListener {
     void ensureWorkers() {
         EnclosingRun known = run;
         if (known != null) {
+            known.ensureWorkers();
+        }
+    }
+
+    /** Resumes queued tasks whose per-key limit has grown. */
+    void applyKeyLimits() {
+        EnclosingRun known = run;
+        if (known != null && known.source() instanceof KeyedSource keyed && keyed.applyLimits()) {
             known.ensureWorkers();
         }
     }
@@ -73,7 +87,7 @@ final class CapacitySource implements ElementSource, TaskEndListener {
 
     private long room() {
         // A task is dequeued before its predecessor counts as ended. Reading in the opposite order never mistakes that for room.
-        return capacity - tasks.claimed() + ended.get() + queued.get();
+        return capacity - tasks.claimed() + ended.get() + (inMemory ? queued.get() : Math.min(queued.get(), lookahead));
     }
 
     @Override
@@ -103,16 +117,17 @@ final class CapacitySource implements ElementSource, TaskEndListener {
 
     @Override
     public void onQueued() {
-        if (inMemory) {
-            queued.incrementAndGet();
-        }
+        queued.incrementAndGet();
     }
 
     @Override
     public void onDequeued() {
-        if (inMemory) {
-            queued.decrementAndGet();
-        }
+        queued.decrementAndGet();
+    }
+
+    @Override
+    public boolean canDequeue() {
+        return capacity - tasks.claimed() + ended.get() + queued.get() > 0;
     }
 
     @Override

@@ -3,26 +3,33 @@ package dev.braid.internal.remote;
 import dev.braid.internal.host.BraidLog;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** What remains to be done after a change of the {@link Cluster}, without its lock. */
 final class Changes {
 
-    final List<MemberLink> touched = new ArrayList<>(1);
+    final Set<MemberLink> touched = new LinkedHashSet<>();
     final List<Runnable> actions = new ArrayList<>(0);
-    final List<RemoteRun> resized = new ArrayList<>(0);
+    final Set<RemoteRun> resized = new LinkedHashSet<>();
+    final List<CapacitySource> deferring = new ArrayList<>(0);
 
     /** A request to the member may be due. */
     void touch(MemberLink link) {
-        if (!touched.contains(link)) {
-            touched.add(link);
-        }
+        touched.add(link);
     }
 
     /** The run may have another number of tasks at its members. */
     void resize(RemoteRun run) {
-        if (!resized.contains(run)) {
-            resized.add(run);
+        resized.add(run);
+    }
+
+    /** The owners of keys may have room for more of the run's deferred tasks. */
+    void resumeDeferred(RemoteRun run) {
+        CapacitySource source = run.source();
+        if (source != null && run.defersByOwner()) {
+            deferring.add(source);
         }
     }
 

@@ -17,16 +17,16 @@ import dev.braid.internal.wire.Response;
 import dev.braid.internal.wire.RunSettings;
 import java.io.ObjectInputFilter;
 import java.lang.System.Logger.Level;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +43,9 @@ public final class Cluster {
     /** The interval for discovering members and resending lost requests. */
     private static final long TICK_NANOS = 100_000_000;
 
+    /** How many members, on average, a tick may ask for a fresh report of their load. */
+    private static final int LOAD_POLLS = 8;
+
     private final Transport transport;
     private final Host host = CurrentContext.host();
 
@@ -52,8 +55,10 @@ public final class Cluster {
     // Used only while the lock is held, mostly in lambdas, where Error Prone cannot check it. No outside code is called under the lock: see
     // Changes.
     private final AwakeClock clock = new AwakeClock(host);
-    private final Map<String, MemberLink> links = new LinkedHashMap<>();
-    private final Dispatcher dispatcher = new Dispatcher(links.values(), clock);
+    private final Membership members = new Membership(clock, host);
+    private final Dispatcher dispatcher = new Dispatcher(members, clock, host);
+    private List<String> listed = List.of(); // the engine's last list of members
+    private long reviewedVersion; // the version of the membership that the runs have been adjusted to
     private final Set<RemoteRun> runs = new LinkedHashSet<>();
     private int nextRun;
     private long nextSession;
@@ -74,7 +79,10 @@ public final class Cluster {
         try {
             synchronized (this) {
                 change.accept(changes);
-                if (tick != null && runs.isEmpty() && links.values().stream().noneMatch(MemberLink::hasDebts)) {
+                if (reviewedVersion != members.version()) {
+                    onMembershipChanged(changes);
+                }
+                if (tick != null && runs.isEmpty() && !members.hasDebts()) {
                     tick.cancel();
                     tick = null;
                 }
@@ -84,59 +92,102 @@ public final class Cluster {
         }
     }
 
+    private void onMembershipChanged(Changes changes) {
+        reviewedVersion = members.version();
+        for (RemoteRun run : runs) {
+            run.full.removeIf(link -> run.group.slotsOf(link) == 0);
+            changes.resize(run);
+            changes.resumeDeferred(run);
+        }
+        dispatcher.review(changes);
+    }
+
     private void apply(Changes changes) {
         changes.actions.forEach(Runnable::run);
         changes.resized.forEach(this::updateCapacity);
+        changes.deferring.forEach(CapacitySource::applyKeyLimits);
         changes.touched.forEach(this::sendDue);
     }
 
     // Runs
 
     /** Creates a run, which the caller must close. It starts with its first task, because a result stream may never be read. */
-    synchronized RemoteRun open(RunPlan plan, RemoteOptions options, RunSettings settings, Payload function) {
-        return new RemoteRun(this, nextRun++, plan, options, settings, function);
+    synchronized RemoteRun open(RunPlan plan, RemoteOptions options, RunSettings settings, Payload function, Class<?> functionType) {
+        return new RemoteRun(this, nextRun++, plan, options, settings, function, functionType);
+    }
+
+    synchronized MemberGroup groupFor(Requirements requirements) {
+        return members.groupFor(requirements);
     }
 
     /** Called before a run claims its first task. Has no effect if the run has already started. */
     void begin(RemoteRun run) {
-        boolean isReviewDue;
-        synchronized (this) {
+        List<String> found = listMembers();
+        change(changes -> {
             if (!runs.add(run)) {
                 return;
             }
+            run.joinGroup();
             run.lastUsable = clock.now();
             if (tick == null) {
                 tick = host.schedule(TICK_NANOS, this::tick);
             }
-            links.values().forEach(this::askIfLeftOut);
-            dispatcher.probeOwners(run);
-            isReviewDue = clock.now() - lastReview >= TICK_NANOS; // a series of short runs may never see a tick
+            for (MemberLink link : members.unavailable()) {
+                askIfLeftOut(link);
+                changes.touch(link);
+            }
+            probeOwners(run, changes);
+            setMembers(found, changes);
+            changes.resize(run); // members may have responded since the run was opened
+            if (clock.now() - lastReview >= TICK_NANOS) { // a series of short runs may never see a tick
+                review(changes);
+            }
+        });
+    }
+
+    /**
+     * A member that was drained, unreachable or unsuitable may have recovered since the last run, and nobody asked it meanwhile. So such
+     * members are asked again, and the tasks whose keys they own wait for the answer.
+     */
+    private void probeOwners(RemoteRun run, Changes changes) {
+        if (run.options.affinity() == null) {
+            return;
         }
-        updateCapacity(run); // members may have responded since the run was opened
-        findMembers();
-        if (isReviewDue) {
-            change(this::review);
-        }
+        Stream.concat(members.unavailable().stream(), run.group.excluded().stream())
+                .filter(link -> !link.connection.isUnreachable())
+                .forEach(link -> {
+                    run.probes.put(link, link.connection.probe());
+                    changes.touch(link);
+                });
     }
 
     /** A member that gets no tasks may have been restarted, perhaps with other tags or classes, and would not report that unless polled. */
     private void askIfLeftOut(MemberLink link) {
-        if (!link.isUsable() || (link.connection.isQuiet() && !runs.stream().allMatch(link::serves))) {
+        if (!link.isUsable() || (link.connection.isQuiet() && members.isExcludedFromRun(link))) {
+            link.connection.ask();
+        }
+    }
+
+    /** A member that reported load gets fewer tasks, so without polling the caller might never learn that it is idle again. */
+    private void askIfLoadIsStale(MemberLink link) {
+        if (link.connection.otherTasks() > 0 && link.connection.isQuiet() && host.random().nextInt(members.links().size()) < LOAD_POLLS) {
             link.connection.ask();
         }
     }
 
     void close(RemoteRun run) {
         change(changes -> {
-            runs.remove(run);
+            if (runs.remove(run)) {
+                run.group.runCount--;
+            }
             end(run, changes);
-            links.values().forEach(link -> link.connection.confirmEvents());
+            run.links.forEach(link -> link.connection.confirmEvents());
             logUnconfirmed(run, changes);
         });
     }
 
     private void end(RemoteRun run, Changes changes) {
-        for (MemberLink link : links.values()) {
+        for (MemberLink link : run.links) {
             link.end(run).forEach(unsent -> dispatcher.complete(unsent, new Answer.NotRun(null), changes));
             changes.touch(link);
         }
@@ -166,16 +217,24 @@ public final class Cluster {
 
     private void review(Changes changes) {
         lastReview = clock.now();
-        for (MemberLink link : List.copyOf(links.values())) {
+        for (RemoteRun run : runs) {
+            run.refusals.keySet().stream().filter(link -> link.connection.isQuiet()).forEach(link -> link.connection.ask());
+            changes.resumeDeferred(run);
+        }
+        for (MemberLink link : List.copyOf(members.links())) {
             link.connection.tick();
+            members.updateAvailability(link);
             askIfLeftOut(link);
+            askIfLoadIsStale(link);
             changes.touch(link);
             if (clock.now() - link.connection.lastContact() > REACH_NANOS) {
-                replace(link, changes).hasFailed = true;
+                MemberLink next = replace(link, changes);
+                next.hasFailed = true;
+                members.updateAvailability(next);
                 lose(link, changes);
             }
         }
-        dispatcher.review(changes);
+        dispatcher.tick(changes);
         runs.forEach(run -> logUnconfirmed(run, changes));
     }
 
@@ -222,9 +281,11 @@ public final class Cluster {
     /** Cancels a task because its run is over: closes the run on all members, so that none of its other tasks starts. */
     void cancelWithRun(SentTask task) {
         change(changes -> {
-            task.run.over = true;
             dispatcher.cancel(task, changes);
-            end(task.run, changes);
+            if (!task.run.over) {
+                task.run.over = true;
+                end(task.run, changes);
+            }
         });
     }
 
@@ -255,14 +316,21 @@ public final class Cluster {
 
     private void findMembers() {
         List<String> found = listMembers();
-        change(changes -> {
-            for (String member : found) {
-                changes.touch(links.computeIfAbsent(member, this::newLink));
-            }
-            List<MemberLink> gone = links.values().stream().filter(link -> !found.contains(link.member)).toList();
-            links.values().removeAll(gone); // remove them all first, so that no lost member gets another's tasks
-            gone.forEach(link -> lose(link, changes));
-        });
+        change(changes -> setMembers(found, changes));
+    }
+
+    private void setMembers(List<String> found, Changes changes) {
+        if (found.equals(listed)) {
+            return;
+        }
+        List<MemberLink> joined = found.stream().distinct().filter(member -> members.get(member) == null).map(this::newLink).toList();
+        joined.forEach(members::put);
+        members.shuffled(joined).forEach(changes::touch); // the first to respond gets the first task
+        Set<String> names = new HashSet<>(found);
+        List<MemberLink> gone = members.links().stream().filter(link -> !names.contains(link.member)).toList();
+        gone.forEach(members::remove); // remove them all first, so that no lost member gets another's tasks
+        gone.forEach(link -> lose(link, changes));
+        listed = found;
     }
 
     private List<String> listMembers() {
@@ -278,31 +346,24 @@ public final class Cluster {
     }
 
     private MemberLink newLink(String member) {
-        return new MemberLink(member, new Connection(id, nextSession++, clock), clock.now());
+        return new MemberLink(member, new Connection(id, nextSession++, clock), clock.now(), members::updateLoad);
     }
 
     /** Starts a new session with the member of a link that is about to be lost. */
     private MemberLink replace(MemberLink link, Changes changes) {
         MemberLink next = newLink(link.member);
         next.defect = link.defect;
-        links.put(link.member, next);
+        members.put(next);
         changes.touch(next);
         return next;
     }
 
-    private boolean isCurrent(MemberLink link) {
-        return links.get(link.member) == link;
-    }
-
-    /** Reassigns the tasks of a link that is no longer in {@link #links}. */
+    /** Reassigns the tasks of a link that is no longer in {@link #members}. */
     private void lose(MemberLink link, Changes changes) {
         if (link.isUsable()) {
             onUnusable(link, link.connection.lastContact());
         }
-        for (RemoteRun run : runs) {
-            run.forget(link);
-            changes.resize(run);
-        }
+        runs.forEach(run -> run.forget(link));
         List<SentTask> begun = dispatcher.onLost(link, changes);
         if (!begun.isEmpty()) {
             List<String> cancelled = begun.stream().filter(task -> task.cancelled).map(SentTask::name).toList();
@@ -349,7 +410,7 @@ public final class Cluster {
         if (link.isAwaited()) {
             link.connection.ask();
         }
-        Outgoing request = isCurrent(link) && !(runs.isEmpty() && link.isUnknown()) ? link.connection.next() : null;
+        Outgoing request = members.contains(link) && !(runs.isEmpty() && link.isUnknown()) ? link.connection.next() : null;
         link.isSending = request != null;
         return request;
     }
@@ -384,7 +445,10 @@ public final class Cluster {
                 link.defect = defect;
                 changes.warn("the member " + link.member + " gets no tasks: it " + defect);
             }
-            dispatcher.placeWaiting(changes);
+            if (members.contains(link)) {
+                members.updateAvailability(link);
+            }
+            dispatcher.review(changes);
         });
         findMembers(); // the member may have died
     }
@@ -410,14 +474,14 @@ public final class Cluster {
     }
 
     private void restart(MemberLink link, Changes changes) {
-        if (isCurrent(link)) {
+        if (members.contains(link)) {
             replace(link, changes);
             lose(link, changes);
         }
     }
 
     private void receive(MemberLink link, Outgoing request, Response response, Changes changes) {
-        if (!isCurrent(link)) {
+        if (!members.contains(link)) {
             return; // the link was abandoned in the meantime
         }
         dispatcher.lastProblem = null;
@@ -431,32 +495,8 @@ public final class Cluster {
         if (wasUsable && !link.isUsable()) {
             onUnusable(link, clock.now());
         }
-        events.forEach(event -> handle(link, event, changes));
-        dispatcher.placeWaiting(changes);
-        link.releaseUnusedResources();
-        if (wasUsable != link.isUsable()) {
-            runs.forEach(changes::resize);
-        }
-    }
-
-    private void handle(MemberLink link, Event event, Changes changes) {
-        switch (event) {
-            case Event.Returned(long id, _, long nanos, _) -> dispatcher.onEnded(link, link.remove(id), nanos, event, changes);
-            case Event.Threw(long id, long nanos, _) -> dispatcher.onEnded(link, link.remove(id), nanos, event, changes);
-            case Event.Unfinished unfinished -> dispatcher.onUnfinished(link, link.remove(unfinished.task()), unfinished, changes);
-            case Event.TaskRefused(long id, String reason) -> dispatcher.onRefused(link, link.remove(id), reason, changes);
-            case Event.RunRefused(int id, String reason) -> {
-                for (RemoteRun run : runs) {
-                    if (run.id == id && run.refusals.put(link, reason) == null) {
-                        changes.resize(run);
-                        changes.warn(run.label() + ": the member " + link.member + " gets no tasks: it " + reason);
-                    }
-                }
-            }
-            case Event.Offer offer -> link.setOffer(offer);
-            case Event.Granted(long reservation) -> link.onGranted(reservation);
-            case Event.Expired() -> link.onExpired();
-        }
+        members.updateAvailability(link);
+        dispatcher.onResponse(link, events, changes);
     }
 
     // Capacity
@@ -472,24 +512,29 @@ public final class Cluster {
         }
         boolean grows;
         synchronized (this) { // also held while setting the capacity, or a stale value could overwrite a newer one
-            long least = 0;
-            long wanted = 0;
-            for (MemberLink link : links.values()) {
-                if (link.serves(run)) {
-                    least += run.capacity.leastTasksFor(link.slots());
-                    wanted += run.capacity.tasksFor(link.slots());
-                }
-            }
+            long least = run.sumOverMembers(run.capacity::leastTasksFor);
+            long wanted = run.sumOverMembers(run.capacity::tasksFor);
             long capacity = Math.max(least, Math.min(wanted, source.left() / 2));
-            grows = source.setCapacity(Math.clamp(capacity, 1, run.options.maxTasks()));
+            long lookahead = run.defersByOwner() ? run.memberCount() * run.capacity.affordableTasks() : 0;
+            grows = source.setCapacity(Math.clamp(capacity, 1, run.options.maxTasks()), lookahead);
         }
         if (grows) {
             source.ensureWorkers();
         }
     }
 
+    /** Returns how many tasks of a run may be in flight for the keys of one owner. If it cannot run them, they may use all others. */
+    synchronized int capacityOf(String owner, RemoteRun run) {
+        MemberLink link = members.get(owner);
+        if (link != null && dispatcher.isUndecided(link, run)) {
+            return 1;
+        }
+        int slots = link == null || link.connection.isMissingResponse() || run.refusals.containsKey(link) ? 0 : run.group.slotsOf(link);
+        return slots == 0 ? Integer.MAX_VALUE : (int) run.capacity.tasksFor(slots);
+    }
+
     @Override
     public synchronized String toString() {
-        return "members " + links.keySet();
+        return members.toString();
     }
 }

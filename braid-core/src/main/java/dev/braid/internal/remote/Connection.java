@@ -78,6 +78,7 @@ final class Connection {
 
     private long newestResponse; // its time, on the clock of the member
     private int slots; // by that response
+    private int otherTasks; // likewise
     private long clockOffset; // what the member's clock is ahead, at least
 
     Connection(long caller, long session, AwakeClock clock) {
@@ -174,7 +175,7 @@ final class Connection {
             }
         }
         confirmedEvents = events.expected();
-        var request = new Request(caller, session, token, contactThere, underWay.isEmpty(), confirmedEvents, batch);
+        var request = new Request(caller, session, token, contactThere, underWay.isEmpty(), confirmedEvents, batch, Request.REVISION);
         var outgoing = new Outgoing(request, ++lastSent, lastActivity, firstTask);
         underWay.add(outgoing);
         hasUrgent = commands.unsent() > 0;
@@ -198,6 +199,7 @@ final class Connection {
         if (token == 0 || response.time() - newestResponse >= 0) {
             newestResponse = contactThere = response.time();
             slots = response.slots();
+            otherTasks = response.otherTasks();
             clockOffset = response.time() - clock.withGaps();
         }
         token = response.token();
@@ -234,6 +236,15 @@ final class Connection {
     /** Returns the slots of the member; 0 if it takes no new tasks, or has not answered. */
     int slots() {
         return slots;
+    }
+
+    /** Returns how many tasks of other callers the member had when it last responded. */
+    int otherTasks() {
+        return Math.max(0, otherTasks);
+    }
+
+    boolean supportsStandby() {
+        return otherTasks != Response.NOT_REPORTED;
     }
 
     /** Returns whether no request was sent, answered or lost for {@link #OVERDUE_NANOS}. */

@@ -1,17 +1,25 @@
 package dev.braid.internal.remote;
 
+import dev.braid.internal.host.Host;
 import dev.braid.internal.remote.SentTask.Answer;
 import dev.braid.internal.wire.Event;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each task to the member that has the fewest for its slots, among those that suit it best, and keeps the tasks that must wait for one.
- * Guarded by the {@link Cluster}.
+ * Sends tasks to the members that the {@link LoadBalancer} chooses, keeps those that must wait in {@link Backlog}s, and handles what
+ * members report about them. Used under the lock of the {@link Cluster}.
+ *
+ * <p>A response wakes only the backlogs that it concerns, and offers them only its own member. Everything rarer, such as a change of
+ * membership or the passing of time, causes a {@link #review} of all backlogs.
  *
  * <p>A task that was at several lost members may be the reason. From the second loss on it is a suspect: no member has two of them, so that
  * only the guilty one reaches {@link #MAX_LOSSES}.
@@ -24,58 +32,32 @@ final class Dispatcher {
     /** With how many lost members a task is given up. */
     private static final int MAX_LOSSES = 3;
 
-    /** How long tasks are kept for a member that has not answered yet. The first answer of a JVM may take a second. */
-    private static final long FIRST_ANSWER_NANOS = 2_000_000_000;
+    private static final Comparator<Backlog> EARLIEST_FIRST = Comparator.comparingLong(backlog -> backlog.tasks.getFirst().index);
 
-    /** How well a member suits a task, the best first. */
-    private enum Fit {
-
-        /** It has the data of the task. */
-        OWNER,
-        GOOD,
-
-        /** It has the other attempt of a hedged task. */
-        BESIDE,
-
-        /** It may be lost. */
-        SILENT,
-
-        /** It could not read an element like this one, or the caller could not read its result. */
-        DOUBTFUL,
-        NONE
-    }
-
-    private final Collection<MemberLink> links;
+    private final Membership members;
     private final AwakeClock clock;
+    private final LoadBalancer balancer;
     private final SharedPermits permits;
-    private final Set<SentTask> waiting = new LinkedHashSet<>(); // tasks without a member
-    private int kept; // how many of them are kept for members that have not answered yet
+    private final Map<Backlog.Constraints, Backlog> backlogs = new LinkedHashMap<>(); // none is empty
+    private int waitingCount; // the tasks in all backlogs
+
+    /** The tasks that cannot use a member: they wait for a permit, or their deadline is about to cancel them. */
+    private final Set<SentTask> parked = new LinkedHashSet<>();
+
+    /** Whether the response that is being handled affects more than its own tasks' runs. */
+    private boolean isReviewDue;
 
     /** What the engine threw since the last response, for messages. */
     @Nullable String lastProblem;
 
-    Dispatcher(Collection<MemberLink> links, AwakeClock clock) {
-        this.links = links;
+    Dispatcher(Membership members, AwakeClock clock, Host host) {
+        this.members = members;
         this.clock = clock;
-        this.permits = new SharedPermits(links, clock);
+        this.balancer = new LoadBalancer(host);
+        this.permits = new SharedPermits(members, clock);
     }
 
     // Placing
-
-    /**
-     * A run begins. A member that was drained, unreachable or unsuitable may have recovered since the last run, and nobody asked it meanwhile.
-     * So such members are asked again, and the tasks whose keys they own wait for the answer.
-     */
-    void probeOwners(RemoteRun run) {
-        if (run.options.affinity() == null) {
-            return;
-        }
-        for (MemberLink link : links) {
-            if ((!link.serves(run) || link.connection.isMissingResponse()) && !link.connection.isUnreachable()) {
-                run.probes.put(link, link.connection.probe());
-            }
-        }
-    }
 
     /** Gives the task to a member, or has it wait for one. */
     void place(SentTask task, Changes changes) {
@@ -83,108 +65,158 @@ final class Dispatcher {
             complete(task, new Answer.NotRun(null), changes);
             return;
         }
-        MemberLink link = task.remainingNanos() == 0 ? null : findMember(task, changes); // or its own deadline cancels it, in a moment
-        if (link != null) {
-            link.begin(task);
-            waiting.remove(task);
-            changes.touch(link);
-        } else if (!task.isCompleted) {
-            waiting.add(task);
+        if (task.remainingNanos() == 0) {
+            parked.add(task);
+            return;
+        }
+        task.member = null;
+        Backlog backlog = backlogs.computeIfAbsent(constraintsOf(task), Backlog::new);
+        indexOf(backlog).add(backlog);
+        backlog.tasks.add(task);
+        task.backlog = backlog;
+        waitingCount++;
+        if (backlog.tasks.size() == 1 || task.run.needsResources() || !members.newcomers().isEmpty()) {
+            dispatch(backlog, changes);
         }
     }
 
-    /** Returns the member for a task; null if the task must wait, or has failed because there is none. */
-    private @Nullable MemberLink findMember(SentTask task, Changes changes) {
-        task.member = null;
-        Fit best = Fit.NONE;
-        int newMembers = 0;
-        for (MemberLink link : links) {
-            if (link.member.equals(task.owner) && (isNew(link) || isBeingProbed(link, task.run))) {
+    /** Reconsiders all waiting tasks. */
+    void review(Changes changes) {
+        isReviewDue = false;
+        permits.follow(changes);
+        for (Backlog backlog : List.copyOf(backlogs.values())) {
+            if (backlog.search != null && nextTask(backlog, changes) != null) {
+                backlog.search.prune(changes);
+            }
+            dispatch(backlog, changes);
+        }
+        List.copyOf(parked).forEach(task -> unpark(task, changes));
+    }
+
+    void tick(Changes changes) {
+        for (Backlog backlog : backlogs.values()) {
+            if (backlog.search != null) {
+                backlog.search.rotate(changes);
+            }
+        }
+        review(changes);
+    }
+
+    private Backlog.Constraints constraintsOf(SentTask task) {
+        MemberLink owner = task.owner == null ? null : members.get(task.owner);
+        boolean isBound = owner != null && (isUndecided(owner, task.run) || Fit.of(owner, task) == Fit.OWNER);
+        return Backlog.Constraints.of(task, isBound ? owner : null);
+    }
+
+    /** Returns whether a response is about to tell if the owner of a key can run tasks. */
+    boolean isUndecided(MemberLink owner, RemoteRun run) {
+        return members.newcomers().contains(owner) || !owner.connection.isSettled(run.probes.getOrDefault(owner, 0L));
+    }
+
+    /** Returns the set in which responses look for the backlog. */
+    private static Set<Backlog> indexOf(Backlog backlog) {
+        MemberLink target = backlog.constraints.target();
+        return target == null ? backlog.constraints.run().backlogs : target.backlogs;
+    }
+
+    private void dispatch(Backlog backlog, Changes changes) {
+        dispatch(backlog, backlog.constraints.target(), changes);
+    }
+
+    /** Sends as many tasks as possible, to {@code only} unless that is null. For tasks that need resources, it reserves those instead. */
+    private void dispatch(Backlog backlog, @Nullable MemberLink only, Changes changes) {
+        for (SentTask task = nextTask(backlog, changes); task != null; task = nextTask(backlog, changes)) {
+            if (task.run.needsResources()) {
+                backlog.search = backlog.search == null ? new ResourceSearch(backlog, clock) : backlog.search;
+                backlog.search.adjust(balancer, changes);
+                return;
+            }
+            MemberLink link = only == null ? balancer.choose(task.run, backlog::accepts) : only;
+            if (link == null || !backlog.accepts(link) || isKeptForNewcomers(backlog, link)) {
+                return;
+            }
+            send(task, link, null, changes);
+        }
+    }
+
+    /** Returns the first task that lacks nothing but room at a member, after moving or failing those ahead of it; null if there is none. */
+    private @Nullable SentTask nextTask(Backlog backlog, Changes changes) {
+        MemberLink target = backlog.constraints.target();
+        while (!backlog.tasks.isEmpty()) {
+            SentTask task = backlog.tasks.getFirst();
+            if (task.run.over || task.remainingNanos() == 0 || !constraintsOf(task).equals(backlog.constraints)) {
+                dequeue(task, changes);
+                place(task, changes);
+                continue;
+            }
+            if (target != null && isUndecided(target, task.run)) {
                 return null;
             }
-            newMembers += isNew(link) ? 1 : 0;
-            Fit fit = fit(link, task);
-            best = fit.compareTo(best) < 0 ? fit : best;
-        }
-        if (best == Fit.NONE) {
-            permits.release(task, changes);
-            failIfHopeless(task, changes);
-            return null;
-        }
-        MemberLink link = permits.acquire(task, changes) ? choose(task, best, changes) : null;
-        // Members that are about to answer get as many tasks as this one has. Granted resources cannot wait for them.
-        if (link != null && kept < newMembers * link.taskCount() && best != Fit.OWNER && task.run.options.resources().isEmpty()) {
-            kept++;
-            return null;
-        }
-        return link;
-    }
-
-    private boolean isNew(MemberLink link) {
-        return link.isUnknown() && !link.hasFailed && clock.now() - link.since < FIRST_ANSWER_NANOS;
-    }
-
-    private static boolean isBeingProbed(MemberLink link, RemoteRun run) {
-        return !link.connection.isSettled(run.probes.getOrDefault(link, 0L));
-    }
-
-    private static Fit fit(MemberLink link, SentTask task) {
-        if (!link.serves(task.run) || task.refusals.containsKey(link)) {
-            return Fit.NONE;
-        }
-        if (task.run.doubts(link, task)) {
-            return Fit.DOUBTFUL;
-        }
-        if (link.connection.isMissingResponse()) {
-            return Fit.SILENT;
-        }
-        if (task.sibling != null && task.sibling.link == link) {
-            return Fit.BESIDE;
-        }
-        return link.member.equals(task.owner) ? Fit.OWNER : Fit.GOOD;
-    }
-
-    private @Nullable MemberLink choose(SentTask task, Fit fit, Changes changes) {
-        MemberLink best = null;
-        for (MemberLink link : links) {
-            if (fit(link, task) == fit && hasRoom(link, task, changes) && (best == null || cost(link, task) < cost(best, task))) {
-                best = link;
+            backlog.fit = target == null ? LoadBalancer.bestFit(task) : Fit.OWNER;
+            if (backlog.fit == Fit.NONE) {
+                if (!failIfHopeless(task, changes)) {
+                    backlog.tasks.forEach(waiting -> permits.release(waiting, changes));
+                    return null;
+                }
+            } else if (permits.acquire(task, changes)) {
+                return task;
+            } else {
+                dequeue(task, changes);
+                parked.add(task);
             }
         }
-        return best;
+        return null;
     }
 
-    /** Each run has all slots of a member for itself, so a busy member may still have one free. */
-    private static double cost(MemberLink link, SentTask task) {
-        return link.loadWithOneMore() + (link.isFull(task.run) ? 1e9 : 0);
+    /** Each member that is about to respond for the first time should get as many tasks as {@code link} has. */
+    private boolean isKeptForNewcomers(Backlog backlog, MemberLink link) {
+        return backlog.fit != Fit.OWNER && waitingCount <= members.newcomers().size() * link.taskCount();
     }
 
-    /** A task that needs resources asks all members that suit it, and goes to the first that grants them. */
-    private static boolean hasRoom(MemberLink link, SentTask task, Changes changes) {
-        boolean wouldComeBack = task.owner != null && task.run.hasStalled && link.isFull(task.run); // and be sent to its owner again
-        if (link.isStalled(task.run) || wouldComeBack || (task.isSuspect() && link.hasSuspect())) {
-            return false;
-        }
-        if (task.run.options.resources().isEmpty()) {
-            return true;
-        }
+    private void send(SentTask task, MemberLink link, @Nullable SentReservation resources, Changes changes) {
+        link.begin(task, resources);
         changes.touch(link);
-        return link.hasResources(task.run);
+        dequeue(task, changes);
+        task.run.outliers.onSent(link, task);
     }
 
-    private void failIfHopeless(SentTask task, Changes changes) {
+    private void unpark(SentTask task, Changes changes) {
+        if (parked.remove(task)) {
+            place(task, changes);
+        }
+    }
+
+    private void dequeue(SentTask task, Changes changes) {
+        Backlog backlog = task.backlog;
+        if (backlog == null) {
+            return;
+        }
+        task.backlog = null;
+        backlog.tasks.remove(task);
+        waitingCount--;
+        if (backlog.tasks.isEmpty()) {
+            backlogs.remove(backlog.constraints);
+            indexOf(backlog).remove(backlog);
+            if (backlog.search != null) {
+                backlog.search.close(changes);
+            }
+        }
+    }
+
+    private boolean failIfHopeless(SentTask task, Changes changes) {
         String reason = reasonAgainst(task);
         if (reason != null) {
             task.refusals.keySet().forEach(link -> task.run.trust(link, task)); // this task is the odd one
             complete(task, new Answer.NotRun(reason), changes);
         }
+        return reason != null;
     }
 
     /** Returns why no member will run the task, if none can now; null if one may. */
     private @Nullable String reasonAgainst(SentTask task) {
         List<String> reasons = new ArrayList<>();
-        boolean isFinal = !links.isEmpty();
-        for (MemberLink link : links) {
+        boolean isFinal = !members.links().isEmpty();
+        for (MemberLink link : members.links()) {
             String reason = task.refusals.containsKey(link) ? task.refusals.get(link) : link.reasonAgainst(task.run);
             if (reason != null) {
                 reasons.add(link.member + " " + reason);
@@ -204,17 +236,70 @@ final class Dispatcher {
                 : null;
     }
 
-    void placeWaiting(Changes changes) {
-        kept = 0;
-        if (!waiting.isEmpty()) {
-            List.copyOf(waiting).forEach(task -> place(task, changes));
+    // Responses
+
+    /** Handles the events of a response, and then uses the slots and grants that it has brought. */
+    void onResponse(MemberLink link, List<Event> events, Changes changes) {
+        Set<RemoteRun> withRoom = new LinkedHashSet<>();
+        LongFunction<SentTask> remove = id -> {
+            SentTask task = link.remove(id);
+            withRoom.add(task.run);
+            return task;
+        };
+        List<Long> grants = new ArrayList<>(); // used last, because a later event may revoke them
+        for (Event event : events) {
+            switch (event) {
+                case Event.Returned(long id, _, long nanos, _) -> onEnded(link, remove.apply(id), nanos, event, changes);
+                case Event.Threw(long id, long nanos, _) -> onEnded(link, remove.apply(id), nanos, event, changes);
+                case Event.Unfinished unfinished -> onUnfinished(link, remove.apply(unfinished.task()), unfinished, changes);
+                case Event.TaskRefused(long id, String reason) -> onRefused(link, remove.apply(id), reason, changes);
+                case Event.RunRefused(int id, String reason) -> link.run(id).ifPresent(run -> onRunRefused(link, run, reason, changes));
+                case Event.Granted(long reservation) -> grants.add(reservation);
+                case Event.Expired() -> {
+                    link.onExpired();
+                    isReviewDue = true;
+                }
+                case Event.Warning(String text) -> changes.warn(text);
+                case Event.Offer _ -> {} // the link has recorded it
+            }
+        }
+        grants.forEach(id -> onGranted(link.reservation(id), changes));
+        if (isReviewDue || (!withRoom.isEmpty() && !members.newcomers().isEmpty())) {
+            review(changes);
+        } else if (waitingCount > 0) {
+            List<Backlog> concerned = new ArrayList<>(link.backlogs);
+            withRoom.forEach(run -> concerned.addAll(run.backlogs));
+            concerned.sort(EARLIEST_FIRST);
+            concerned.forEach(backlog -> dispatch(backlog, link, changes));
         }
     }
 
-    /** Time has passed, or members have come or gone. */
-    void review(Changes changes) {
-        permits.follow(changes);
-        placeWaiting(changes);
+    private void onGranted(@Nullable SentReservation reservation, Changes changes) {
+        if (reservation == null) {
+            return; // it was released meanwhile
+        }
+        reservation.isGranted = true;
+        switch (reservation.claimant) {
+            case SentTask task -> unpark(task, changes);
+            case Backlog backlog -> {
+                Objects.requireNonNull(backlog.search).take(reservation);
+                SentTask task = nextTask(backlog, changes);
+                if (task != null && backlog.accepts(reservation.link)) {
+                    send(task, reservation.link, reservation, changes);
+                } else {
+                    reservation.release(changes);
+                }
+                dispatch(backlog, changes);
+            }
+        }
+    }
+
+    private void onRunRefused(MemberLink link, RemoteRun run, String reason, Changes changes) {
+        if (run.refusals.put(link, reason) == null) {
+            isReviewDue = true;
+            changes.resize(run);
+            changes.warn(run.label() + ": the member " + link.member + " gets no tasks: it " + reason);
+        }
     }
 
     // Ends
@@ -226,28 +311,39 @@ final class Dispatcher {
         if (!task.isCompleted) {
             changes.actions.add(() -> task.complete(answer));
             task.isCompleted = true;
-            waiting.remove(task);
+            parked.remove(task);
+            dequeue(task, changes);
         }
     }
 
     /** Marks a task as cancelled, and ends it if no member has it. */
     void cancel(SentTask task, Changes changes) {
         task.cancelled = true;
-        if (waiting.contains(task)) {
+        if (task.backlog != null || parked.contains(task)) {
             complete(task, new Answer.NotRun(null), changes);
         }
     }
 
     /** A member has ended a task with a result or an exception. */
-    void onEnded(MemberLink link, SentTask task, long nanos, Event event, Changes changes) {
-        task.run.capacity.record(nanos, task.argument.size() + event.size());
-        task.run.stalled.remove(link);
-        changes.resize(task.run);
+    private void onEnded(MemberLink link, SentTask task, long nanos, Event event, Changes changes) {
+        RemoteRun run = task.run;
+        boolean isAtOwner = link.member.equals(task.owner); // then a failure may be due to the member's data
+        if (!task.cancelled && !run.over && !isAtOwner) {
+            isReviewDue |= run.outliers.onEnded(link, task, event, changes);
+        }
+        // The quick failures of a broken member would make all tasks look short, and it would get hundreds in advance. Tasks that need
+        // resources are never sent in advance.
+        if (!run.needsResources() && (event instanceof Event.Returned || isAtOwner || run.outliers.isFailureTypical())) {
+            run.capacity.recordDuration(nanos);
+        }
+        run.capacity.recordSize(task.argument.size() + event.size());
+        run.stalled.remove(link);
+        changes.resize(run);
         complete(task, new Answer.Ended(event, link), changes);
     }
 
     /** A member has returned a task. */
-    void onUnfinished(MemberLink link, SentTask task, Event.Unfinished event, Changes changes) {
+    private void onUnfinished(MemberLink link, SentTask task, Event.Unfinished event, Changes changes) {
         task.unfinished += event.begun() ? 1 : 0;
         task.run.stalled.add(link);
         task.run.hasStalled = true;

@@ -8,9 +8,14 @@ import dev.braid.internal.wire.Need;
 import dev.braid.internal.wire.Response;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +33,11 @@ final class MemberLink {
 
     /** When the link was made, on the {@link AwakeClock}. */
     final long since;
+
+    /** The waiting tasks whose keys this member owns. */
+    final Set<Backlog> backlogs = new LinkedHashSet<>();
+
+    private final Consumer<MemberLink> onLoadChanged;
 
     private Event.@Nullable Offer offer; // null until the member has answered
 
@@ -48,11 +58,12 @@ final class MemberLink {
     private long nextTask;
 
     private final Map<Long, SentReservation> reservations = new HashMap<>(); // those that belong to no task at the member
-    private final Map<RemoteRun, SentReservation> resources = new LinkedHashMap<>(); // of these, the one for the next task of each run
+    private final Set<SentReservation> queuedForResources = new HashSet<>(); // each of these will become a task
     private long nextReservation = 1;
     private boolean hasReleased; // since all commands were last confirmed
 
-    MemberLink(String member, Connection connection, long since) {
+    MemberLink(String member, Connection connection, long since, Consumer<MemberLink> onLoadChanged) {
+        this.onLoadChanged = onLoadChanged;
         this.member = member;
         this.connection = connection;
         this.since = since;
@@ -80,20 +91,37 @@ final class MemberLink {
 
     /** Returns why the member can run no task of {@code run}, as the rest of a sentence that begins with it; null if no reason is known. */
     @Nullable String reasonAgainst(RemoteRun run) {
-        String refusal = defect == null ? run.refusals.get(this) : defect;
-        return refusal == null && offer != null ? run.options.missingIn(offer) : refusal;
+        String reason = reasonAgainst(run.options.requirements());
+        return reason == null ? run.refusals.get(this) : reason;
     }
 
-    void setOffer(Event.Offer offered) {
-        offer = offered;
+    @Nullable String reasonAgainst(Requirements requirements) {
+        return defect == null && offer != null ? requirements.missingIn(offer) : defect;
+    }
+
+    /** Returns how many slots a run can use: no more than the resources allow, plus one for the task that waits for the next grant. */
+    int slotsFor(Requirements requirements) {
+        long usable = slots();
+        for (Need need : requirements.needsIn(Objects.requireNonNull(offer))) {
+            usable = Math.min(usable - 1, need.total() / need.amount()) + 1;
+        }
+        return (int) usable;
     }
 
     /** Takes a response, and returns its new events; null if the member has lost the session. */
     @Nullable List<Event> receive(Outgoing request, Response response) {
         hasFailed = false;
         defect = null;
+        int otherTasks = connection.otherTasks();
+        boolean hadDebts = hasDebts();
         List<Event> events = connection.receive(request, response);
+        if (events != null && !events.isEmpty() && events.getFirst() instanceof Event.Offer offered) {
+            offer = offered;
+        }
         hasReleased &= !connection.isConfirmed();
+        if (otherTasks != connection.otherTasks() || hadDebts != hasDebts()) {
+            onLoadChanged.accept(this);
+        }
         return events;
     }
 
@@ -109,23 +137,34 @@ final class MemberLink {
 
     // Tasks
 
+    /** Returns the run with this id, if it is still open at the member. */
+    Optional<RemoteRun> run(int id) {
+        return runs.keySet().stream().filter(run -> run.id == id).findAny();
+    }
+
     int taskCount() {
         return tasks.size();
     }
 
-    /** Returns how busy the member would be with one more task: 1 if each slot had one. */
-    double loadWithOneMore() {
-        return (tasks.size() + 1.0) / slots();
+    /** Returns how busy this caller would keep the member with one more task: 1 if each slot had one. */
+    double ownLoad() {
+        return (tasks.size() + queuedForResources.size() + 1.0) / slots();
     }
 
-    /** Returns whether a task is here that other members were lost with. */
-    boolean hasSuspect() {
-        return tasks.values().stream().anyMatch(SentTask::isSuspect);
+    /** Like {@link #ownLoad}, but includes the tasks of other callers. */
+    double totalLoad() {
+        return (tasks.size() + queuedForResources.size() + 1.0 + connection.otherTasks()) / slots();
     }
 
-    /** Returns whether a further task of {@code run} would wait, because slow ones have all slots. Members also return tasks with slots free. */
-    boolean isStalled(RemoteRun run) {
-        return run.stalled.contains(this) && isFull(run);
+    /** Returns whether the task would get a slot here at once, or soon enough to be sent in advance. */
+    boolean hasRoomFor(SentTask task) {
+        RemoteRun run = task.run;
+        if (task.isSuspect() && tasks.values().stream().anyMatch(SentTask::isSuspect)) {
+            return false;
+        }
+        // A member returns the tasks that wait behind slow ones. A task with a key would then be sent to its owner again and again.
+        boolean wouldComeBack = run.stalled.contains(this) || (task.owner != null && run.hasStalled);
+        return !isFull(run) || (!wouldComeBack && runs.getOrDefault(run, 0) < run.capacity.tasksFor(slots()));
     }
 
     /** Returns whether {@code run} has a task here for each slot. */
@@ -133,20 +172,25 @@ final class MemberLink {
         return runs.getOrDefault(run, 0) >= slots();
     }
 
-    /** Sends a task, with the resources of {@link #hasResources} if it needs some. */
-    void begin(SentTask task) {
+    /** Sends a task, with the granted resources that it will hold, if it needs any. */
+    void begin(SentTask task, @Nullable SentReservation held) {
         int siblings = runs.getOrDefault(task.run, 0);
         if (runs.put(task.run, siblings + 1) == null) {
+            task.run.links.add(this);
             connection.send(new Command.Open(task.run.id, task.run.settings, task.run.function, task.remainingNanos()));
         }
         task.link = this;
         task.member = member;
         task.id = nextTask++;
         tasks.put(task.id, task);
-        SentReservation held = resources.remove(task.run);
         if (held != null) {
             reservations.remove(held.id);
+            queuedForResources.remove(held);
         }
+        if (isFull(task.run)) {
+            task.run.full.add(this);
+        }
+        onLoadChanged.accept(this);
         var begin = new Command.Begin(
                 task.id, task.run.id, task.index, task.nextAttempt(), held == null ? 0 : held.id, task.argument, task.observed);
         if (connection.unsent() >= (siblings - slots()) / URGENT_PART) {
@@ -167,10 +211,6 @@ final class MemberLink {
 
     /** Ends a run. Returns its tasks that had not been sent, and so are no longer here. */
     List<SentTask> end(RemoteRun run) {
-        SentReservation next = resources.remove(run);
-        if (next != null) {
-            release(next);
-        }
         if (runs.remove(run) == null) {
             return List.of();
         }
@@ -203,6 +243,10 @@ final class MemberLink {
         }
         task.link = null;
         runs.computeIfPresent(task.run, (_, count) -> count - 1);
+        if (!isFull(task.run)) {
+            task.run.full.remove(this);
+        }
+        onLoadChanged.accept(this);
         return task;
     }
 
@@ -217,55 +261,47 @@ final class MemberLink {
 
     // Reservations
 
-    /**
-     * Returns whether the member has granted the resources for a further task of {@code run}; asks for them if it has a slot for one. A run
-     * has one reservation at a time here, so runs take turns.
-     */
-    boolean hasResources(RemoteRun run) {
-        SentReservation next = resources.get(run);
-        if (next == null && offer != null && !isFull(run)) {
-            resources.put(run, reserve(new Command.Reserve(nextReservation++, run.options.needsIn(offer), false)));
-        }
-        return next != null && next.isGranted;
+    /** Queues for the resources of one task. */
+    SentReservation reserveResources(Backlog backlog) {
+        var reservation = new SentReservation(this, nextReservation++, backlog);
+        queuedForResources.add(reservation);
+        return reserve(reservation, new Command.Reserve(reservation.id, needsOf(backlog), false));
     }
 
-    /** Releases the resources that were granted when no task waited for them any more. */
-    void releaseUnusedResources() {
-        for (var each = resources.values().iterator(); each.hasNext(); ) {
-            SentReservation next = each.next();
-            if (next.isGranted) {
-                release(next);
-                each.remove();
-            }
+    /** Asks for the resources of one task without blocking others, if the member's version of Braid allows that. */
+    SentReservation reserveStandby(Backlog backlog) {
+        if (!connection.supportsStandby()) {
+            return reserveResources(backlog);
         }
+        var reservation = new SentReservation(this, nextReservation++, backlog);
+        return reserve(reservation, new Command.Standby(reservation.id, needsOf(backlog)));
+    }
+
+    private List<Need> needsOf(Backlog backlog) {
+        return backlog.constraints.run().options.requirements().needsIn(Objects.requireNonNull(offer));
     }
 
     /** Asks for the permit of a shared limit; a task that is at a member has it already. */
     SentReservation reservePermit(Need permit, SentTask task) {
-        return reserve(new Command.Reserve(nextReservation++, List.of(permit), task.link != null));
+        var reservation = new SentReservation(this, nextReservation++, task);
+        return reserve(reservation, new Command.Reserve(reservation.id, List.of(permit), task.link != null));
     }
 
-    private SentReservation reserve(Command.Reserve command) {
-        var reservation = new SentReservation(this, command.reservation());
+    private SentReservation reserve(SentReservation reservation, Command command) {
         reservations.put(reservation.id, reservation);
         connection.sendFirst(command);
+        onLoadChanged.accept(this);
         return reservation;
     }
 
-    /** Returns whether the member still has the reservation. */
-    boolean has(SentReservation reservation) {
-        return reservation.link == this && reservations.containsKey(reservation.id);
-    }
-
-    void onGranted(long id) {
-        SentReservation reservation = reservations.get(id);
-        if (reservation != null) { // or it was released meanwhile
-            reservation.isGranted = true;
-        }
+    /** Returns a reservation; null if it was released, has expired, or was passed to a task. */
+    @Nullable SentReservation reservation(long id) {
+        return reservations.get(id);
     }
 
     void release(SentReservation reservation) {
         if (reservations.remove(reservation.id) != null) {
+            queuedForResources.remove(reservation);
             sendRelease(reservation.id);
         }
     }
@@ -273,11 +309,11 @@ final class MemberLink {
     private void sendRelease(long reservation) {
         connection.sendFirst(new Command.Release(reservation));
         hasReleased = true;
+        onLoadChanged.accept(this);
     }
 
     /** The lease has ended. The member may have reservations that arrived after that, so all are released. */
     void onExpired() {
-        resources.clear();
         List.copyOf(reservations.values()).forEach(this::release);
     }
 }

@@ -3,6 +3,7 @@ package dev.braid.internal.remote;
 import dev.braid.EngineException;
 import dev.braid.TaskFunction;
 import dev.braid.internal.attempt.HedgeSource;
+import dev.braid.internal.attempt.RetryLayer;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.host.ContextClassLoader;
@@ -17,7 +18,8 @@ import dev.braid.internal.wire.ThrownCodec;
 import java.io.IOException;
 import java.io.InvalidClassException;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The caller-side function of a remote run: sends each task to a member, and returns its result or throws its exception. */
@@ -29,9 +31,14 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
     private final RemoteRun run;
     private final ObjectCodec codec;
 
+    /** The local task that makes this call, if it has a retry policy. */
+    private final @Nullable TaskWorker retriedCaller;
+
     RemoteCall(RemoteRun run) {
         this.run = run;
         this.codec = new ObjectCodec(ContextClassLoader.current(), run.cluster().resultFilter());
+        TaskWorker caller = TaskWorker.current();
+        this.retriedCaller = caller == null ? null : RetryLayer.retriedTask(caller);
     }
 
     @Override
@@ -41,7 +48,9 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         HedgeSource hedge = worker.run().source() instanceof HedgeSource source ? source : null;
         long index = hedge == null ? worker.index() : hedge.taskIndex();
         Payload argument = ObjectCodec.writeTask(() -> run.label() + "/" + index, element);
-        var task = new SentTask(run, index, element.getClass(), ownerOf(element), argument, run.captureObservers());
+        TaskWorker retried = retriedTask(worker);
+        Set<String> tried = retried == null ? Set.of() : retried.triedMembers();
+        var task = new SentTask(run, index, element.getClass(), run.ownerOf(element), tried, argument, run.captureObservers());
         if (hedge != null) {
             task.sibling = run.addAttempt(task, hedge);
         }
@@ -55,25 +64,27 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         }
     }
 
-    private @Nullable String ownerOf(Object element) {
-        Function<Object, ? extends @Nullable Object> affinity = run.options.affinity();
-        Object key = affinity == null ? null : affinity.apply(element);
-        return key == null ? null : run.cluster().ownerOf(key);
+    /** Returns the task whose retry repeats this attempt: the remote task, or a local one whose call has only this task. Null if none. */
+    private @Nullable TaskWorker retriedTask(TaskWorker worker) {
+        TaskWorker own = RetryLayer.retriedTask(worker);
+        return own == null && Objects.requireNonNull(run.source()).size().orElse(0) == 1 ? retriedCaller : own;
     }
 
     /** Waits for the result. If its class version differs, the task is resent to another member, which may have the caller's version. */
     private @Nullable Object resultOf(TaskWorker worker, SentTask first, boolean hedged) throws InterruptedException {
         Throwable unreadable = null;
+        String member = ""; // where the last result came from
         int tries = 0;
         for (SentTask task = first; ; ) {
             switch (await(worker, task, hedged)) {
                 case Answer.Ended(Event.Returned(_, _, _, Payload result), MemberLink link) -> {
                     try {
-                        return read(task, result);
+                        member = link.member;
+                        return read(task, member, result);
                     } catch (InvalidClassException | ClassNotFoundException | LinkageError e) {
                         unreadable = e;
                         if (++tries == MAX_UNREADABLE) {
-                            throw cannotRead(task, e.toString(), e);
+                            throw cannotRead(task, member, e.toString(), e);
                         }
                         worker.context().throwIfCancelled();
                         task = task.again();
@@ -84,7 +95,9 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
                 case Answer.Ended(Event event, _) -> throw new AssertionError(event);
                 case Answer.NotRun(String reason) -> {
                     worker.context().throwIfCancelled(); // the run may be over, though this thread has not been interrupted yet
-                    throw unreadable == null ? new EngineException(task.name() + " " + reason) : cannotRead(task, unreadable.toString(), unreadable);
+                    throw unreadable == null
+                            ? new EngineException(task.name() + " " + reason)
+                            : cannotRead(task, member, unreadable.toString(), unreadable);
                 }
             }
         }
@@ -102,11 +115,22 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
             // count as a failure (P6).
             worker.cancelTask();
         }
-        TaskObservation observation = worker.observation();
-        if (observation != null && answer instanceof Answer.Ended(_, MemberLink link)) {
-            observation.ranAt(link.member);
+        if (answer instanceof Answer.Ended ended) {
+            recordMember(worker, ended);
         }
         return answer;
+    }
+
+    private void recordMember(TaskWorker worker, Answer.Ended ended) {
+        TaskObservation observation = worker.observation();
+        if (observation != null) {
+            observation.ranAt(ended.link().member);
+        }
+        // The task's own retry policy may also reject a result. A local task may make many successful calls in one attempt.
+        TaskWorker retried = retriedTask(worker);
+        if (retried != null && (retried != retriedCaller || ended.event() instanceof Event.Threw)) {
+            retried.addTriedMember(ended.link().member);
+        }
     }
 
     private void cancel(TaskWorker worker, SentTask task, boolean hedged) {
@@ -117,20 +141,22 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         }
     }
 
-    private @Nullable Object read(SentTask task, Payload result) throws InvalidClassException, ClassNotFoundException {
+    private @Nullable Object read(SentTask task, String member, Payload result) throws InvalidClassException, ClassNotFoundException {
         try {
             return codec.read(result);
         } catch (InvalidClassException e) {
             throw e;
         } catch (IOException e) {
-            throw cannotRead(task, e.toString(), e);
+            throw cannotRead(task, member, e.toString(), e);
         } catch (OutOfMemoryError e) {
-            throw cannotRead(task, MemoryShortage.of(result), e);
+            throw cannotRead(task, member, MemoryShortage.of(result), e);
         }
     }
 
-    private static EngineException cannotRead(SentTask task, String reason, Throwable cause) {
-        return new EngineException("the result of " + task.name() + " cannot be read here: " + reason, cause);
+    private static EngineException cannotRead(SentTask task, String member, String reason, Throwable cause) {
+        var failure = new EngineException("the result of " + task.name() + " cannot be read here: " + reason, cause);
+        failure.addSuppressed(new MemberNote("returned by " + task.name() + " at " + member));
+        return failure;
     }
 
     private RuntimeException failure(SentTask task, Payload payload, String member) {

@@ -35,9 +35,6 @@ import org.jspecify.annotations.Nullable;
 /** Implements the forms of a {@code FanOut} on a cluster: each is the local form with a function that sends its tasks. */
 public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options) {
 
-    /** The default window without a concurrency limit. Results arrive in batches, so many of them wait for an earlier one. */
-    private static final int UNLIMITED_WINDOW = 8_192;
-
     /** A local form, with the tasks and the function of a run on a cluster. */
     @FunctionalInterface
     public interface LocalForm<T, R extends @Nullable Object, A extends @Nullable Object> {
@@ -55,7 +52,7 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
             throws InterruptedException {
         RemoteRun run = tasks.closeOnFailure(() -> open(sent, function));
         try (run) {
-            return form.run(callerPlan(), limited(tasks, run), run.call());
+            return form.run(run.callerPlan(), limited(tasks, run), run.call());
         }
     }
 
@@ -64,22 +61,10 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
             TaskInput<T> tasks, Collection<?> sent, Serializable function, LocalForm<T, R, A> form) {
         RemoteRun run = tasks.closeOnFailure(() -> open(sent, function));
         try {
-            return form.run(callerPlan(), limited(tasks, run).closingFirst(run::close), run.call());
+            return form.run(run.callerPlan(), limited(tasks, run).closingFirst(run::close), run.call());
         } catch (InterruptedException e) {
             throw new AssertionError(e); // nothing runs yet
         }
-    }
-
-    /** Returns the plan of the caller-side run, whose own threads only wait. The members apply the other options. */
-    public RunPlan callerPlan() {
-        RunPlan all = plan();
-        return RunPlan.basedOn(all)
-                .with(all.run())
-                .with(all.limits().withUnlimitedWindow(UNLIMITED_WINDOW))
-                .with(all.failures())
-                .with(all.elements())
-                .with(all.attempts().atRemoteCaller())
-                .with(all.threads().forWaiting());
     }
 
     private RunPlan plan() {
@@ -117,7 +102,7 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
                 interruption.interruptsTasks(),
                 plan().threads().computing(),
                 plan().threads().threadPerTask());
-        return cluster.open(plan(), options, settings, Payload.pair(bytes.bytes(), context.bytes()));
+        return cluster.open(plan(), options, settings, Payload.pair(bytes.bytes(), context.bytes()), function.getClass());
     }
 
     /** Returns which run holds resources or a shared limit while these tasks run. At most one does, so they cannot deadlock. */

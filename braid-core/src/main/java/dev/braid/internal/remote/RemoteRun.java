@@ -4,6 +4,7 @@ import dev.braid.Propagator;
 import dev.braid.TaskFunction;
 import dev.braid.internal.attempt.HedgeSource;
 import dev.braid.internal.crew.ElementSource;
+import dev.braid.internal.plan.KeyLimit;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.stream.SourceLimit;
 import dev.braid.internal.wire.ObjectCodec;
@@ -15,20 +16,27 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A run whose tasks run on the members of a cluster. */
 public final class RemoteRun implements SourceLimit, AutoCloseable {
+
+    /** The default window without a concurrency limit. Results arrive in batches, so many of them wait for an earlier one. */
+    private static final int UNLIMITED_WINDOW = 8_192;
 
     private final Cluster cluster;
     final int id;
     final RemoteOptions options;
     final RunSettings settings;
     final Payload function;
+    private final Class<?> functionType;
     private final RunPlan plan;
 
     /** Supplies the tasks; written once, before the run starts. */
@@ -44,6 +52,11 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     private final Map<HedgeSource, SentTask> firstAttempts = new ConcurrentHashMap<>();
 
     // Used only while the cluster's lock is held. Other classes hold it, so Error Prone cannot check that.
+    MemberGroup group; // the members that meet its requirements
+    OutlierDetector outliers;
+    final Set<MemberLink> links = new LinkedHashSet<>(); // the members at which it is open
+    final Set<MemberLink> full = new HashSet<>(); // the members of its group at which it has a task for each slot
+    final Set<Backlog> backlogs = new LinkedHashSet<>(); // its waiting tasks, except those bound to the owner of their key
     long lastUsable; // the last time that a member was known to accept this run's tasks, if none does now
     boolean over; // whether it was cancelled, so that no more tasks start
     final CapacityEstimator capacity = new CapacityEstimator();
@@ -58,13 +71,42 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     /** A member, and the class of elements that it could not run. */
     private record Pairing(MemberLink link, Class<?> type) {}
 
-    RemoteRun(Cluster cluster, int id, RunPlan plan, RemoteOptions options, RunSettings settings, Payload function) {
+    RemoteRun(Cluster cluster, int id, RunPlan plan, RemoteOptions options, RunSettings settings, Payload function, Class<?> functionType) {
         this.cluster = cluster;
         this.id = id;
         this.plan = plan;
         this.options = options;
         this.settings = settings;
         this.function = function;
+        this.functionType = functionType;
+        this.group = cluster.groupFor(options.requirements());
+        this.outliers = group.outliersOf(functionType);
+    }
+
+    /** Called when the run starts. The group is looked up again, because only a started run keeps it from being discarded. */
+    void joinGroup() {
+        group = cluster.groupFor(options.requirements());
+        outliers = group.outliersOf(functionType);
+        group.runCount++;
+    }
+
+    boolean needsResources() {
+        return !options.requirements().resources().isEmpty();
+    }
+
+    /** Returns how many members serve this run. */
+    long memberCount() {
+        return sumOverMembers(_ -> 1);
+    }
+
+    /** Sums a function of the usable slots over the members that serve this run. */
+    long sumOverMembers(IntToLongFunction ofSlots) {
+        long sum = group.sum(ofSlots);
+        for (MemberLink refusing : refusals.keySet()) {
+            int slots = group.slotsOf(refusing);
+            sum -= slots == 0 ? 0 : ofSlots.applyAsLong(slots);
+        }
+        return sum;
     }
 
     String label() {
@@ -73,6 +115,41 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
 
     Cluster cluster() {
         return cluster;
+    }
+
+    /** Returns the plan of the caller-side run, whose own threads only wait. The members apply the other options. */
+    public RunPlan callerPlan() {
+        KeyLimit perOwner = new KeyLimit.PerMember(this::ownerIfKnown, owner -> cluster.capacityOf(owner, this));
+        return RunPlan.basedOn(plan)
+                .with(plan.run())
+                .with(plan.limits().withUnlimitedWindow(UNLIMITED_WINDOW))
+                .with(plan.failures())
+                .with(defersByOwner() ? plan.elements().withLimitPerKey(perOwner) : plan.elements())
+                .with(plan.attempts().atRemoteCaller())
+                .with(plan.threads().forWaiting());
+    }
+
+    /**
+     * Returns whether tasks are deferred while the owner of their key is full, so that input sorted by key keeps all members busy. A
+     * deferred task holds no thread, permit or token. A run has only one per-key limit, and the user's takes precedence.
+     */
+    boolean defersByOwner() {
+        return options.affinity() != null && plan.elements().limitPerKey() == null;
+    }
+
+    /** Returns the member that owns the element's key; null if there is none. Runs user code, and may block. */
+    @Nullable String ownerOf(Object element) {
+        Function<Object, ? extends @Nullable Object> affinity = options.affinity();
+        Object key = affinity == null ? null : affinity.apply(element);
+        return key == null ? null : cluster.ownerOf(key);
+    }
+
+    private @Nullable String ownerIfKnown(Object element) {
+        try {
+            return ownerOf(element);
+        } catch (RuntimeException _) {
+            return null; // each attempt looks the owner up again, and fails there, where it can be retried
+        }
     }
 
     /** Returns a source that supplies as many tasks as the members can use. */
@@ -130,12 +207,17 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         doubted.remove(new Pairing(link, task.type));
     }
 
+    boolean hasDoubts() {
+        return !doubted.isEmpty();
+    }
+
     boolean doubts(MemberLink link, SentTask task) {
-        return !doubted.isEmpty() && doubted.contains(new Pairing(link, task.type));
+        return hasDoubts() && doubted.contains(new Pairing(link, task.type));
     }
 
     /** Forgets a lost member, because it may rejoin with different classes. */
     void forget(MemberLink link) {
+        links.remove(link);
         refusals.remove(link);
         probes.remove(link);
         stalled.remove(link);

@@ -10,11 +10,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** One attempt of a task that a member runs. Its thread waits here for the answer. */
-final class SentTask {
+final class SentTask implements SentReservation.Claimant {
 
     /** How a task ended. */
     sealed interface Answer {
@@ -33,6 +34,7 @@ final class SentTask {
     final long index;
     final Class<?> type; // of the element
     final @Nullable String owner; // the member that has its data
+    final Set<String> tried; // the members at which earlier attempts failed
     final Payload argument;
     final Payload observed; // what observers have captured for the function
     private final ContextNode context = CurrentContext.node();
@@ -46,6 +48,8 @@ final class SentTask {
     @Nullable MemberLink link; // the member that has the task
     volatile @Nullable String member; // the same, or the member that had it when its deadline passed
     long id; // at that member
+    long sequence; // orders the sent tasks of a function, for its OutlierDetector
+    @Nullable Backlog backlog; // where it waits for a member
     boolean cancelled;
     boolean isCompleted;
     final Map<MemberLink, String> refusals = new HashMap<>(0); // why members cannot run it
@@ -53,11 +57,12 @@ final class SentTask {
     int unfinished; // how many others have begun the task without an end that counts
 
     /** Creates an attempt of the calling task. */
-    SentTask(RemoteRun run, long index, Class<?> type, @Nullable String owner, Payload argument, Payload observed) {
+    SentTask(RemoteRun run, long index, Class<?> type, @Nullable String owner, Set<String> tried, Payload argument, Payload observed) {
         this.run = run;
         this.index = index;
         this.type = type;
         this.owner = owner;
+        this.tried = tried;
         this.argument = argument;
         this.observed = observed;
         waiter.setPlace(this::place);
@@ -65,12 +70,16 @@ final class SentTask {
 
     /** Returns the next attempt of a task that has ended with a result that cannot be used. */
     SentTask again() {
-        var next = new SentTask(run, index, type, owner, argument, observed);
+        var next = new SentTask(run, index, type, owner, tried, argument, observed);
         next.sibling = sibling;
         next.refusals.putAll(refusals);
         next.lostMembers.addAll(lostMembers);
         next.unfinished = unfinished + 1;
         return next;
+    }
+
+    @Nullable MemberLink siblingLink() {
+        return sibling == null ? null : sibling.link;
     }
 
     boolean isSuspect() {

@@ -2,11 +2,12 @@ package dev.braid.internal.remote;
 
 import dev.braid.internal.wire.Need;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,17 +21,19 @@ final class SharedPermits {
 
     private static final long HANDOVER_NANOS = 1_000_000_000;
 
-    private final Collection<MemberLink> links;
+    private final Membership members;
     private final AwakeClock clock;
     private final Map<SentTask, SentReservation> permits = new LinkedHashMap<>();
     private List<MemberLink> keepers = List.of(); // the members that may keep a limit, when last looked at
+    private long keepersVersion; // the version of the membership at that time
+    private final Map<Need, Optional<MemberLink>> keeperByLimit = new WeakHashMap<>(); // a cache: finding a keeper scans all members
     private final Deque<FormerKeepers> former = new ArrayDeque<>();
 
     /** The members that could keep a limit until a change, and the end of the handover from them. */
     private record FormerKeepers(List<MemberLink> links, long until) {}
 
-    SharedPermits(Collection<MemberLink> links, AwakeClock clock) {
-        this.links = links;
+    SharedPermits(Membership members, AwakeClock clock) {
+        this.members = members;
         this.clock = clock;
     }
 
@@ -41,12 +44,12 @@ final class SharedPermits {
             return true;
         }
         updateKeepers();
-        MemberLink keeper = keeperOf(limit, keepers);
+        MemberLink keeper = keeperByLimit.computeIfAbsent(limit, _ -> Optional.ofNullable(keeperOf(limit, keepers))).orElse(null);
         if (keeper == null || !keeper.isUsable()) {
             return false;
         }
         SentReservation permit = permits.get(task);
-        if (permit != null && keeper.has(permit)) {
+        if (permit != null && permit.link == keeper && permit.isLive()) {
             return permit.isGranted;
         }
         release(task, changes);
@@ -65,7 +68,13 @@ final class SharedPermits {
     private void updateKeepers() {
         long now = clock.now();
         former.removeIf(earlier -> earlier.until <= now);
-        List<MemberLink> current = links.stream().filter(link -> link.isUsable() || (link.isUnknown() && !link.hasFailed)).toList();
+        if (keepersVersion == members.version()) {
+            return;
+        }
+        keepersVersion = members.version();
+        keeperByLimit.clear();
+        List<MemberLink> current =
+                members.links().stream().filter(link -> link.isUsable() || (link.isUnknown() && !link.hasFailed)).toList();
         if (!keepers.isEmpty() && !keepers.equals(current)) {
             former.add(new FormerKeepers(keepers, now + HANDOVER_NANOS));
         }
@@ -80,8 +89,7 @@ final class SharedPermits {
     void release(SentTask task, Changes changes) {
         SentReservation permit = permits.isEmpty() ? null : permits.remove(task);
         if (permit != null) {
-            permit.link.release(permit);
-            changes.touch(permit.link);
+            permit.release(changes);
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.SafeText;
 import dev.braid.internal.crew.KeyedSource.KeyedTask;
 import dev.braid.internal.observe.TaskObservation;
+import dev.braid.internal.plan.KeyLimit;
 import dev.braid.internal.plan.RunPlan;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ final class KeyedTaskFunction<T, R extends @Nullable Object> implements TaskFunc
                 throw Exceptions.<RuntimeException>sneakyThrow(explained);
             }
         }
-        if (plan.hasObservers()) {
+        if (plan.hasObservers() && plan.elements().limitPerKey() instanceof KeyLimit.PerKey) {
             reportKey(ElementText.of(keyed.key()));
         }
         return function.apply((T) keyed.task());

@@ -6,6 +6,8 @@ import dev.braid.internal.host.TimeSlice;
 import dev.braid.internal.observe.TaskObservation;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,9 @@ final class TaskDetails {
 
     /** How many attempts have started; used by the worker's thread only. */
     private int attempts = 1;
+
+    /** The cluster members that the task's retries should avoid; written by the threads of its remote attempts, and reset by the next task. */
+    private volatile Set<String> triedMembers = Set.of();
 
     /** Paces a task's cancellation checks. Created at the first one; used by the worker's thread only. */
     private @Nullable TimeSlice slice;
@@ -148,6 +153,20 @@ final class TaskDetails {
 
     void setAttempts(int attempts) {
         this.attempts = attempts;
+        if (attempts == 1 && !triedMembers.isEmpty()) {
+            triedMembers = Set.of();
+        }
+    }
+
+    Set<String> triedMembers() {
+        return triedMembers;
+    }
+
+    /** Synchronized because both attempts of a hedge may fail at once. */
+    synchronized void addTriedMember(String member) {
+        Set<String> all = new HashSet<>(triedMembers);
+        all.add(member);
+        triedMembers = all;
     }
 
     long startedAt() {

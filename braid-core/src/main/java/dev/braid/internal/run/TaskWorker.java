@@ -20,6 +20,7 @@ import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.plan.TaskNames;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -354,6 +355,16 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
     /** Returns how many attempts of the task have started. */
     public int attempts() {
         return details == null ? 1 : details.attempts();
+    }
+
+    /** Returns the cluster members that this attempt should avoid. Any thread that the attempt has started may call this. */
+    public Set<String> triedMembers() {
+        return attempts() == 1 ? Set.of() : details().triedMembers();
+    }
+
+    /** Adds a member for later attempts to avoid. Only for a task with a retry policy; called like {@link #triedMembers}. */
+    public void addTriedMember(String member) {
+        details().addTriedMember(member);
     }
 
     /** Returns whether the task must stop: it was cancelled, or its context was. */

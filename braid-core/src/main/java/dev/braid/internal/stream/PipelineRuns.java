@@ -173,7 +173,8 @@ public final class PipelineRuns {
 
     private static RunPlan planOfStage(RunPlan policy, ParallelStageSpec stage, DiscardHandler ofPipeline) {
         Function<Object, ? extends @Nullable Object> key = stage.key();
-        ElementOptions elements = key == null ? policy.elements() : policy.elements().withLimitPerKey(new KeyLimit(key, 1));
+        ElementOptions elements =
+                key == null ? policy.elements() : policy.elements().withLimitPerKey(new KeyLimit.PerKey(key, 1));
         return RunPlan.basedOn(policy)
                 .orNamed(stage.name())
                 .with(policy.run())

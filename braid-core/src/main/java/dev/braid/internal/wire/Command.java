@@ -68,6 +68,9 @@ public sealed interface Command extends Message {
      */
     record Reserve(long reservation, List<Need> needs, boolean isInUse) implements Command {}
 
+    /** Like {@link Reserve}, but does not block later reservations, so it is granted only if its needs happen to be free. */
+    record Standby(long reservation, List<Need> needs) implements Command {}
+
     /** Ends a reservation, granted or not. */
     record Release(long reservation) implements Command {}
 
@@ -102,16 +105,25 @@ public sealed interface Command extends Message {
             case Reserve(long reservation, List<Need> needs, boolean isInUse) -> {
                 out.writeByte(4);
                 out.writeLong(reservation);
-                out.writeInt(needs.size());
-                for (Need need : needs) {
-                    need.write(out);
-                }
+                writeNeeds(out, needs);
                 out.writeBoolean(isInUse);
             }
             case Release(long reservation) -> {
                 out.writeByte(5);
                 out.writeLong(reservation);
             }
+            case Standby(long reservation, List<Need> needs) -> {
+                out.writeByte(6);
+                out.writeLong(reservation);
+                writeNeeds(out, needs);
+            }
+        }
+    }
+
+    private static void writeNeeds(DataOutput out, List<Need> needs) throws IOException {
+        out.writeInt(needs.size());
+        for (Need need : needs) {
+            need.write(out);
         }
     }
 
@@ -123,6 +135,7 @@ public sealed interface Command extends Message {
             case 3 -> new End(in.readInt());
             case 4 -> new Reserve(in.readLong(), Frames.readList(in, Need::read), in.readBoolean());
             case 5 -> new Release(in.readLong());
+            case 6 -> new Standby(in.readLong(), Frames.readList(in, Need::read));
             default -> throw new IOException("no command has the number " + kind);
         };
     }

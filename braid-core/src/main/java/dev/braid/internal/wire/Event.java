@@ -67,6 +67,9 @@ public sealed interface Event extends Message {
     /** The lease of the caller has ended, and with it the reservations that belong to no task. */
     record Expired() implements Event {}
 
+    /** A line for the caller's log, about a mistake that only the member can see. */
+    record Warning(String text) implements Event {}
+
     @Override
     default void write(DataOutput out) throws IOException {
         switch (this) {
@@ -103,6 +106,10 @@ public sealed interface Event extends Message {
                 out.writeLong(reservation);
             }
             case Expired() -> out.writeByte(6);
+            case Warning(String text) -> {
+                out.writeByte(8);
+                Frames.writeText(out, text);
+            }
             case Offer(Set<String> tags, Map<String, Long> resources) -> {
                 out.writeByte(7);
                 out.writeInt(tags.size());
@@ -128,6 +135,7 @@ public sealed interface Event extends Message {
             case 5 -> new Granted(in.readLong());
             case 6 -> new Expired();
             case 7 -> new Offer(Set.copyOf(Frames.readList(in, Frames::readText)), readResources(in));
+            case 8 -> new Warning(Frames.readText(in));
             default -> throw new IOException("no event has the number " + kind);
         };
     }

@@ -16,7 +16,10 @@ import java.util.List;
 /** Makes bytes of messages and back. Each begins with the version of the protocol. */
 final class Frames {
 
-    /** To be raised with each change of what is written. */
+    /**
+     * Peers with different versions refuse each other, so raising it breaks rolling upgrades. Append fields to a frame instead, which older
+     * readers ignore, and send new kinds of messages only to peers whose frames have those fields.
+     */
     static final byte VERSION = 2;
 
     private static final int MAX_BYTES = 1 << 30;
@@ -62,6 +65,11 @@ final class Frames {
         } catch (IOException e) {
             throw new IncompatibleException("sent a message that cannot be read: " + e);
         }
+    }
+
+    /** Reads an appended field of the frame that {@link #read} is reading; returns {@code absent} if an older peer wrote the frame. */
+    static int readAppendedInt(DataInput in, int absent) throws IOException {
+        return ((DataInputStream) in).available() == 0 ? absent : in.readInt();
     }
 
     static void writeBytes(DataOutput out, byte[] bytes) throws IOException {

@@ -11,6 +11,17 @@ import java.io.IOException;
  */
 public record Need(String name, long amount, long total) {
 
+    private static final String SHARED_LIMIT = "the shared limit ";
+
+    /** Returns one permit of a shared limit. */
+    public static Need permitOf(String name, int limit) {
+        return new Need(SHARED_LIMIT + name, 1, limit);
+    }
+
+    public boolean isPermit() {
+        return name.startsWith(SHARED_LIMIT);
+    }
+
     void write(DataOutput out) throws IOException {
         Frames.writeText(out, name);
         out.writeLong(amount);

@@ -10,8 +10,12 @@ package dev.braid.internal.wire;
  * @param contact since when the caller waits for a response, on the clock of the member. The lease counts from then
  * @param isAlone whether the caller waits for no other response, so that the events that it lacks are lost
  * @param expected the number of the next event; the caller has all before it
+ * @param revision which compatible additions to the protocol the caller knows: 0 for none, or {@link #REVISION}
  */
-public record Request(long caller, long session, long token, long contact, boolean isAlone, long expected, Batch commands) {
+public record Request(long caller, long session, long token, long contact, boolean isAlone, long expected, Batch commands, int revision) {
+
+    /** Adds {@link Event.Warning}. */
+    public static final int REVISION = 1;
 
     public byte[] toBytes() {
         return Frames.write(out -> {
@@ -22,6 +26,7 @@ public record Request(long caller, long session, long token, long contact, boole
             out.writeBoolean(isAlone);
             out.writeLong(expected);
             commands.write(out);
+            out.writeInt(revision);
         });
     }
 
@@ -34,6 +39,7 @@ public record Request(long caller, long session, long token, long contact, boole
         return Frames.read(
                 bytes,
                 in -> new Request(
-                        in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readBoolean(), in.readLong(), Batch.read(in, Command::read)));
+                        in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readBoolean(), in.readLong(),
+                        Batch.read(in, Command::read), Frames.readAppendedInt(in, 0)));
     }
 }

@@ -43,7 +43,7 @@ class KeyedSourceTest {
     @Test
     void tasks_set_aside_come_first_and_keep_their_order_within_a_key() throws Throwable {
         Object[] tasks = {"a1", "a2", "a3", "b1", "a4", "b2", "c1"};
-        var source = new KeyedSource(new ListSource(Arrays.asList(tasks)), KeyedSourceTest::letter, 1, 4);
+        var source = new KeyedSource(new ListSource(Arrays.asList(tasks)), KeyedSourceTest::letter, _ -> 1, 4);
         KeyedTask a1 = claimTask(source);
         KeyedTask b1 = claimTask(source);
         assertThat(b1.task()).isEqualTo("b1");
@@ -65,7 +65,7 @@ class KeyedSourceTest {
     void P8_the_source_sets_aside_at_most_a_window_of_tasks() throws Throwable {
         var pulled = new ArrayList<String>();
         Iterator<String> tasks = IntStream.iterate(0, i -> i + 1).mapToObj(i -> "a" + i).peek(pulled::add).iterator();
-        var source = new KeyedSource(new IteratorSource(tasks), KeyedSourceTest::letter, 1, 3);
+        var source = new KeyedSource(new IteratorSource(tasks), KeyedSourceTest::letter, _ -> 1, 3);
 
         KeyedTask first = claimTask(source);
         assertThat(pulled).hasSize(1);
@@ -85,7 +85,7 @@ class KeyedSourceTest {
     @Test
     void P8_keys_without_tasks_are_removed() throws Throwable {
         var source = new KeyedSource(
-                new IteratorSource(IntStream.range(0, 10_000).iterator()), task -> task, 1, 3);
+                new IteratorSource(IntStream.range(0, 10_000).iterator()), task -> task, _ -> 1, 3);
 
         for (int i = 0; i < 10_000; i++) {
             source.onEnded(claimTask(source));
@@ -104,7 +104,7 @@ class KeyedSourceTest {
                 source[0].onEnded(running.getFirst());
             }
             return letter(task);
-        }, 1, 3);
+        }, _ -> 1, 3);
         running.add(claimTask(source[0]));
 
         assertThat(claimTask(source[0]).task()).isEqualTo("a2");
@@ -133,7 +133,7 @@ class KeyedSourceTest {
         source[0] = new KeyedSource(new ListSource(List.of("a1", "b1")), task -> {
             source[0].close();
             return task;
-        }, 1, 3);
+        }, _ -> 1, 3);
 
         assertThat(claim(source[0])).isEqualTo(Claim.NONE);
     }
@@ -146,7 +146,7 @@ class KeyedSourceTest {
         source[0] = new KeyedSource(new ListSource(List.of("a1", "a2")), task -> {
             exhausted.add(source[0].exhausted());
             return letter(task);
-        }, 1, 3);
+        }, _ -> 1, 3);
 
         KeyedTask first = claimTask(source[0]);
         assertThat(claim(source[0])).isEqualTo(Claim.NOT_NOW);
@@ -169,7 +169,7 @@ class KeyedSourceTest {
                 claims.add(claimByAnother(source[0]));
             }
             return letter(task);
-        }, 1, 3);
+        }, _ -> 1, 3);
         running.add(claimTask(source[0]));
 
         assertThat(claimTask(source[0]).task()).isEqualTo("b1");
@@ -185,7 +185,7 @@ class KeyedSourceTest {
                 throw failure;
             }
             return letter(task);
-        }, 1, 3);
+        }, _ -> 1, 3);
 
         claimTask(source);
         KeyedTask running = claimTask(source);
@@ -197,7 +197,7 @@ class KeyedSourceTest {
 
     @Test
     void tasks_without_a_key_are_not_limited() throws Throwable {
-        var source = new KeyedSource(new ListSource(List.of("a1", "a2")), task -> null, 1, 3);
+        var source = new KeyedSource(new ListSource(List.of("a1", "a2")), task -> null, _ -> 1, 3);
 
         assertThat(claimTask(source).task()).isEqualTo("a1");
         assertThat(claimTask(source).task()).isEqualTo("a2");
@@ -209,14 +209,14 @@ class KeyedSourceTest {
                 .peek(task -> {
                     throw new IllegalStateException(task);
                 })
-                .iterator()), KeyedSourceTest::letter, 1, 3);
+                .iterator()), KeyedSourceTest::letter, _ -> 1, 3);
 
         assertThat(catchThrowable(() -> claim(source))).hasMessage("a1");
         assertThat(source.exhausted()).isTrue();
     }
 
     private static KeyedSource source(Object... tasks) {
-        return new KeyedSource(new ListSource(Arrays.asList(tasks)), KeyedSourceTest::letter, 1, 3);
+        return new KeyedSource(new ListSource(Arrays.asList(tasks)), KeyedSourceTest::letter, _ -> 1, 3);
     }
 
     private static Object letter(Object task) {

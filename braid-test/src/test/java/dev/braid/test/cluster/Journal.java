@@ -72,6 +72,11 @@ final class Journal implements BeforeEachCallback {
         return List.copyOf(ENTRIES);
     }
 
+    /** Returns how many attempts each member has started. */
+    static Map<String, Long> countByMember() {
+        return entries().stream().collect(Collectors.groupingBy(Entry::member, Collectors.counting()));
+    }
+
     static List<Entry> running() {
         return entries().stream().filter(entry -> entry.end == null).toList();
     }

@@ -16,6 +16,15 @@ final class Members {
         return cluster;
     }
 
+    /** Returns a cluster of equal members, named m0, m1, and so on. */
+    static TestCluster numbered(int count, MemberProfile profile) {
+        TestCluster cluster = TestCluster.of();
+        for (int i = 0; i < count; i++) {
+            start(cluster, "m" + i, profile);
+        }
+        return cluster;
+    }
+
     /** Starts a member with a class loader that has its name; its tasks' threads have that loader. */
     static void start(TestCluster cluster, String name) {
         withLoader(loaderOf(name), () -> cluster.start(name));

@@ -52,7 +52,7 @@ public record StageFunction(FanOut policy, Preparation preparation) {
         RemoteForms forms = RemoteAccess.FORMS.get().apply(policy);
         return new StageFunction(forms.policy(), () -> {
             RemoteRun run = forms.open(function);
-            return new Prepared(forms.callerPlan(), run.<Object>call()::apply, run, run::close);
+            return new Prepared(run.callerPlan(), run.<Object>call()::apply, run, run::close);
         });
     }
 }

@@ -281,7 +281,7 @@ public final class AttemptStress {
     /** A hedged task whose second attempt the test releases. */
     abstract static class HedgeState extends AttemptState {
         private final AtomicInteger attempts = new AtomicInteger();
-        private final HedgeSource source = new HedgeSource(0, 0);
+        private final HedgeSource source = new HedgeSource(0, 0, null);
         private final HedgeFanIn fanIn = new HedgeFanIn(source, true);
         final ManualClockHost host = new ManualClockHost();
         final LocalRun<@Nullable Object> run = LocalRun.<Integer, @Nullable Object, @Nullable Object>of(

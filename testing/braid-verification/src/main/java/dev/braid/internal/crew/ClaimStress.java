@@ -99,7 +99,7 @@ public final class ClaimStress {
     @State
     public static class KeyedAgainstCancel extends ClaimState {
         public KeyedAgainstCancel() {
-            super(new KeyedSource(new ListSource(List.of("task")), task -> task, 1, 1));
+            super(new KeyedSource(new ListSource(List.of("task")), task -> task, _ -> 1, 1));
         }
 
         @Actor

@@ -150,7 +150,7 @@ public final class KeyedStress {
 
         KeyedState(Source tasks, long window, AtomicIntegerArray ends) {
             this.ends = ends;
-            this.source = new KeyedSource(tasks, task -> (Integer) task % 2, 1, window);
+            this.source = new KeyedSource(tasks, task -> (Integer) task % 2, _ -> 1, window);
         }
 
         /** Runs tasks until none is left, or until none was ready in many tries. */

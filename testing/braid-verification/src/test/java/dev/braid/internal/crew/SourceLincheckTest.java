@@ -266,7 +266,7 @@ class SourceLincheckTest {
         private final AtomicIntegerArray runs = new AtomicIntegerArray(TASKS);
         private final AtomicIntegerArray running = new AtomicIntegerArray(KEYS);
         private final Source source =
-                new KeyedSource(new ListSource(IntStream.range(0, TASKS).boxed().toList()), KeyedTasks::keyOf, 1, TASKS);
+                new KeyedSource(new ListSource(IntStream.range(0, TASKS).boxed().toList()), KeyedTasks::keyOf, _ -> 1, TASKS);
 
         private static Integer keyOf(Object task) {
             return (Integer) task % KEYS;

@@ -1,0 +1,52 @@
+package dev.braid.internal.remote;
+
+/** How well a member suits a task, best first. A task waits for a slot among the members that fit best rather than use a worse one. */
+enum Fit {
+
+    /** It has the task's data. */
+    OWNER,
+    GOOD,
+
+    /** It is running the other attempt of a hedged task. */
+    BESIDE,
+
+    /** An earlier attempt of the task failed there. */
+    TRIED,
+
+    /** It may be lost. */
+    SILENT,
+
+    /** It fails far more tasks than the others; see {@link OutlierDetector}. */
+    RESTING,
+
+    /** It could not read an element like this one, or the caller could not read its result. */
+    DOUBTFUL,
+    NONE;
+
+    static Fit of(MemberLink link, SentTask task) {
+        if (!link.serves(task.run) || task.refusals.containsKey(link)) {
+            return NONE;
+        }
+        if (task.run.doubts(link, task)) {
+            return DOUBTFUL;
+        }
+        boolean isOwner = link.member.equals(task.owner);
+        if (!isOwner && task.run.outliers.isResting(link, task)) {
+            return RESTING;
+        }
+        if (link.connection.isMissingResponse()) {
+            return SILENT;
+        }
+        if (!isOwner && task.tried.contains(link.member)) {
+            return TRIED;
+        }
+        if (task.siblingLink() == link) {
+            return BESIDE;
+        }
+        return isOwner ? OWNER : GOOD;
+    }
+
+    boolean isBetterThan(Fit other) {
+        return compareTo(other) < 0;
+    }
+}

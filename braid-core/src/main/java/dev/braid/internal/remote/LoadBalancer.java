@@ -1,0 +1,70 @@
+package dev.braid.internal.remote;
+
+import dev.braid.internal.host.Host;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses a member for a task by the power of two choices (Mitzenmacher, 2001). Used under the lock of the {@link Cluster}.
+ *
+ * <p>The first candidate is the member with the least load from this caller, which the caller knows exactly. So a lone caller spreads its
+ * tasks evenly, and finds the last free slot. The second candidate is random, and wins if it is less busy counting the load that members
+ * report for other callers. Always taking the lowest reported load would be worse: reports lag, so all callers would rush to one member.
+ *
+ * <p>The scans stop at the first good member, which is normally the first in the group.
+ */
+final class LoadBalancer {
+
+    private final Host host;
+
+    LoadBalancer(Host host) {
+        this.host = host;
+    }
+
+    /** Returns the best fit of any member for a task that is not bound to the owner of its key. */
+    static Fit bestFit(SentTask task) {
+        Fit best = Fit.NONE;
+        for (MemberLink link : task.run.group.byLoad()) {
+            Fit fit = Fit.of(link, task);
+            if (fit == Fit.GOOD) {
+                return fit;
+            }
+            best = fit.isBetterThan(best) ? fit : best;
+        }
+        return best;
+    }
+
+    /** Returns an eligible member, if possible one at which the run has a free slot; null if none is eligible. */
+    @Nullable MemberLink choose(RemoteRun run, Predicate<MemberLink> isEligible) {
+        MemberLink first = leastLoaded(run, isEligible);
+        if (first == null || first.connection.otherTasks() == 0) {
+            return first;
+        }
+        MemberLink second = run.group.draw(host.random());
+        if (second.totalLoad() >= first.totalLoad() || second.isFull(run) || !isEligible.test(second)) {
+            return first;
+        }
+        run.group.update(first); // it has had its turn
+        return second;
+    }
+
+    /** Each run has all slots of a member to itself, so a busier member may be the one with a free slot. */
+    private static @Nullable MemberLink leastLoaded(RemoteRun run, Predicate<MemberLink> isEligible) {
+        int withFreeSlot = run.group.size() - run.full.size(); // among the members that the scan has yet to see
+        MemberLink fallback = null;
+        for (MemberLink link : run.group.byLoad()) {
+            if (!link.isFull(run)) {
+                if (isEligible.test(link)) {
+                    return link;
+                }
+                withFreeSlot--;
+            } else if (fallback == null && isEligible.test(link)) {
+                fallback = link;
+            }
+            if (fallback != null && withFreeSlot <= 0) {
+                break;
+            }
+        }
+        return fallback;
+    }
+}

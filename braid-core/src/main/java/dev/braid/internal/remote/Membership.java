@@ -1,0 +1,164 @@
+package dev.braid.internal.remote;
+
+import dev.braid.internal.host.Host;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The current link to each member, and the indexes that spare calls a scan of all links. Used under the lock of the {@link Cluster}. */
+final class Membership {
+
+    /** How long tasks are kept for a member that has not responded yet. The first response of a JVM may take a second. */
+    private static final long FIRST_RESPONSE_NANOS = 2_000_000_000;
+
+    /** How many groups without a run are kept up to date for later calls. */
+    private static final int MAX_IDLE_GROUPS = 8;
+
+    /** The part of a link's state that decides which tasks it may get. */
+    private record Availability(boolean isUsable, boolean isUnknown, boolean isNew, boolean hasFailed, boolean isSilent, boolean isDefective) {}
+
+    private final AwakeClock clock;
+    private final Host host;
+    private final Map<String, MemberLink> links = new LinkedHashMap<>();
+    private final Map<MemberLink, Availability> availability = new HashMap<>();
+    private final SequencedMap<Requirements, MemberGroup> groups = new LinkedHashMap<>(); // the least recently used first
+    private final Set<MemberLink> newcomers = new HashSet<>();
+    private final Set<MemberLink> unavailable = new LinkedHashSet<>();
+    private final Set<MemberLink> indebted = new HashSet<>();
+    private long version;
+
+    Membership(AwakeClock clock, Host host) {
+        this.clock = clock;
+        this.host = host;
+    }
+
+    Collection<MemberLink> links() {
+        return links.values();
+    }
+
+    @Nullable MemberLink get(String member) {
+        return links.get(member);
+    }
+
+    boolean contains(MemberLink link) {
+        return availability.containsKey(link);
+    }
+
+    /** Returns a number that changes whenever a member comes, goes, or changes its availability. */
+    long version() {
+        return version;
+    }
+
+    /** Returns the members whose first response is expected shortly. */
+    Set<MemberLink> newcomers() {
+        return newcomers;
+    }
+
+    /** Returns the members that accept no tasks or are missing a response. */
+    Set<MemberLink> unavailable() {
+        return unavailable;
+    }
+
+    /** Returns whether any link {@linkplain MemberLink#hasDebts has debts}. */
+    boolean hasDebts() {
+        return !indebted.isEmpty();
+    }
+
+    /** Returns whether a started run cannot use the member because of its requirements. */
+    boolean isExcludedFromRun(MemberLink link) {
+        for (MemberGroup group : groups.values()) {
+            if (group.runCount > 0 && group.excluded().contains(link)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    MemberGroup groupFor(Requirements requirements) {
+        MemberGroup group = groups.get(requirements);
+        if (group == null) {
+            group = new MemberGroup(requirements, clock);
+            shuffled(links.values()).forEach(group::update);
+        }
+        groups.putLast(requirements, group);
+        if (groups.size() > MAX_IDLE_GROUPS) {
+            groups.reversed().entrySet().stream()
+                    .filter(entry -> entry.getValue().runCount == 0)
+                    .skip(MAX_IDLE_GROUPS)
+                    .map(Map.Entry::getKey)
+                    .toList()
+                    .forEach(groups::remove);
+        }
+        return group;
+    }
+
+    /** All callers list the members in the same order, and would otherwise all start with the oldest. */
+    <E> List<E> shuffled(Collection<E> members) {
+        List<E> copy = new ArrayList<>(members);
+        Collections.shuffle(copy, host.random());
+        return copy;
+    }
+
+    /** Adds a link, in place of any earlier link to the same member. */
+    void put(MemberLink link) {
+        MemberLink old = links.put(link.member, link);
+        if (old != null) {
+            remove(old);
+        }
+        updateAvailability(link);
+    }
+
+    void remove(MemberLink link) {
+        links.remove(link.member, link);
+        availability.remove(link);
+        List.of(newcomers, unavailable, indebted).forEach(index -> index.remove(link));
+        groups.values().forEach(group -> group.remove(link));
+        version++;
+    }
+
+    /** Called for a current link after a response, a failed request, or a tick. */
+    void updateAvailability(MemberLink link) {
+        boolean isNew = link.isUnknown() && !link.hasFailed && clock.now() - link.since < FIRST_RESPONSE_NANOS;
+        var now = new Availability(
+                link.isUsable(), link.isUnknown(), isNew, link.hasFailed, link.connection.isMissingResponse(), link.defect != null);
+        if (!now.equals(availability.put(link, now))) {
+            version++;
+            index(newcomers, link, _ -> now.isNew);
+            index(unavailable, link, _ -> !now.isUsable || now.isSilent || now.isDefective);
+            updateLoad(link);
+        }
+    }
+
+    /** Called when the tasks or reservations at a member have changed. */
+    void updateLoad(MemberLink link) {
+        if (contains(link)) {
+            index(indebted, link, MemberLink::hasDebts);
+            for (MemberGroup group : groups.values()) {
+                group.update(link);
+            }
+        }
+    }
+
+    private static void index(Set<MemberLink> index, MemberLink link, Predicate<MemberLink> belongs) {
+        if (belongs.test(link)) {
+            index.add(link);
+        } else {
+            index.remove(link);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "members " + links.keySet();
+    }
+}

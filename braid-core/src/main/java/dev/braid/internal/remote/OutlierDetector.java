@@ -1,0 +1,177 @@
+package dev.braid.internal.remote;
+
+import dev.braid.internal.wire.Event;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Rests members at which one function fails far more often than at the others. A member that fails fast always has a free slot, and would
+ * otherwise get most of the tasks. Used under the lock of the {@link Cluster}.
+ *
+ * <p><b>Detection</b> is a CUSUM test (Page, 1954) against the mean failure rate of the other members. If they have no failures, six in a
+ * row are enough; the more they fail, the more it takes. Each member counts once in that mean, or two broken members would vouch for each
+ * other by sheer volume. A member whose first tasks are still running counts as healthy, because a broken one can fail a whole run before
+ * any task succeeds.
+ *
+ * <p><b>Confirmation.</b> So the evidence may be misleading: a stretch of bad input or a general outage reaches one member first. The rest
+ * therefore starts silently, and is lifted as soon as the others fail too. It is logged only if later tasks succeed elsewhere while
+ * <em>probes</em>, single tasks sent to the resting member, keep failing. From then on, probes back off exponentially.
+ */
+final class OutlierDetector {
+
+    /** The log-likelihood ratio at which a member is rested. A healthy member reaches it about once in e<sup>14</sup> tasks. */
+    private static final double THRESHOLD = 14;
+
+    /** The failure rate that is considered normal even if the other members have no failures. */
+    private static final double MIN_BASELINE = 0.05;
+
+    // By how much a member's failure rate must exceed the others' for its rest to start, and to continue.
+    private static final double MARGIN_TO_START = 0.3;
+    private static final double MARGIN_TO_CONTINUE = 0.15;
+
+    // The weight of an outcome in the moving average: one in this many. Probes are rare, so they count more.
+    private static final int MEMORY = 16;
+    private static final int PROBE_MEMORY = 2;
+
+    private static final int CONFIRMING_PROBES = 2;
+    private static final long MIN_BACKOFF_NANOS = 1_000_000_000;
+    private static final long MAX_BACKOFF_NANOS = 30_000_000_000L;
+
+    /** The recent outcomes at one member. */
+    private static final class TrackRecord {
+        long outcomes;
+        double failureRate;
+        double evidence;
+    }
+
+    /** The state of a resting member. Tasks are identified by {@link SentTask#sequence}. */
+    private static final class Rest {
+        long firstTask; // the first task sent to any member after the rest started
+        long lastProbe;
+        long nextProbeAt;
+        long backoffNanos = MIN_BACKOFF_NANOS;
+        int failedProbes; // in a row
+        boolean othersSucceed;
+        boolean isConfirmed;
+    }
+
+    private final AwakeClock clock;
+    private final Map<MemberLink, TrackRecord> records = new HashMap<>();
+    private final Map<MemberLink, Rest> resting = new HashMap<>();
+    private double sumOfRates;
+    private long nextTask;
+
+    OutlierDetector(AwakeClock clock) {
+        this.clock = clock;
+    }
+
+    /** Returns whether the task should avoid the member. Retries do not serve as probes, because they may be the task's last chance. */
+    boolean isResting(MemberLink link, SentTask task) {
+        Rest rest = resting.get(link);
+        return rest != null && (!task.tried.isEmpty() || clock.withGaps() - rest.nextProbeAt < 0);
+    }
+
+    /** Returns whether most tasks fail wherever they run. */
+    boolean isFailureTypical() {
+        return sumOfRates > records.size() / 2.0;
+    }
+
+    void onSent(MemberLink link, SentTask task) {
+        task.sequence = nextTask++;
+        records.computeIfAbsent(link, _ -> new TrackRecord());
+        Rest rest = resting.get(link);
+        if (rest != null) {
+            rest.lastProbe = task.sequence;
+            rest.nextProbeAt = clock.withGaps() + rest.backoffNanos;
+        }
+    }
+
+    /** Records a task's outcome. Returns whether a resting member may now get a task. */
+    boolean onEnded(MemberLink link, SentTask task, Event outcome, Changes changes) {
+        TrackRecord record = records.get(link);
+        if (record == null) {
+            return false; // the member is draining
+        }
+        boolean failed = outcome instanceof Event.Threw;
+        Rest rest = resting.get(link);
+        boolean isProbe = rest != null && task.sequence >= rest.firstTask;
+        double step = ((failed ? 1 : 0) - record.failureRate) / Math.min(++record.outcomes, isProbe ? PROBE_MEMORY : MEMORY);
+        record.failureRate += step;
+        sumOfRates += step;
+
+        // The alternative hypothesis is that the member succeeds half as often as the others.
+        double baseline = Math.max(MIN_BASELINE, othersRate(record));
+        double likelihoodRatio = failed ? (1 + baseline) / (2 * baseline) : 0.5;
+        record.evidence = excess(link) <= 0 ? 0 : Math.clamp(record.evidence + Math.log(likelihoodRatio), 0, THRESHOLD);
+
+        boolean isLastSuitable = task.run.memberCount() - resting.size() <= 1;
+        if (rest == null && record.evidence >= THRESHOLD && excess(link) > MARGIN_TO_START && !isLastSuitable) {
+            startRest(link);
+        }
+        if (resting.isEmpty()) {
+            return false;
+        }
+        boolean isLifted = resting.keySet().removeIf(member -> excess(member) < MARGIN_TO_CONTINUE);
+        if (isProbe && failed) {
+            onProbeFailed(link, task, changes);
+        }
+        return (!failed && onSuccess(link, task)) || isLifted;
+    }
+
+    void forget(MemberLink link) {
+        TrackRecord record = records.remove(link);
+        sumOfRates -= record == null ? 0 : record.failureRate;
+        resting.remove(link);
+    }
+
+    private double othersRate(TrackRecord record) {
+        return (sumOfRates - record.failureRate) / Math.max(1, records.size() - 1);
+    }
+
+    private double excess(MemberLink link) {
+        TrackRecord record = Objects.requireNonNull(records.get(link));
+        return record.failureRate - othersRate(record);
+    }
+
+    private void startRest(MemberLink link) {
+        var rest = new Rest();
+        rest.firstTask = nextTask;
+        rest.lastProbe = nextTask - 1;
+        rest.nextProbeAt = clock.withGaps() + rest.backoffNanos;
+        resting.put(link, rest);
+    }
+
+    private void onProbeFailed(MemberLink link, SentTask probe, Changes changes) {
+        Rest rest = resting.get(link);
+        if (rest == null) {
+            return;
+        }
+        if (rest.isConfirmed) {
+            rest.backoffNanos = Math.min(2 * rest.backoffNanos, MAX_BACKOFF_NANOS);
+        } else if (++rest.failedProbes >= CONFIRMING_PROBES && rest.othersSucceed) {
+            rest.isConfirmed = true;
+            changes.warn(probe.run.label() + ": the member " + link.member + " fails far more tasks than the others;"
+                    + " it is rested, and gets only an occasional task as a probe until it recovers");
+        }
+    }
+
+    /** Makes the next probe due after a successful one, and after each success elsewhere while a rest is unconfirmed. */
+    private boolean onSuccess(MemberLink link, SentTask task) {
+        boolean isProbeDue = false;
+        for (Map.Entry<MemberLink, Rest> entry : resting.entrySet()) {
+            Rest rest = entry.getValue();
+            if (task.sequence < rest.firstTask) {
+                continue;
+            }
+            boolean isProbe = entry.getKey() == link;
+            rest.failedProbes = isProbe ? 0 : rest.failedProbes;
+            rest.othersSucceed |= !isProbe;
+            if (isProbe || (!rest.isConfirmed && task.sequence > rest.lastProbe)) {
+                isProbeDue |= rest.nextProbeAt - clock.withGaps() > 0;
+                rest.nextProbeAt = clock.withGaps();
+            }
+        }
+        return isProbeDue;
+    }
+}

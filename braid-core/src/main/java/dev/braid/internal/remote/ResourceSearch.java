@@ -1,0 +1,132 @@
+package dev.braid.internal.remote;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.function.Predicate;
+
+/**
+ * The reservations by which the tasks of a {@link Backlog} find resources. Used under the lock of the {@link Cluster}.
+ *
+ * <p>A <em>queued</em> reservation is sure to be granted, but blocks smaller ones meanwhile, which leaves resources idle. So there is one
+ * for each waiting task, and no more. <em>Standby</em> reservations block nobody, and find resources that become free at other members
+ * first. A member has at most one reservation of a backlog, so runs take turns.
+ *
+ * <p>A queued reservation may be stuck behind a very long task. If nothing is granted for {@link #PATIENCE_NANOS}, one more is queued, and
+ * moves to another member each time the wait has doubled.
+ */
+final class ResourceSearch {
+
+    private static final int MAX_STANDBY = 15;
+
+    /** How many standby reservations move to other members with each tick, if the cluster is too large to ask them all. */
+    private static final int ROTATION = 4;
+
+    private static final long PATIENCE_NANOS = 10_000_000_000L;
+
+    private final Backlog backlog;
+    private final RemoteRun run;
+    private final AwakeClock clock;
+    private final SequencedMap<MemberLink, SentReservation> queued = new LinkedHashMap<>();
+    private final SequencedMap<MemberLink, SentReservation> standby = new LinkedHashMap<>();
+    private long lastGrant;
+    private long patienceNanos = PATIENCE_NANOS;
+
+    ResourceSearch(Backlog backlog, AwakeClock clock) {
+        this.backlog = backlog;
+        this.run = backlog.constraints.run();
+        this.clock = clock;
+        this.lastGrant = clock.now();
+    }
+
+    /** Adds and releases reservations to match the number of waiting tasks. */
+    void adjust(LoadBalancer balancer, Changes changes) {
+        MemberLink target = backlog.constraints.target();
+        if (target != null) {
+            if (canQueueAt(target)) {
+                queueAt(target, changes);
+            }
+            return;
+        }
+        int wanted = backlog.tasks.size() + (patienceNanos > PATIENCE_NANOS ? 1 : 0);
+        while (queued.size() > wanted) {
+            queued.pollLastEntry().getValue().release(changes);
+        }
+        while (queued.size() < Math.min(wanted, membersWithFreeSlot())) {
+            MemberLink link = balancer.choose(run, this::canQueueAt);
+            if (link == null) {
+                return;
+            }
+            queueAt(link, changes);
+        }
+        List<MemberLink> more = run.group.byLoad().stream()
+                .filter(link -> canQueueAt(link) && !standby.containsKey(link))
+                .limit(Math.min(MAX_STANDBY - standby.size(), unasked()))
+                .toList();
+        for (MemberLink link : more) {
+            standby.put(link, link.reserveStandby(backlog));
+            changes.touch(link);
+        }
+    }
+
+    /** Hands a granted reservation over to the caller of this method. */
+    void take(SentReservation granted) {
+        queued.remove(granted.link);
+        standby.remove(granted.link);
+        lastGrant = clock.now();
+        patienceNanos = PATIENCE_NANOS;
+    }
+
+    /** Drops the reservations that have expired, or whose member no longer suits the tasks. */
+    void prune(Changes changes) {
+        releaseIf(reservation -> !reservation.isLive() || !backlog.accepts(reservation.link), changes);
+    }
+
+    /** Releases the reservations that should move to other members; {@link #adjust} replaces them. */
+    void rotate(Changes changes) {
+        for (int left = Math.min(ROTATION, standby.size() == MAX_STANDBY ? unasked() : 0); left > 0; left--) {
+            standby.pollFirstEntry().getValue().release(changes);
+        }
+        if (clock.now() - lastGrant >= patienceNanos) {
+            patienceNanos *= 2;
+            if (queued.size() > backlog.tasks.size()) {
+                queued.pollLastEntry().getValue().release(changes);
+            }
+        }
+    }
+
+    void close(Changes changes) {
+        releaseIf(_ -> true, changes);
+    }
+
+    private boolean canQueueAt(MemberLink link) {
+        return !queued.containsKey(link) && backlog.accepts(link);
+    }
+
+    private void queueAt(MemberLink link, Changes changes) {
+        SentReservation replaced = standby.remove(link);
+        if (replaced != null) {
+            replaced.release(changes);
+        }
+        queued.put(link, link.reserveResources(backlog));
+        changes.touch(link);
+    }
+
+    private int membersWithFreeSlot() {
+        return run.group.size() - run.full.size();
+    }
+
+    private int unasked() {
+        return Math.max(0, membersWithFreeSlot() - queued.size() - standby.size());
+    }
+
+    private void releaseIf(Predicate<SentReservation> isUnwanted, Changes changes) {
+        for (Map<MemberLink, SentReservation> reservations : List.of(queued, standby)) {
+            for (SentReservation unwanted : reservations.values().stream().filter(isUnwanted).toList()) {
+                reservations.remove(unwanted.link);
+                unwanted.release(changes);
+            }
+        }
+    }
+}
