@@ -57,10 +57,7 @@ final class ClientConnection {
         var nothing = new JavaSerializationFilterConfig();
         nothing.getBlacklist().addPrefixes("");
         config.getSerializationConfig().setJavaSerializationFilterConfig(nothing);
-        // That filter covers neither DataSerializable nor Compact, which load classes by name. Hazelcast still finds its own classes.
-        ClassLoader jdkOnly = new ClassLoader("braid-responses", null) {};
-        config.setClassLoader(jdkOnly);
-        InstanceSetting.RESPONSE_LOADER.put(config.getUserContext(), jdkOnly);
+        config.setClassLoader(new ResponseClassLoader(Thread.currentThread().getContextClassLoader()));
         // Authenticated results are subject only to the JVM's filter.
         InstanceSetting.TASK_FILTER.put(config.getUserContext(), new JavaSerializationFilterConfig().setDefaultsDisabled(true));
     }

@@ -19,7 +19,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -61,9 +60,6 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     private final boolean owned;
     private final @Nullable ObjectInputFilter resultFilter;
 
-    /** The loader that Hazelcast may use for responses; null if it is not restricted. */
-    private final @Nullable ClassLoader responseLoader;
-
     /** The members as last seen by any thread. A racing write may restore an older snapshot, until the next refresh. */
     private volatile Membership membership = Membership.EMPTY;
 
@@ -80,7 +76,6 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
         this.name = hazelcast.getName();
         this.owned = owned;
         this.resultFilter = TaskClassFilter.of(hazelcast);
-        this.responseLoader = InstanceSetting.RESPONSE_LOADER.get(hazelcast.getUserContext());
         this.configuration = Thread.ofVirtual().name("braid-hazelcast").start(() -> configureExecutor(hazelcast));
     }
 
@@ -171,7 +166,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
      * Connects to the cluster whose {@linkplain #clusterName name is derived from} {@code secret}, such as one that {@code braid member}
      * started, and authenticates all requests and responses. {@link #close} shuts the client down.
      *
-     * <p>The client is meant for Braid only: Hazelcast's Java deserialization is disabled in it. To read objects from maps too, pass your
+     * <p>The client is meant for Braid only: Hazelcast deserializes no application classes in it. To read them from maps, pass your
      * own client to {@link #of(HazelcastInstance, ClusterSecret)}.
      *
      * @param addresses of one or more members, such as {@code 10.0.0.5:5701}
@@ -241,16 +236,9 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     private byte[] call(String name, byte[] request) throws InterruptedException, ExecutionException, TimeoutException {
         Member member = memberNamed(name);
         boolean _ = configuration.join(MAX_CONFIGURATION_TIME);
-        Future<byte[]> response = hazelcast.getExecutorService(EXECUTOR).submitToMember(new MemberCall(request), member);
-        // Hazelcast deserializes the response on this thread, and falls back to the context class loader for classes that it cannot find.
-        Thread thread = Thread.currentThread();
-        ClassLoader original = thread.getContextClassLoader();
-        thread.setContextClassLoader(responseLoader == null ? original : responseLoader);
-        try {
-            return response.get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
-        } finally {
-            thread.setContextClassLoader(original);
-        }
+        return hazelcast.getExecutorService(EXECUTOR)
+                .submitToMember(new MemberCall(request), member)
+                .get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Relies on {@link #members} to keep the snapshot fresh, because a client copies its member list each time it is asked for it. */

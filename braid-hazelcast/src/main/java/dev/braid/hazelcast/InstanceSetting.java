@@ -11,7 +11,6 @@ record InstanceSetting<T>(String key, Class<T> type) {
 
     static final InstanceSetting<ClusterSecret> SECRET = new InstanceSetting<>("dev.braid.secret", ClusterSecret.class);
     static final InstanceSetting<MemberProfile> PROFILE = new InstanceSetting<>("dev.braid.profile", MemberProfile.class);
-    static final InstanceSetting<ClassLoader> RESPONSE_LOADER = new InstanceSetting<>("dev.braid.responseLoader", ClassLoader.class);
     static final InstanceSetting<ClassLoader> TASK_LOADER = new InstanceSetting<>("dev.braid.taskLoader", ClassLoader.class);
     static final InstanceSetting<JavaSerializationFilterConfig> TASK_FILTER =
             new InstanceSetting<>("dev.braid.taskFilter", JavaSerializationFilterConfig.class);
