@@ -20,9 +20,10 @@ class BraidClusterAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(Engine.class)
-    HazelcastEngine braidCluster(HazelcastInstance hazelcast, ClusterProperties properties) {
+    HazelcastEngine braidCluster(HazelcastInstance hazelcast, ClusterProperties properties, ClusterSecretPostProcessor secrets) {
+        secrets.verify(hazelcast, hazelcast.getName()); // post-processors never see a singleton that was registered ready-made
         return hazelcast.getLocalEndpoint() instanceof Member
                 ? HazelcastEngine.of(hazelcast, properties.profile())
-                : HazelcastEngine.of(hazelcast);
+                : secrets.secret().map(secret -> HazelcastEngine.of(hazelcast, secret)).orElseGet(() -> HazelcastEngine.of(hazelcast));
     }
 }

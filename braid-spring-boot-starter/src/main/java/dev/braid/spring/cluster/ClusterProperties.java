@@ -3,6 +3,7 @@ package dev.braid.spring.cluster;
 import dev.braid.engine.MemberProfile;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -12,9 +13,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param slots How many tasks of one call this application runs at once, if it is a member.
  * @param tags The tags of this member, for calls that want one.
  * @param resources How much this member has of each resource, for the tasks of all calls together.
+ * @param secretFile The path of the file with the cluster secret, which authenticates tasks and results.
  */
 @ConfigurationProperties("braid.cluster")
-record ClusterProperties(@DefaultValue("64") int slots, @DefaultValue List<String> tags, @DefaultValue Map<String, Long> resources) {
+record ClusterProperties(
+        @DefaultValue("64") int slots,
+        @DefaultValue List<String> tags,
+        @DefaultValue Map<String, Long> resources,
+        @Nullable String secretFile) {
 
     ClusterProperties {
         if (slots < 1) {

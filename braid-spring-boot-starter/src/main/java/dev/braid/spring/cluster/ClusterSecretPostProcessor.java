@@ -1,0 +1,82 @@
+package dev.braid.spring.cluster;
+
+import com.hazelcast.cluster.Member;
+import com.hazelcast.config.Config;
+import com.hazelcast.core.HazelcastInstance;
+import dev.braid.engine.ClusterSecret;
+import dev.braid.hazelcast.HazelcastEngine;
+import dev.braid.hazelcast.MemberConfigs;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.core.env.Environment;
+
+/** Adds the cluster secret to {@link Config} beans, and fails the startup if a member bean lacks it. Does nothing without a secret. */
+final class ClusterSecretPostProcessor implements BeanPostProcessor, PriorityOrdered {
+
+    static final String PROPERTY = "braid.cluster.secret-file";
+
+    private final @Nullable ClusterSecret secret;
+
+    ClusterSecretPostProcessor(Environment environment) {
+        String file = Binder.get(environment).bind(PROPERTY, String.class).orElse(null); // ClusterProperties is not bound this early
+        this.secret = file == null ? null : read(file);
+    }
+
+    private static ClusterSecret read(String file) {
+        if (file.isBlank()) {
+            throw new IllegalArgumentException(PROPERTY + " is empty; set it to the path of the secret, or remove it to run without one");
+        }
+        try {
+            return ClusterSecret.read(Path.of(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(PROPERTY + ": " + e.getMessage(), e);
+        }
+    }
+
+    Optional<ClusterSecret> secret() {
+        return Optional.ofNullable(secret);
+    }
+
+    void configure(Config config) {
+        if (secret != null) {
+            MemberConfigs.requireSecret(config, secret);
+        }
+    }
+
+    /** Registers this early, for members that other post-processors need. */
+    @Override
+    public int getOrder() {
+        return LOWEST_PRECEDENCE;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (bean instanceof Config config) {
+            configure(config);
+        } else if (bean instanceof HazelcastInstance hazelcast) {
+            verify(hazelcast, name);
+        }
+        return bean;
+    }
+
+    /** Shuts down a member that started without the secret, and throws. */
+    void verify(HazelcastInstance hazelcast, String name) {
+        if (secret == null || !(hazelcast.getLocalEndpoint() instanceof Member)) {
+            return;
+        }
+        try {
+            HazelcastEngine.of(hazelcast, secret);
+        } catch (IllegalStateException e) {
+            hazelcast.shutdown(); // Spring does not destroy a bean whose creation failed, so its port would stay open
+            throw new IllegalStateException(PROPERTY + " is set, but the Hazelcast member '" + name + "' started without " + secret
+                    + " and has been shut down; start it from a Config bean, or inject the ClusterSecret bean and call"
+                    + " MemberConfigs.requireSecret(config, secret) first", e);
+        }
+    }
+}
