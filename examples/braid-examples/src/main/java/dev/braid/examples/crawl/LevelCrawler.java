@@ -7,6 +7,7 @@ import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.Retry;
+import dev.braid.engine.ClusterSecret;
 import dev.braid.engine.Engine;
 import dev.braid.examples.crawl.Crawler.Page;
 import dev.braid.hazelcast.HazelcastEngine;
@@ -16,6 +17,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -29,6 +31,7 @@ import java.util.TreeSet;
  *
  * <p>{@code java dev.braid.examples.crawl.LevelCrawler here|HOST:PORT LEVELS URL} prints the pages, sorted. {@code HOST:PORT} is a member of
  * a Hazelcast cluster that has this class.
+ * {@code -Dsecret.file=FILE} is the cluster's secret, by default {@code cluster-secret} in the working directory.
  */
 public final class LevelCrawler {
 
@@ -88,7 +91,7 @@ public final class LevelCrawler {
     }
 
     /** Prints the outcomes of the pages. */
-    public static void main(String[] args) throws InterruptedException {
+    public static void main(String[] args) throws IOException, InterruptedException {
         if (args.length != 3 || !args[1].matches("[1-9]\\d{0,3}")) {
             System.err.println("usage: levelcrawl here|HOST:PORT LEVELS URL");
             System.exit(2);
@@ -99,7 +102,8 @@ public final class LevelCrawler {
             print(crawl(here(), levels, start));
             return;
         }
-        try (HazelcastEngine cluster = HazelcastEngine.connect(args[0])) {
+        ClusterSecret secret = ClusterSecret.read(Path.of(System.getProperty("secret.file", "cluster-secret")));
+        try (HazelcastEngine cluster = HazelcastEngine.connect(secret, args[0])) {
             print(crawl(on(cluster), levels, start));
         }
     }

@@ -1,6 +1,7 @@
 package dev.braid.examples.md5;
 
 import dev.braid.FanOut;
+import dev.braid.engine.ClusterSecret;
 import dev.braid.engine.Engine;
 import dev.braid.hazelcast.HazelcastEngine;
 import java.io.IOException;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * and a done channel; here it is one line, like the serial one.
  *
  * <p>{@code java dev.braid.examples.md5.Md5All serial|parallel|bounded|HOST:PORT DIR} prints the sums in the format of {@code
- * md5sum}, sorted by path. {@code HOST:PORT} is a member of a Hazelcast cluster that has this class.
+ * md5sum}, sorted by path. {@code HOST:PORT} is a member of a Hazelcast cluster that has this class, and {@code
+ * -Dsecret.file=FILE} is the cluster's secret, by default {@code cluster-secret} in the working directory.
  */
 public final class Md5All {
 
@@ -79,7 +81,8 @@ public final class Md5All {
     }
 
     private static Map<Path, String> onCluster(String address, Path root) throws IOException, InterruptedException {
-        try (HazelcastEngine cluster = HazelcastEngine.connect(address)) {
+        ClusterSecret secret = ClusterSecret.read(Path.of(System.getProperty("secret.file", "cluster-secret")));
+        try (HazelcastEngine cluster = HazelcastEngine.connect(secret, address)) {
             return onCluster(cluster, root);
         }
     }
