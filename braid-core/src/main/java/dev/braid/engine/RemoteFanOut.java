@@ -38,6 +38,10 @@ import org.jspecify.annotations.Nullable;
  * permits, rate limits and observers are applied on the caller. A {@linkplain FanOut#withHedge hedge} runs on another member. Scoped values
  * must be declared with {@link #withScopedValue}. The state that a propagator captures must be serializable.
  *
+ * <p><b>Placement.</b> Tasks go to lightly loaded members, counting the tasks of other callers. A retry goes to a member that has not run
+ * the task yet, if there is one. A member at which the function throws far more often than elsewhere gets only occasional tasks until it
+ * recovers. A suppressed exception in each failure names the member.
+ *
  * <p><b>Execution is at-least-once</b>, so tasks must be idempotent. A task is rerun elsewhere if its member is lost, or returns a result
  * with a different class version; after three such members, the task fails. Each task still has exactly one outcome. See
  * {@link RemoteTask#attempt()}.
@@ -102,7 +106,8 @@ public final class RemoteFanOut {
     /**
      * Returns this policy with a concurrency limit that is shared by all calls, from any caller, that use the same {@code name}. It
      * replaces any earlier shared limit. Tasks start in arrival order whenever fewer than {@code limit} are running. Calls inside a task
-     * are restricted as described in {@link #withResource}.
+     * are restricted as described in {@link #withResource}. If concurrent calls pass different limits for one name, the smaller one
+     * applies, and a warning is logged.
      *
      * <p>A task counts toward the limit even before it is assigned to a member, including while it waits for resources or for the owner of
      * its key. One member keeps the count. If that member hangs, no task starts for 13 seconds. While members join or leave, or during a
@@ -118,13 +123,17 @@ public final class RemoteFanOut {
 
     /**
      * Returns this policy with tasks that run on the member that owns the data of their key, and wait for a slot there. If that member
-     * cannot run a task or does not respond, another one does.
+     * cannot run a task or does not respond, another one does. Retries stay on the owner.
+     *
+     * <p>The input may be sorted by key: tasks whose owner is full are deferred, and later tasks overtake them, as with
+     * {@link FanOut#withLimitPer}. If the policy has such a limit, only that limit defers tasks.
      *
      * <pre>{@code
      * TOTALS.on(cluster).withAffinity(Order::customerId).map(orders, Orders::total);
      * }</pre>
      *
-     * @param key called on the caller; returns null for a task that may run anywhere
+     * @param key returns null for a task that may run anywhere. It should be fast: the caller applies it to the elements one at a time,
+     *     and again for each attempt
      * @see Engine#groupByOwner
      */
     @SuppressWarnings("unchecked") // a task of another type fails

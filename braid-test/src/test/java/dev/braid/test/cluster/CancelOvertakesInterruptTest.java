@@ -30,7 +30,10 @@ class CancelOvertakesInterruptTest {
     @VirtualTimeTest(schedules = 20)
     void P6_a_task_that_its_member_ends_before_its_thread_is_interrupted_is_cancelled() throws Exception {
         var observer = new RecordingObserver();
-        RemoteFanOut calls = CALLS.withObserver(observer).on(TestCluster.of("a")).withAffinity(CancelOvertakesInterruptTest::holdSecond);
+        RemoteFanOut calls = CALLS.withObserver(observer)
+                .withLimitPer(number -> number, 1) // so that only the task itself calls the affinity function
+                .on(TestCluster.of("a"))
+                .withAffinity(CancelOvertakesInterruptTest::holdSecond);
         var context = ScopedValue.where(Host.CURRENT, withSlowCanceller(Host.CURRENT.get())).call(() -> Context.current().withCancel());
         Thread canceller = BackgroundThread.startAfter(ofSeconds(1), context::cancel);
         canceller.setName(CANCELLER);
