@@ -340,8 +340,7 @@ public final class KeyedSource implements Source, TaskEndListener {
     }
 
     /** Makes the first waiting task ready if a slot is free; returns whether it did. */
-    @GuardedBy("this")
-    private boolean promote(KeySlots slots) {
+    private synchronized boolean promote(KeySlots slots) {
         KeyedTask next = slots.taken < limitOf.applyAsInt(slots.key) ? pollWaiting(slots) : null;
         if (next != null) {
             slots.taken++;
