@@ -1,0 +1,237 @@
+package dev.braid.test.cluster;
+
+import static dev.braid.test.cluster.Calls.CALLS;
+import static dev.braid.test.cluster.Calls.numbers;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.Context;
+import dev.braid.EngineException;
+import dev.braid.engine.ClusterSecret;
+import dev.braid.engine.Engine;
+import dev.braid.engine.MemberProfile;
+import dev.braid.engine.TaskServer;
+import dev.braid.test.TestCluster;
+import dev.braid.test.VirtualTime;
+import dev.braid.test.junit.VirtualTimeTest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Clusters with a secret: mismatches, restarts, and repeated or altered messages. */
+@ExtendWith(Journal.class)
+class AuthenticationTest {
+
+    private static final ClusterSecret SECRET = ClusterSecret.of("a".repeat(32).getBytes(UTF_8), "right.key");
+    private static final ClusterSecret OTHER = ClusterSecret.of("b".repeat(32).getBytes(UTF_8), "wrong.key");
+
+    /** Records all messages, and lets a test intercept some. */
+    private static final class RecordingEngine extends Engine {
+
+        final Map<String, TaskServer> servers = new TreeMap<>();
+        final List<byte[]> requests = new ArrayList<>();
+        final List<byte[]> replies = new ArrayList<>();
+        BiFunction<String, byte[], CompletionStage<byte[]>> interceptor;
+        int interceptions;
+
+        RecordingEngine(String... members) {
+            super(SECRET);
+            List.of(members).forEach(member -> start(member, SECRET));
+        }
+
+        void start(String member, ClusterSecret secret) {
+            var profile = MemberProfile.ofSlots(2);
+            ClassLoader loader = getClass().getClassLoader();
+            servers.compute(member, (_, old) ->
+                    old == null ? new TaskServer(profile, loader, null, secret) : old.restart(profile, loader, null, secret));
+        }
+
+        void intercept(int count, BiFunction<String, byte[], CompletionStage<byte[]>> answer) {
+            interceptions = count;
+            interceptor = answer;
+        }
+
+        void replayEverywhere() {
+            List.copyOf(requests).forEach(request -> servers.values().forEach(server -> server.answer(request)));
+        }
+
+        @Override
+        protected List<String> members() {
+            return List.copyOf(servers.keySet());
+        }
+
+        @Override
+        protected CompletionStage<byte[]> send(String member, byte[] request) {
+            requests.add(request);
+            return interceptions-- > 0
+                    ? interceptor.apply(member, request)
+                    : servers.get(member).answer(request).whenComplete((reply, _) -> replies.add(reply));
+        }
+    }
+
+    private static void run(Engine engine, int tasks) throws Exception {
+        CALLS.on(engine).forEach(numbers(tasks), _ -> Journal.work(ofSeconds(3)));
+    }
+
+    private static void assertEachRunsOnce(Engine engine, int tasks, BackgroundThread.Action meanwhile) throws Exception {
+        BackgroundThread.startAfter(ofSeconds(1), meanwhile);
+        run(engine, tasks);
+        assertThat(Journal.entries()).hasSize(tasks);
+    }
+
+    private static void assertMismatch(Engine caller, String error, String logged) {
+        List<String> log = LogLines.record(
+                () -> assertThatThrownBy(() -> run(caller, 3)).isInstanceOf(EngineException.class).hasMessageContaining(error));
+
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(1));
+        assertThat(Journal.entries()).isEmpty();
+        assertThat(log).filteredOn(line -> line.startsWith("rejected a request")).singleElement().asString().contains(logged);
+    }
+
+    @VirtualTimeTest
+    void callers_with_the_secret_run_tasks_of_any_size() throws Exception {
+        List<String> texts = List.of("", "x".repeat(1_000_000));
+
+        assertThat(CALLS.on(TestCluster.ofSecret(SECRET, "a", "b").newCaller()).map(texts, String::strip)).isEqualTo(texts);
+    }
+
+    @VirtualTimeTest
+    void a_caller_with_another_secret_is_rejected() {
+        assertMismatch(
+                TestCluster.ofSecret(SECRET, "a").newCaller(OTHER),
+                "a rejected the cluster secret in wrong.key",
+                "a different secret, and this member requires the cluster secret in right.key");
+    }
+
+    @VirtualTimeTest
+    void a_caller_without_a_secret_is_rejected() {
+        assertMismatch(TestCluster.ofSecret(SECRET, "a").newCaller(null), "a requires a cluster secret", "the caller has no secret");
+    }
+
+    @VirtualTimeTest
+    void a_caller_with_a_secret_does_not_fall_back_for_a_member_without() {
+        assertMismatch(TestCluster.of("a").newCaller(SECRET), "restart it with the cluster secret in right.key", "this member has none");
+    }
+
+    @VirtualTimeTest
+    void mismatched_members_fail_no_call_while_one_has_the_secret() throws Exception {
+        var engine = new RecordingEngine("c");
+        engine.start("a", null);
+        engine.start("b", OTHER);
+
+        assertEachRunsOnce(engine, 6, () -> {});
+    }
+
+    @VirtualTimeTest
+    void a_member_that_restarts_with_another_secret_is_reported_until_it_is_fixed() throws Exception {
+        var engine = new RecordingEngine("a");
+        run(engine, 1);
+
+        engine.start("a", OTHER);
+        assertThatThrownBy(() -> run(engine, 1)).hasMessageContaining("a rejected the cluster secret in right.key");
+
+        engine.start("a", SECRET);
+        Context.sleep(ofSeconds(1));
+        run(engine, 1);
+    }
+
+    @VirtualTimeTest
+    void a_member_logs_rejections_once_a_minute() throws Exception {
+        TaskServer server = new RecordingEngine("a").servers.get("a");
+
+        List<String> log = LogLines.record(() -> {
+            for (int i = 0; i < 100; i++) {
+                server.answer(new byte[i]);
+                Context.sleep(ofSeconds(1));
+            }
+        });
+
+        assertThat(log).hasSize(2).last().asString().contains("59 more");
+    }
+
+    @VirtualTimeTest
+    void restarting_the_only_member_fails_no_call() throws Exception {
+        var engine = new RecordingEngine("a");
+        BackgroundThread.startAfter(ofSeconds(1), () -> engine.start("a", SECRET));
+
+        run(engine, 2);
+        engine.start("a", SECRET);
+        run(engine, 2);
+
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(9));
+    }
+
+    @VirtualTimeTest
+    void replays_at_all_members_do_not_restart_running_tasks() throws Exception {
+        var engine = new RecordingEngine("a", "b", "c");
+
+        assertEachRunsOnce(engine, 12, engine::replayEverywhere);
+    }
+
+    @VirtualTimeTest
+    void replays_start_nothing_after_the_call_after_the_session_is_forgotten_or_after_a_restart() throws Exception {
+        var engine = new RecordingEngine("a", "b");
+        run(engine, 4);
+        Journal.clear();
+
+        engine.replayEverywhere();
+        Context.sleep(ofMinutes(11));
+        engine.replayEverywhere();
+        engine.start("a", SECRET);
+        engine.replayEverywhere();
+
+        assertEachRunsOnce(engine, 4, engine::replayEverywhere);
+    }
+
+    @VirtualTimeTest
+    void a_forged_refusal_fails_no_task() throws Exception {
+        var engine = new RecordingEngine("a");
+
+        assertEachRunsOnce(engine, 8, () -> engine.intercept(1, (member, _) -> engine.servers.get(member).answer(new byte[0])));
+    }
+
+    @VirtualTimeTest
+    void a_series_of_forged_refusals_restarts_no_task() throws Exception {
+        var engine = new RecordingEngine("a", "b");
+
+        assertEachRunsOnce(engine, 4, () -> engine.intercept(30, (member, _) -> engine.servers.get(member).answer(new byte[0])));
+    }
+
+    @VirtualTimeTest
+    void replayed_challenges_and_responses_restart_no_task() throws Exception {
+        var engine = new RecordingEngine("a", "b");
+
+        assertEachRunsOnce(engine, 4, () -> {
+            var old = new ArrayList<>(engine.replies);
+            engine.intercept(old.size(), (_, _) -> completedFuture(old.removeFirst()));
+        });
+    }
+
+    @VirtualTimeTest
+    void requests_that_reach_the_wrong_member_restart_no_task() throws Exception {
+        var engine = new RecordingEngine("a", "b");
+
+        assertEachRunsOnce(engine, 4, () -> engine.intercept(20, (_, request) -> engine.servers.get("a").answer(request)));
+    }
+
+    @VirtualTimeTest
+    void a_member_may_change_its_name() throws Exception {
+        var engine = new RecordingEngine("a");
+        run(engine, 1);
+        Context.sleep(ofMillis(200));
+
+        engine.servers.put("b", engine.servers.remove("a"));
+        run(engine, 1);
+
+        assertThat(Journal.entries()).hasSize(2);
+    }
+}
