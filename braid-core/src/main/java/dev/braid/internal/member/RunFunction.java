@@ -9,6 +9,7 @@ import dev.braid.internal.wire.ClassVersion;
 import dev.braid.internal.wire.Command;
 import dev.braid.internal.wire.MemoryShortage;
 import dev.braid.internal.wire.Payload;
+import dev.braid.internal.wire.RejectedObjectException;
 import dev.braid.internal.wire.RunSettings;
 import dev.braid.internal.wire.SentContext;
 import java.io.IOException;
@@ -133,6 +134,8 @@ final class RunFunction {
             return member.codec().read(payload);
         } catch (ClassNotFoundException | NoClassDefFoundError e) {
             throw new RefusedException("does not have the class " + className(e), e);
+        } catch (RejectedObjectException e) {
+            throw new RefusedException("does not accept a class: " + e.getMessage(), e);
         } catch (InvalidClassException e) {
             throw new RefusedException("does not accept a class: " + SafeText.message(e.getCause() == null ? e : e.getCause()), e);
         } catch (InvalidObjectException e) {

@@ -30,7 +30,7 @@ public final class FunctionCodec {
         var bytes = new ByteArrayOutputStream(512);
         bytes.write(ObjectCodec.OBJECT);
         try (var out = new ObjectWriter(bytes)) {
-            out.writeObject(function);
+            out.writeChecked(function);
             out.flush();
             ClassLoader loader = function.getClass().getClassLoader();
             return new FunctionBytes(
@@ -40,6 +40,8 @@ public final class FunctionCodec {
                                     out.numberedClasses().stream().map(ClassVersion::of))
                             .distinct()
                             .toList());
+        } catch (RejectedObjectException e) {
+            throw new EngineException(subject + " cannot be sent to other machines: " + e.getMessage(), e);
         } catch (IOException | RuntimeException e) {
             throw new EngineException(
                     subject + " cannot be sent to other machines: " + UnserializablePart.describe(function, e)

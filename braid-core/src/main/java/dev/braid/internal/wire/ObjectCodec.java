@@ -6,8 +6,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.ObjectInputFilter;
-import java.io.ObjectInputStream;
-import java.io.ObjectStreamClass;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +31,7 @@ public final class ObjectCodec {
     /**
      * Creates a codec that reads objects of the classes that {@code loader} finds.
      *
-     * @param filter decides which classes are read; null for the filter of the JVM, if it has one
+     * @param filter applies in addition to the JVM's filter; null for none
      */
     public ObjectCodec(@Nullable ClassLoader loader, @Nullable ObjectInputFilter filter) {
         this.loader = loader;
@@ -75,7 +73,7 @@ public final class ObjectCodec {
         var bytes = new ByteArrayOutputStream(256);
         bytes.write(OBJECT);
         try (var out = new ObjectWriter(bytes)) {
-            out.writeObject(value);
+            out.writeChecked(value);
         }
         return new Payload(bytes.toByteArray());
     }
@@ -107,17 +105,23 @@ public final class ObjectCodec {
         }
     }
 
+    /** Reads an object, and throws a {@link RejectedObjectException} if a filter rejects it. */
     public @Nullable Object read(Payload payload) throws IOException, ClassNotFoundException {
         return switch (payload.tag()) {
             case NULL -> null;
-            case STRING -> new String(payload.content(), StandardCharsets.UTF_8);
-            case BYTES -> payload.content();
-            case INTEGER -> (int) readNumber(payload);
-            case LONG -> readNumber(payload);
-            case DOUBLE -> Double.longBitsToDouble(readNumber(payload));
-            case BOOLEAN -> readNumber(payload) != 0;
+            case STRING -> new String(filtered(payload, null).content(), StandardCharsets.UTF_8); // streams do not report this class either
+            case BYTES -> filtered(payload, byte[].class).content();
+            case INTEGER -> (int) readNumber(filtered(payload, Integer.class));
+            case LONG -> readNumber(filtered(payload, Long.class));
+            case DOUBLE -> Double.longBitsToDouble(readNumber(filtered(payload, Double.class)));
+            case BOOLEAN -> readNumber(filtered(payload, Boolean.class)) != 0;
             default -> readObject(payload.contentStream());
         };
+    }
+
+    private Payload filtered(Payload payload, @Nullable Class<?> type) throws RejectedObjectException {
+        ObjectReader.checkValue(filter, type, type == byte[].class ? payload.size() - 1 : -1, payload.size());
+        return payload;
     }
 
     private static long readNumber(Payload payload) {
@@ -125,38 +129,8 @@ public final class ObjectCodec {
     }
 
     private @Nullable Object readObject(InputStream bytes) throws IOException, ClassNotFoundException {
-        try (var in = new LoaderInputStream(bytes, loader)) {
-            if (filter != null) {
-                in.setObjectInputFilter(info -> check(filter, info));
-            }
-            return in.readObject();
-        }
-    }
-
-    /** Names a rejected class: its name is in the cause of the exception that the stream throws then, and only there. */
-    private static ObjectInputFilter.Status check(ObjectInputFilter filter, ObjectInputFilter.FilterInfo info) {
-        ObjectInputFilter.Status status = filter.checkInput(info);
-        Class<?> type = info.serialClass();
-        if (status == ObjectInputFilter.Status.REJECTED && type != null) {
-            throw new IllegalArgumentException("the serialization filter rejects " + type.getName());
-        }
-        return status;
-    }
-
-    /** Finds classes by a given loader: an engine's threads have one of their own. */
-    private static final class LoaderInputStream extends ObjectInputStream {
-
-        private final @Nullable ClassLoader loader;
-
-        LoaderInputStream(InputStream in, @Nullable ClassLoader loader) throws IOException {
-            super(in);
-            this.loader = loader;
-        }
-
-        @Override
-        protected Class<?> resolveClass(ObjectStreamClass description) throws ClassNotFoundException {
-            Class<?> primitive = Class.forPrimitiveName(description.getName());
-            return primitive == null ? Class.forName(description.getName(), false, loader) : primitive;
+        try (var in = new ObjectReader(bytes, loader, filter)) {
+            return in.readFiltered();
         }
     }
 }

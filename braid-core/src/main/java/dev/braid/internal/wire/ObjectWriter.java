@@ -26,11 +26,27 @@ import org.jspecify.annotations.Nullable;
 class ObjectWriter extends ObjectOutputStream {
 
     private final List<SerializedLambda> lambdas = new ArrayList<>();
-    private final List<Class<?>> numberedClasses = new ArrayList<>();
+    private final List<Class<?>> classes = new ArrayList<>();
 
     ObjectWriter(OutputStream out) throws IOException {
         super(out);
         enableReplaceObject(true);
+    }
+
+    /** Writes {@code root}, and throws a {@link RejectedObjectException} if a method reference in it could not be read correctly. */
+    final void writeChecked(Object root) throws IOException {
+        writeObject(root);
+        for (SerializedLambda lambda : lambdas) {
+            if (lambda.getImplMethodName().startsWith("lambda$")) {
+                continue; // a lambda has a method of its own
+            }
+            String capturingClass = UnserializablePart.className(lambda.getCapturingClass());
+            for (Class<?> type : classes) {
+                if (type.getName().equals(capturingClass)) {
+                    MethodReferenceCheck.check(lambda, type);
+                }
+            }
+        }
     }
 
     /** Returns the lambdas and method references that were written, also those that a lambda has captured. */
@@ -40,14 +56,12 @@ class ObjectWriter extends ObjectOutputStream {
 
     /** Returns the anonymous and local classes whose objects were written: the compiler numbers them like lambdas. */
     final List<Class<?>> numberedClasses() {
-        return numberedClasses;
+        return classes.stream().filter(type -> type.isAnonymousClass() || type.isLocalClass()).toList();
     }
 
     @Override
     protected void annotateClass(Class<?> type) {
-        if (type.isAnonymousClass() || type.isLocalClass()) {
-            numberedClasses.add(type);
-        }
+        classes.add(type);
     }
 
     @Override

@@ -1,0 +1,126 @@
+package dev.braid.internal.wire;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InvalidClassException;
+import java.io.ObjectInputFilter;
+import java.io.ObjectInputFilter.Config;
+import java.io.ObjectInputFilter.FilterInfo;
+import java.io.ObjectInputFilter.Status;
+import java.io.ObjectInputStream;
+import java.io.ObjectStreamClass;
+import java.lang.reflect.Proxy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deserializes one object with a given class loader, under both the JVM's filter and the engine's.
+ *
+ * <p>The JVM's filter is the one that the filter factory gives to a new stream, by default {@code jdk.serialFilter}. Setting a stream's
+ * filter normally replaces that one, so this class sets a filter that consults both. A custom factory may discard that filter. In that
+ * case the engine's filter still sees each class that is loaded, but its size limits have no effect.
+ */
+final class ObjectReader extends ObjectInputStream {
+
+    private static final String JVM_FILTER = "the JVM's serialization filter (jdk.serialFilter)";
+    private static final String ENGINE_FILTER = "the serialization filter";
+    private static final String REMEDY = "; allow it in that filter, or send something else";
+
+    private final @Nullable ClassLoader loader;
+    private final @Nullable ObjectInputFilter engineFilter;
+    private final @Nullable ObjectInputFilter jvmFilter = getObjectInputFilter();
+    private final boolean hasCustomFactory = !Config.getSerialFilterFactory().getClass().getModule().equals(Object.class.getModule());
+
+    private @Nullable RejectedObjectException rejection;
+    private @Nullable String lastClass;
+
+    private record SingleValue(@Nullable Class<?> serialClass, long arrayLength, long depth, long references, long streamBytes)
+            implements FilterInfo {}
+
+    ObjectReader(InputStream in, @Nullable ClassLoader loader, @Nullable ObjectInputFilter engineFilter) throws IOException {
+        super(in);
+        this.loader = loader;
+        this.engineFilter = engineFilter;
+        // Without an engine's filter, ours only improves the message, which is no reason to involve a custom factory.
+        if (engineFilter != null || (jvmFilter != null && !hasCustomFactory)) {
+            setObjectInputFilter(this::checkBoth);
+        }
+    }
+
+    /** Applies both filters to a value that is read without a stream. */
+    static void checkValue(@Nullable ObjectInputFilter engineFilter, @Nullable Class<?> type, int arrayLength, int bytes)
+            throws RejectedObjectException {
+        var value = new SingleValue(type, arrayLength, 1, 1, bytes);
+        check(JVM_FILTER, Config.getSerialFilterFactory().apply(null, Config.getSerialFilter()), value);
+        check(ENGINE_FILTER, engineFilter, value);
+    }
+
+    /** Reads the object, and throws a {@link RejectedObjectException} if a filter rejects any part of it. */
+    @Nullable Object readFiltered() throws IOException, ClassNotFoundException {
+        try {
+            return readObject();
+        } catch (IOException | RuntimeException e) {
+            if (rejection != null) {
+                throw rejection;
+            }
+            if (e instanceof InvalidClassException && String.valueOf(e.getMessage()).startsWith("filter status:")) { // a factory's filter
+                throw new RejectedObjectException(JVM_FILTER + " rejects an object (last class read: " + lastClass + ")" + REMEDY, e);
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    protected Class<?> resolveClass(ObjectStreamClass description) throws IOException, ClassNotFoundException {
+        Class<?> primitive = Class.forPrimitiveName(description.getName());
+        return checkLoaded(primitive == null ? Class.forName(description.getName(), false, loader) : primitive);
+    }
+
+    /** The stream passes the superclass, {@link Proxy}, to {@link #resolveClass}, but not the interfaces. */
+    @Override
+    protected Class<?> resolveProxyClass(String[] interfaces) throws IOException, ClassNotFoundException {
+        Class<?> proxy = super.resolveProxyClass(interfaces);
+        for (Class<?> type : proxy.getInterfaces()) {
+            checkLoaded(type);
+        }
+        return checkLoaded(proxy);
+    }
+
+    private Class<?> checkLoaded(Class<?> type) throws RejectedObjectException {
+        lastClass = type.getName();
+        if (hasCustomFactory) {
+            check(ENGINE_FILTER, engineFilter, new SingleValue(type, -1, 1, 1, 0));
+        }
+        return type;
+    }
+
+    private Status checkBoth(FilterInfo info) {
+        try {
+            Status ofJvm = check(JVM_FILTER, jvmFilter, info);
+            Status ofEngine = check(ENGINE_FILTER, engineFilter, info);
+            return jvmFilter == null ? ofEngine : ofJvm; // a factory may reject what is undecided, and the engine must not overrule that
+        } catch (RejectedObjectException e) {
+            rejection = e;
+            return Status.REJECTED;
+        }
+    }
+
+    private static Status check(String name, @Nullable ObjectInputFilter filter, FilterInfo info) throws RejectedObjectException {
+        RuntimeException thrown = null;
+        try {
+            Status status = filter == null ? Status.UNDECIDED : filter.checkInput(info);
+            if (status == Status.ALLOWED || status == Status.UNDECIDED) {
+                return status;
+            }
+        } catch (RuntimeException e) {
+            thrown = e; // a rejection, as in ObjectInputStream
+        }
+        throw new RejectedObjectException(name + " rejects " + describe(info) + REMEDY, thrown);
+    }
+
+    /** A filter does not say whether it objects to the class or to a size, so the description has both. */
+    private static String describe(FilterInfo info) {
+        Class<?> type = info.serialClass();
+        return (type == null ? "an object" : type.getTypeName()) + (info.arrayLength() < 0 ? "" : " of length " + info.arrayLength())
+                + " (at depth " + info.depth() + ", reference " + info.references() + ", after " + info.streamBytes() + " bytes)";
+    }
+}
