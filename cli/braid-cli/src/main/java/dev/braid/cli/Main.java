@@ -12,6 +12,7 @@ import dev.braid.cli.run.MemberCommand;
 import dev.braid.cli.run.MembersCommand;
 import dev.braid.cli.run.ReportCommand;
 import dev.braid.cli.run.RunCommand;
+import dev.braid.cli.run.SecretCommand;
 import dev.braid.cli.run.Signals;
 import dev.braid.cli.run.SystemSignals;
 import dev.braid.cli.run.UsageException;
@@ -39,13 +40,15 @@ public final class Main {
               braid run --help                          lists all options
               braid report run.jsonl                    shows a run whose output by
                                                         braid run --jsonl was kept
+              braid secret                              creates the secret that protects a
+                                                        cluster
               braid member [options]                    starts a member of a cluster, for
                                                         braid run --cluster
               braid members HOST:PORT                   lists the members of a cluster
               braid --version
             """;
 
-    private static final List<String> COMMANDS = List.of("run", "report", "member", "members");
+    private static final List<String> COMMANDS = List.of("run", "report", "secret", "member", "members");
 
     private Main() {}
 
@@ -85,6 +88,7 @@ public final class Main {
             return switch (command) {
                 case "run" -> RunCommand.run(args.subList(1, args.size()), console);
                 case "report" -> ReportCommand.run(args.subList(1, args.size()), console);
+                case "secret" -> SecretCommand.run(args.subList(1, args.size()), console);
                 case "member" -> MemberCommand.run(args.subList(1, args.size()), console);
                 case "members" -> MembersCommand.run(args.subList(1, args.size()), console);
                 case "--help", "-h", "help" -> console.print(OVERVIEW);

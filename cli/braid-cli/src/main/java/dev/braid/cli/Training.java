@@ -47,6 +47,8 @@ public final class Training {
         }
         CommandLine.arguments(args);
         if (args.length > 0 && args[0].equals("cluster")) {
+            // Loads the classes that read a secret. A dry run never connects.
+            Main.run(Stream.of("run", "--dry-run", "--cluster=a:1", "--secret-file=/dev/null").map(Bytes::of).toList(), console("", false));
             ClusterTraining.run(Bytes.of("/tmp")); // its output is too small to be stored there
         }
     }

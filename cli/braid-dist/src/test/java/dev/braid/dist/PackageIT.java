@@ -48,8 +48,9 @@ class PackageIT {
 
     @Test
     void it_runs_processes_at_members() throws Exception {
-        String start = "braid/bin/braid member 2>member & m=$!; while kill -0 $m && ! grep -qs ready member; do sleep 0.1; done; ";
-        String address = "$(sed -E 's/.*ready at ([^,]*),.*/\\1/' member)";
+        String start = "braid/bin/braid secret >/dev/null; "
+                + "braid/bin/braid member 2>member & m=$!; while kill -0 $m && ! grep -qs ready member; do sleep 0.1; done; ";
+        String address = "$(sed -nE 's/.*ready at ([^,]*),.*/\\1/p' member)";
 
         assertThat(run(start + "braid/bin/braid run --cluster " + address + " echo ::: a; kill $m; wait $m")).isEqualTo(new Result(0, "a\n", ""));
     }

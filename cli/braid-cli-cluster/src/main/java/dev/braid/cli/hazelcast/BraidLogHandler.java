@@ -13,6 +13,9 @@ final class BraidLogHandler extends Handler {
     /** A strong reference: the JDK would otherwise discard the logger with its handler. */
     private static final Logger LOGGER = Logger.getLogger("dev.braid");
 
+    /** The library's warning about a missing secret recommends its API, so the command prints its own instead. */
+    private static final Logger NO_SECRET = Logger.getLogger("dev.braid.hazelcast.secret");
+
     private final Consumer<String> printError;
 
     private BraidLogHandler(Consumer<String> printError) {
@@ -21,6 +24,7 @@ final class BraidLogHandler extends Handler {
     }
 
     static void install(Consumer<String> printError) {
+        NO_SECRET.setLevel(Level.OFF);
         LOGGER.setUseParentHandlers(false);
         LOGGER.addHandler(new BraidLogHandler(printError));
     }

@@ -3,6 +3,7 @@ package dev.braid.cli.hazelcast;
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;
 import com.hazelcast.core.HazelcastInstance;
+import dev.braid.engine.ClusterSecret;
 import dev.braid.hazelcast.HazelcastEngine;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
@@ -25,9 +26,11 @@ final class ClientTraining {
             String address = port.getInetAddress().getHostAddress() + ":" + port.getLocalPort();
             PortCheck.requireListener(List.of(address));
             port.accept().close();
-            HazelcastInstance client = HazelcastClient.newHazelcastClient(config(address));
+            ClusterSecret secret = ClusterSecret.of(ClusterSecret.generateText());
+            HazelcastInstance client =
+                    HazelcastClient.newHazelcastClient(config(address).setClusterName(HazelcastEngine.clusterName(secret)));
             try (Socket connection = port.accept();
-                    HazelcastCluster cluster = new HazelcastCluster(HazelcastEngine.of(client))) {
+                    HazelcastCluster cluster = HazelcastCluster.of(HazelcastEngine.of(client, secret), secret)) {
                 connection.setSoTimeout(TIMEOUT_MILLIS);
                 connection.getInputStream().read(); // the client has begun to introduce itself
                 cluster.members();

@@ -3,15 +3,17 @@ package dev.braid.cli.hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import dev.braid.cli.cluster.Cluster;
 import dev.braid.cli.cluster.OutputRequest;
+import dev.braid.engine.ClusterSecret;
 import dev.braid.hazelcast.HazelcastEngine;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** A client of a cluster. Members that {@code braid member} has started say what they are in their attributes. */
-record HazelcastCluster(HazelcastEngine engine) implements Cluster {
+record HazelcastCluster(HazelcastEngine engine, SignedOutput.Transport<OutputRequest> outputs) implements Cluster {
 
     static final String SLOTS = "braid.slots";
     static final String VERSION = "braid.version";
@@ -22,13 +24,18 @@ record HazelcastCluster(HazelcastEngine engine) implements Cluster {
 
     private static final int MAX_WAIT_SECONDS = 10;
 
-    private HazelcastInstance hazelcast() {
-        return engine.hazelcast();
+    static HazelcastCluster of(HazelcastEngine engine) {
+        return new HazelcastCluster(engine, (member, request) -> submit(engine.hazelcast(), member, new OutputCall(request)));
+    }
+
+    static HazelcastCluster of(HazelcastEngine engine, ClusterSecret secret) {
+        var outputs = new SignedOutput.Client(secret, (member, bytes) -> submit(engine.hazelcast(), member, new SignedOutputCall(bytes)));
+        return new HazelcastCluster(engine, outputs);
     }
 
     @Override
     public List<Member> members() {
-        return hazelcast().getCluster().getMembers().stream().map(HazelcastCluster::member).toList();
+        return engine.hazelcast().getCluster().getMembers().stream().map(HazelcastCluster::member).toList();
     }
 
     private static Member member(com.hazelcast.cluster.Member member) {
@@ -48,19 +55,21 @@ record HazelcastCluster(HazelcastEngine engine) implements Cluster {
 
     @Override
     public byte[] ask(String address, OutputRequest request) throws IOException {
-        for (com.hazelcast.cluster.Member member : hazelcast().getCluster().getMembers()) {
+        return outputs.send(address, request);
+    }
+
+    private static byte[] submit(HazelcastInstance client, String address, Callable<byte[]> call) throws IOException {
+        for (com.hazelcast.cluster.Member member : client.getCluster().getMembers()) {
             if (address(member).equals(address)) {
-                return ask(member, request);
+                return submit(client, member, call);
             }
         }
         throw new IOException("it has left the cluster");
     }
 
-    private byte[] ask(com.hazelcast.cluster.Member member, OutputRequest request) throws IOException {
+    private static byte[] submit(HazelcastInstance client, com.hazelcast.cluster.Member member, Callable<byte[]> call) throws IOException {
         try {
-            return hazelcast().getExecutorService(EXECUTOR)
-                    .submitToMember(new OutputCall(request), member)
-                    .get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+            return client.getExecutorService(EXECUTOR).submitToMember(call, member).get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             throw new IOException(cause instanceof IllegalStateException ? cause.getMessage() : String.valueOf(cause), e);

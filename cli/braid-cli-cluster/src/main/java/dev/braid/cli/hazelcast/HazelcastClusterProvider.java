@@ -1,12 +1,14 @@
 package dev.braid.cli.hazelcast;
 
+import dev.braid.EngineException;
 import dev.braid.cli.cluster.Cluster;
+import dev.braid.cli.cluster.ClusterOptions;
 import dev.braid.cli.cluster.ClusterProvider;
 import dev.braid.cli.cluster.MemberSettings;
 import dev.braid.cli.cluster.RunningMember;
+import dev.braid.cli.cluster.SecretSetting;
 import dev.braid.hazelcast.HazelcastEngine;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.Consumer;
 
 /** Uses Hazelcast. Its own log is not printed; Braid's is. */
@@ -19,10 +21,22 @@ public final class HazelcastClusterProvider implements ClusterProvider {
     }
 
     @Override
-    public Cluster connect(List<String> addresses, Consumer<String> printError) {
+    public Cluster connect(ClusterOptions options, Consumer<String> printError) {
         BraidLogHandler.install(printError);
-        PortCheck.requireListener(addresses);
-        return new HazelcastCluster(HazelcastEngine.connect(addresses.toArray(String[]::new)));
+        PortCheck.requireListener(options.addresses());
+        String[] addresses = options.addresses().toArray(String[]::new);
+        try {
+            return options.secret() instanceof SecretSetting.Present present
+                    ? HazelcastCluster.of(HazelcastEngine.connect(present.secret(), addresses), present.secret())
+                    : HazelcastCluster.of(HazelcastEngine.connect(addresses));
+        } catch (EngineException e) {
+            // The port is open, so a mismatch is the likely cause. The client does not reveal whether it was rejected or ignored.
+            String remedy = options.secret() instanceof SecretSetting.Present
+                    ? "if the member has a different secret or none, restart it with this one, or use --secret-file or --no-secret"
+                    : "if the member has a secret, copy its file to this machine, and pass it with --secret-file";
+            throw new EngineException("no member at " + String.join(", ", addresses) + " accepted this caller, which uses "
+                    + options.secret() + "; " + remedy + "; otherwise check that a member runs there and is responsive", e);
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.braid.cli.hazelcast;
 
+import com.hazelcast.config.ClassFilter;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.JoinConfig;
@@ -9,8 +10,12 @@ import com.hazelcast.core.HazelcastException;
 import com.hazelcast.core.HazelcastInstance;
 import dev.braid.EngineException;
 import dev.braid.cli.cluster.MemberSettings;
+import dev.braid.cli.cluster.OutputRequest;
 import dev.braid.cli.cluster.RunningMember;
+import dev.braid.cli.cluster.SecretSetting;
+import dev.braid.engine.ClusterSecret;
 import dev.braid.hazelcast.HazelcastEngine;
+import dev.braid.hazelcast.MemberConfigs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -27,9 +32,12 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
     static HazelcastMember start(MemberSettings settings, Consumer<String> printError) {
         String host = localAddress(settings, printError);
         Hazelcast.setOutOfMemoryHandler(new OutOfMemoryExit());
+        RejectionLog rejections = new RejectionLog(settings.secret(), printError, System::nanoTime);
+        Config config = config(settings, host, rejections::objectRejected);
+        rejections.install(config);
         HazelcastInstance hazelcast;
         try {
-            hazelcast = Hazelcast.newHazelcastInstance(config(settings, host));
+            hazelcast = Hazelcast.newHazelcastInstance(config);
         } catch (HazelcastException | IllegalStateException e) {
             boolean isPortTaken = String.valueOf(e.getMessage()).contains("already in use");
             throw new EngineException(
@@ -38,22 +46,20 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
                             : "cannot start: " + e.getMessage(),
                     e);
         }
-        HazelcastMember member = new HazelcastMember(HazelcastEngine.of(hazelcast, settings.profile()));
+        HazelcastMember member = new HazelcastMember(HazelcastEngine.of(hazelcast));
         if (!settings.join().isEmpty() && member.memberCount() == 1) {
-            printError.accept("nobody has answered at " + String.join(", ", settings.join()) + " yet, so this is the first member of a new cluster");
+            printError.accept("nobody " + (rejections.wasJoinRefused() ? "with a matching secret " : "") + "has answered at "
+                    + String.join(", ", settings.join()) + " yet, so this is the first member of a new cluster");
         }
         return member;
     }
 
-    /** Returns the address of this machine that was asked for, and warns if others reach it. */
+    /** Returns the address of this machine that was asked for, and warns about the risks of listening there. */
     private static String localAddress(MemberSettings settings, Consumer<String> printError) {
         try {
             InetAddress address = InetAddress.getByName(settings.host());
             if (!address.isAnyLocalAddress() && NetworkInterface.getByInetAddress(address) != null) {
-                if (!address.isLoopbackAddress()) {
-                    printError.accept("warning: whoever reaches " + settings.host()
-                            + " can run anything here, as there is no password and no encryption; use this in a network that you trust");
-                }
+                warning(address, settings.secret()).ifPresent(printError);
                 return address.getHostAddress();
             }
         } catch (IOException e) {
@@ -62,9 +68,21 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
         throw new EngineException("--bind " + settings.host() + ": this machine has no such address; ip addr lists those that it has");
     }
 
-    static Config config(MemberSettings settings, String host) {
+    static Optional<String> warning(InetAddress address, SecretSetting secret) {
+        String unencrypted = "traffic to " + address.getHostAddress() + " is not encrypted, so use this address only in a trusted network";
+        if (secret instanceof SecretSetting.Present) {
+            return address.isLoopbackAddress() ? Optional.empty() : Optional.of("warning: " + unencrypted);
+        }
+        String who = address.isLoopbackAddress() ? "every user of this machine" : "anyone who can reach " + address.getHostAddress();
+        return Optional.of("warning: " + who + " can run commands here as " + System.getProperty("user.name") + ", because this member has "
+                + secret + "; to prevent that, create one with braid secret, and restart the member with it"
+                + (address.isLoopbackAddress() ? "" : "; " + unencrypted));
+    }
+
+    /** Returns the complete configuration. Anything set after the start would not apply to the first requests. */
+    static Config config(MemberSettings settings, String host, Consumer<String> onRejectedClass) {
         TaskClasses classes = TaskClasses.of(settings.classPath());
-        Config config = new Config().setClassLoader(classes.loader());
+        Config config = MemberConfigs.setProfile(new Config(), settings.profile());
         NetworkConfig network = config.getNetworkConfig()
                 .setPort(settings.port().orElse(FIRST_PORT))
                 .setPortAutoIncrement(settings.port().isEmpty());
@@ -75,7 +93,13 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
         join.getTcpIpConfig().setEnabled(true).setMembers(settings.join());
         JavaSerializationFilterConfig filter = new JavaSerializationFilterConfig();
         filter.setWhitelist(classes.filter().addPrefixes("dev.braid."));
-        config.getSerializationConfig().setJavaSerializationFilterConfig(filter);
+        if (settings.secret() instanceof SecretSetting.Present present) {
+            // Hazelcast must not see the class path: its DataSerializable format instantiates classes by name, and has no filter.
+            MemberConfigs.setTaskClasses(config, classes.loader(), filter);
+            requireSecret(config, present.secret(), onRejectedClass);
+        } else {
+            config.setClassLoader(classes.loader()).getSerializationConfig().setJavaSerializationFilterConfig(filter);
+        }
         config.getMemberAttributeConfig()
                 .setAttribute(HazelcastCluster.SLOTS, String.valueOf(settings.profile().slots()))
                 .setAttribute(HazelcastCluster.VERSION, settings.version())
@@ -92,6 +116,20 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
         config.setProperty("hazelcast.merge.first.run.delay.seconds", "15");
         config.setProperty("hazelcast.merge.next.run.delay.seconds", "10");
         return config;
+    }
+
+    private static void requireSecret(Config config, ClusterSecret secret, Consumer<String> onRejectedClass) {
+        MemberConfigs.requireSecret(config, secret).setClusterName(HazelcastEngine.clusterName(secret));
+        SignedOutputCall.register(config, new SignedOutput.Server(secret, OutputRequest::answer));
+        config.setClassLoader(HazelcastMember.class.getClassLoader());
+        config.getSerializationConfig().setJavaSerializationFilterConfig(only(new EnvelopeFilter(onRejectedClass)));
+        config.getSerializationConfig().getCompactSerializationConfig().setZeroConfigFilter(only(new ClassFilter()));
+        // No connection comes from this address, so all management operations are denied. An empty list would allow them.
+        config.getManagementCenterConfig().setDataAccessEnabled(false).addTrustedInterface("0.0.0.0");
+    }
+
+    private static JavaSerializationFilterConfig only(ClassFilter accepted) {
+        return new JavaSerializationFilterConfig().setDefaultsDisabled(true).setWhitelist(accepted);
     }
 
     @Override

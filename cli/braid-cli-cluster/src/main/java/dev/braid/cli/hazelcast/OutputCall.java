@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.util.concurrent.Callable;
 
-/** Carries a request to a member. */
+/** Carries a request to a member without a secret. A member with one refuses to deserialize this; see {@link SignedOutputCall}. */
 record OutputCall(OutputRequest request) implements Callable<byte[]>, Serializable {
 
     @Override

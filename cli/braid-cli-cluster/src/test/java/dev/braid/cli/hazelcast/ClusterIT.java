@@ -3,6 +3,7 @@ package dev.braid.cli.hazelcast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
+import dev.braid.engine.ClusterSecret;
 import dev.braid.engine.RemoteFunction;
 import dev.braid.fixtures.members.FreeAddresses;
 import dev.braid.fixtures.shell.Shell;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code braid run --cluster} with real members, one of which is drained, and one killed. */
+/** {@code braid run --cluster} with a secret and real members, one of which is drained, and one killed. */
 @Tag("slow")
 class ClusterIT {
 
@@ -33,9 +34,12 @@ class ClusterIT {
     @TempDir
     private static Path folder = Path.of("");
 
+    private static ClusterSecret secret;
+
     private static final List<MemberProcess> MEMBERS = new ArrayList<>();
 
     @BeforeAll static void startMembers() throws Exception {
+        secret = ClusterSecret.read(MemberProcess.createSecret(folder));
         List<String> addresses = FreeAddresses.find(4);
         String[] offers = {"--tags", "ssd, eu", "--resources", "gpu=2", "--classpath", MemberProcess.testClasses()};
         for (String address : addresses) {
@@ -169,7 +173,7 @@ class ClusterIT {
     }
 
     @Test void tasks_of_the_library_get_the_resources_of_a_member() throws Exception {
-        try (HazelcastEngine cluster = HazelcastEngine.connect(MEMBERS.getFirst().address())) {
+        try (HazelcastEngine cluster = HazelcastEngine.connect(secret, MEMBERS.getFirst().address())) {
             List<Long> members = FanOut.unlimited().on(cluster).withResource("gpu", 2).map(List.of(1, 2, 3), new MemberPid());
 
             assertThat(members).containsExactlyElementsOf(Collections.nCopies(3, MEMBERS.get(1).process().pid()));

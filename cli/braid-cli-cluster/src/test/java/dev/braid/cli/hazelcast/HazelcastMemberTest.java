@@ -6,19 +6,50 @@ import static com.hazelcast.spi.properties.ClusterProperty.MERGE_FIRST_RUN_DELAY
 import static com.hazelcast.spi.properties.ClusterProperty.MERGE_NEXT_RUN_DELAY_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.hazelcast.config.Config;
 import com.hazelcast.spi.properties.HazelcastProperties;
 import dev.braid.cli.cluster.MemberSettings;
+import dev.braid.cli.cluster.SecretSetting;
+import dev.braid.cli.text.Bytes;
+import dev.braid.engine.ClusterSecret;
 import dev.braid.engine.MemberProfile;
+import dev.braid.hazelcast.HazelcastEngine;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** The times of a member as Hazelcast reads them; it ignores a misspelt property. */
+/** The configuration of a member, with its times as Hazelcast reads them; it ignores a misspelt property. */
 class HazelcastMemberTest {
 
-    private final HazelcastProperties properties = new HazelcastProperties(
-            HazelcastMember.config(
-                    new MemberSettings("127.0.0.1", OptionalInt.empty(), List.of(), MemberProfile.ofSlots(1), "1.0", List.of()), "127.0.0.1"));
+    private static final SecretSetting ABSENT = new SecretSetting.Absent("test");
+    private static final SecretSetting.Present PRESENT = new SecretSetting.Present(ClusterSecret.of("a".repeat(32)), Bytes.of("file"));
+
+    private final HazelcastProperties properties = new HazelcastProperties(config(ABSENT));
+
+    private static Config config(SecretSetting secret) {
+        var settings = new MemberSettings("127.0.0.1", OptionalInt.empty(), List.of(), MemberProfile.ofSlots(1), "1.0", List.of(), secret);
+        return HazelcastMember.config(settings, "127.0.0.1", _ -> {});
+    }
+
+    @Test void the_secret_and_the_profile_are_configured_before_the_member_starts() {
+        Config config = config(PRESENT);
+
+        assertThat(config.getUserContext().values()).contains(PRESENT.secret(), MemberProfile.ofSlots(1))
+                .hasAtLeastOneElementOfType(SignedOutput.Server.class);
+        assertThat(config.getClusterName()).isEqualTo(HazelcastEngine.clusterName(PRESENT.secret()));
+    }
+
+    @Test void without_a_secret_the_cluster_has_the_default_name() {
+        assertThat(config(ABSENT).getClusterName()).isEqualTo("dev");
+    }
+
+    @Test void a_member_on_a_network_warns_even_with_a_secret() {
+        InetAddress address = InetAddress.ofLiteral("192.0.2.1");
+
+        assertThat(HazelcastMember.warning(address, ABSENT).orElseThrow()).contains("anyone who can reach 192.0.2.1", "braid secret");
+        assertThat(HazelcastMember.warning(address, PRESENT).orElseThrow()).contains("not encrypted").doesNotContain("anyone");
+    }
 
     @Test void a_silent_member_is_not_expelled_before_callers_give_it_up() {
         assertThat(properties.getSeconds(MAX_NO_HEARTBEAT_SECONDS)).isGreaterThan(12);

@@ -22,6 +22,7 @@ class PausedMemberIT {
 
     @Test
     void an_expelled_member_returns_by_itself_and_runs_lines() throws Exception {
+        MemberProcess.createSecret(folder);
         List<String> addresses = FreeAddresses.find(2);
         MemberProcess awake = MemberProcess.start(folder, addresses.get(0), addresses);
         MemberProcess paused = MemberProcess.start(folder, addresses.get(1), addresses, "--tags", "paused");
@@ -37,6 +38,7 @@ class PausedMemberIT {
 
             assertThat(run("braid run --cluster " + awake.address() + " --member-tag paused sh -c 'echo $PPID' ::: a"))
                     .isEqualTo(paused.process().pid() + "\n");
+            assertThat(awake.killAndReadLog() + paused.killAndReadLog()).as("the filter passes a merge").doesNotContain("rejected");
         } finally {
             awake.kill();
             paused.kill();

@@ -9,4 +9,4 @@ import java.util.Optional;
  * @param addresses of some members of their cluster, as {@code host:port}
  * @param tag that they must have; empty for all members
  */
-public record ClusterOptions(List<String> addresses, Optional<String> tag) {}
+public record ClusterOptions(List<String> addresses, Optional<String> tag, SecretSetting secret) {}

@@ -2,7 +2,6 @@ package dev.braid.cli.cluster;
 
 import dev.braid.EngineException;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.Consumer;
 
 /** A service that connects this process to a cluster. */
@@ -11,11 +10,10 @@ public interface ClusterProvider {
     /**
      * Connects to an existing cluster.
      *
-     * @param addresses of members, as {@code host:port}
      * @param printError prints a message for the user, such as the loss of a member
      * @throws EngineException if nobody answers within a few seconds; the message says where, and what to do
      */
-    Cluster connect(List<String> addresses, Consumer<String> printError);
+    Cluster connect(ClusterOptions options, Consumer<String> printError);
 
     /**
      * Starts a member in this process.

@@ -5,7 +5,9 @@ import dev.braid.cli.process.Sink;
 import dev.braid.cli.process.SpawnException;
 import dev.braid.cli.task.ProcessRunner;
 import dev.braid.cli.text.Bytes;
+import dev.braid.engine.ClusterSecret;
 import dev.braid.engine.Engine;
+import dev.braid.engine.MemberProfile;
 import dev.braid.engine.TaskServer;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,8 +42,12 @@ public final class ClusterTraining {
     /** A cluster whose only member is this process. */
     private static final class LocalCluster implements Cluster {
 
-        private final TaskServer server = new TaskServer(MEMBER.slots(), ClusterTraining.class.getClassLoader(), null);
-        private final Engine engine = new Engine() {
+        /** Never the user's own secret, because other users can read the cache. */
+        private final ClusterSecret secret = ClusterSecret.of(ClusterSecret.generateText());
+
+        private final TaskServer server =
+                new TaskServer(MemberProfile.ofSlots(MEMBER.slots()), ClusterTraining.class.getClassLoader(), null, secret);
+        private final Engine engine = new Engine(secret) {
             @Override
             protected List<String> members() {
                 return List.of(MEMBER.address());

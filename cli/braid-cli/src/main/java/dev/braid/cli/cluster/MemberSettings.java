@@ -15,4 +15,11 @@ import java.util.OptionalInt;
  * @param version of Braid
  * @param classPath jars and folders with the classes of tasks
  */
-public record MemberSettings(String host, OptionalInt port, List<String> join, MemberProfile profile, String version, List<Path> classPath) {}
+public record MemberSettings(
+        String host,
+        OptionalInt port,
+        List<String> join,
+        MemberProfile profile,
+        String version,
+        List<Path> classPath,
+        SecretSetting secret) {}

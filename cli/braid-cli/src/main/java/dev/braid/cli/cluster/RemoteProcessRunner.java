@@ -72,7 +72,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
     public static RemoteProcessRunner connect(
             ClusterOptions options, String version, Optional<Duration> timeout, Duration grace,
             Consumer<String> printError, Consumer<String> onMember) {
-        return of(ClusterLoader.provider().connect(options.addresses(), printError), options.tag(), version, timeout, grace, onMember);
+        return of(ClusterLoader.provider().connect(options, printError), options.tag(), version, timeout, grace, onMember);
     }
 
     /** Returns a runner that owns {@code cluster}. */

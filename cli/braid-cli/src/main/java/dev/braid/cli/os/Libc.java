@@ -31,6 +31,7 @@ public final class Libc {
     public static final int ENOMEM = 12;
     public static final int EACCES = 13;
     public static final int EEXIST = 17;
+    public static final int ENOTDIR = 20;
     public static final int EISDIR = 21;
     public static final int EMFILE = 24;
     public static final int EPIPE = 32;
@@ -291,6 +292,15 @@ public final class Libc {
     /** Returns the id of this process. */
     public int pid() {
         return (int) call(function("getpid"), 0, 0, 0, 0, 0, 0);
+    }
+
+    int effectiveUserId() {
+        return (int) call(function("geteuid"), 0, 0, 0, 0, 0, 0);
+    }
+
+    /** Reads as much of a symbolic link's target as fits; the result is negative if {@code path} is not a link. */
+    int readLink(MemorySegment path, MemorySegment target) {
+        return (int) call(function("readlink"), path.address(), target.address(), target.byteSize(), 0, 0, 0);
     }
 
     /** Creates a folder that only this user may read. Replaces the XXXXXX at the end of the template to make the name unique. */

@@ -23,13 +23,14 @@ public final class Completion {
               local word=${COMP_WORDS[COMP_CWORD]} option='' i
               COMPREPLY=()
               if ((COMP_CWORD == 1)); then
-                mapfile -t COMPREPLY < <(compgen -W 'run report member members --help --version' -- "$word")
+                mapfile -t COMPREPLY < <(compgen -W 'run report secret member members --help --version' -- "$word")
                 return
               fi
-              if [[ ${COMP_WORDS[1]} == member && $word == -* ]]; then
-                mapfile -t COMPREPLY < <(compgen -W '%MEMBER%' -- "$word")
-                return
-              fi
+              case "${COMP_WORDS[1]} $word" in
+                'secret -'*) mapfile -t COMPREPLY < <(compgen -W '%SECRET%' -- "$word") ;;
+                'member -'*) mapfile -t COMPREPLY < <(compgen -W '%MEMBER%' -- "$word") ;;
+                'members -'*) mapfile -t COMPREPLY < <(compgen -W '%MEMBERS%' -- "$word") ;;
+              esac
               if [[ ${COMP_WORDS[1]} == report && $word == -* ]]; then
                 mapfile -t COMPREPLY < <(compgen -W '--compare --help' -- "$word")
               fi
@@ -77,9 +78,15 @@ public final class Completion {
             #compdef braid
             # Completion of the command braid for zsh, made from braid run --help.
             if ((CURRENT == 2)); then
-              compadd -- run report member members --help --version
+              compadd -- run report secret member members --help --version
             elif [[ $words[2] == member && $words[CURRENT] == -* ]]; then
               compadd -- %MEMBER%
+            elif [[ $words[2] == members && $words[CURRENT] == -* ]]; then
+              compadd -- %MEMBERS%
+            elif [[ $words[2] == secret && $words[CURRENT] == -* ]]; then
+              compadd -- %SECRET%
+            elif [[ $words[CURRENT-1] == --secret-file ]]; then
+              _files
             elif [[ $words[2] == report ]]; then
               _arguments '--compare[show what has changed between two runs]' '*:file:_files'
             elif [[ $words[2] == run ]]; then
@@ -129,8 +136,7 @@ public final class Completion {
                 .map(option -> "    %s) mapfile -t COMPREPLY < <(compgen -W '%s' -- \"$word\") ;;"
                         .formatted(String.join(" | ", option.names()), String.join(" ", option.words())))
                 .collect(Collectors.joining("\n"));
-        return BASH
-                .replace("%MEMBER%", memberOptions())
+        return withClusterOptions(BASH)
                 .replace("%VALUED%", names(options.stream().filter(option -> !option.value().isEmpty()), " | "))
                 .replace("%FOLDERS%", names(options.stream().filter(option -> option.value().equals("DIR")), " | "))
                 .replace("%WORDS%", words)
@@ -139,11 +145,17 @@ public final class Completion {
 
     /** Returns the completion for zsh. */
     public static String zsh() {
-        return ZSH.replace("%MEMBER%", memberOptions()).replace("%SPECS%", options().stream().flatMap(Completion::specs).collect(Collectors.joining("\n")));
+        return withClusterOptions(ZSH).replace("%SPECS%", options().stream().flatMap(Completion::specs).collect(Collectors.joining("\n")));
     }
 
-    private static String memberOptions() {
-        return Stream.concat(MemberCommand.OPTIONS.keySet().stream().sorted(), Stream.of("--help")).collect(Collectors.joining(" "));
+    private static String withClusterOptions(String script) {
+        return script.replace("%SECRET%", optionList(SecretCommand.OPTIONS))
+                .replace("%MEMBER%", optionList(MemberCommand.OPTIONS))
+                .replace("%MEMBERS%", optionList(MembersCommand.OPTIONS));
+    }
+
+    private static String optionList(Map<String, String> options) {
+        return Stream.concat(options.keySet().stream().sorted(), Stream.of("--help")).collect(Collectors.joining(" "));
     }
 
     private static Stream<String> specs(ShownOption option) {

@@ -1,5 +1,6 @@
 package dev.braid.cli.run;
 
+import dev.braid.cli.cluster.SecretSetting;
 import dev.braid.cli.os.FdFile;
 import dev.braid.cli.text.Bytes;
 import java.util.LinkedHashMap;
@@ -14,10 +15,13 @@ final class FileConflicts {
 
     private FileConflicts() {}
 
-    /** @throws UsageException if two options name one file, or one names a file that lines are read from */
+    /** @throws UsageException if two options name one file, or one names a file that lines or the secret are read from */
     static void check(RunOptions options) throws UsageException {
         var conflicts = new FileConflicts();
         options.sources().files().forEach(file -> conflicts.files.put(file, "lines are read from it"));
+        if (options.cluster().isPresent() && options.cluster().get().secret() instanceof SecretSetting.Present secret) {
+            conflicts.files.put(secret.file(), "it holds the cluster secret");
+        }
         conflicts.add("--joblog", options.records().log());
         conflicts.add("--report", options.views().report());
         conflicts.add("--trace", options.views().trace());

@@ -95,6 +95,9 @@ final class Help {
                                     in the folder of its member. -j limits all members
                                     together (default: as many as they have slots)
                   --member-tag TAG  with --cluster, use only the members with this tag
+                  --secret-file FILE  with --cluster, read the cluster secret from FILE
+                                      instead of the default file (see braid secret --help)
+                  --no-secret       with --cluster, connect without a secret
               -n, --dry-run         print the commands and run none. But -n 1, from
                                     xargs, changes nothing: one line for each process
 
@@ -164,7 +167,7 @@ final class Help {
               0    all went well
               1    lines have failed, the input could not be read or the output not written,
                    or the run was cancelled on its page
-              2    the command line is wrong
+              2    the command line is wrong, or the cluster secret cannot be used
               124  --timeout has passed
               125  braid itself could not start, for example because of a low ulimit
               126  COMMAND cannot be executed
@@ -195,6 +198,27 @@ final class Help {
             lines.
             """;
 
+    /** The text of {@code braid secret --help}. */
+    static final String SECRET =
+            """
+            braid secret [--secret-file FILE]
+
+            Creates a random cluster secret in a file that only you can read. A member with
+            a secret runs commands only for callers that have the same one. An existing file
+            is never overwritten.
+
+              --secret-file FILE     create FILE instead of the default file
+              -h, --help             print this text
+
+            The default file is ~/.config/braid/cluster-secret; XDG_CONFIG_HOME, if set,
+            replaces ~/.config. Once it exists, braid member, braid members and braid run
+            --cluster use it. It must belong to you and be private (chmod 600); a file that
+            you pass with --secret-file need not be.
+
+            Copy the file to every machine that runs a member or a caller. Running members
+            must be restarted to adopt it.
+            """;
+
     /** The text of {@code braid member --help}. */
     static final String MEMBER =
             """
@@ -216,11 +240,14 @@ final class Help {
                                      library that want a tag
               --resources NAME=N,…   how much of each the tasks of the library may hold
                                      here together, such as gpu=2
+              --secret-file FILE     read the cluster secret from FILE instead of the
+                                     default file (see braid secret --help)
+              --no-secret            run without a secret, even if the default file exists
               -h, --help             print this text
 
-            Whoever reaches the port can run anything here: there is no password and no
-            encryption. So other machines reach it only if --bind says so. Use that in a
-            network that you trust, or go through ssh -L instead.
+            Run braid secret first. Without a secret, anyone who can reach the port can run
+            commands as you, including every other user of this machine. A secret does not
+            encrypt traffic, so use --bind only in a trusted network, or go through ssh -L.
 
             TERM and Ctrl-C end it when its processes have ended; a second one kills them.
             """;
@@ -228,11 +255,16 @@ final class Help {
     /** The text of {@code braid members --help}. */
     static final String MEMBERS =
             """
-            braid members HOST:PORT[,HOST:PORT…]
+            braid members [options] HOST:PORT[,HOST:PORT…]
 
             Lists the members of the cluster that has a member at one of these addresses,
             each with the number of processes that it runs at a time, its version and its
             tags.
+
+              --secret-file FILE     read the cluster secret from FILE instead of the
+                                     default file (see braid secret --help)
+              --no-secret            connect without a secret
+              -h, --help             print this text
             """;
 
     private Help() {}

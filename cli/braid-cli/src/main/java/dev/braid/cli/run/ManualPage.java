@@ -26,6 +26,7 @@ public final class ManualPage {
         page.append(lines(synopsis.lines())).append("braid \\-\\-version\n.fi\n.SH DESCRIPTION\n");
         page.append(body(parts.subList(1, parts.size())));
         page.append(".SH REPORT OF AN EARLIER RUN\n").append(body(HelpText.parse(Help.REPORT)));
+        page.append(".SH CLUSTER SECRET\n").append(body(HelpText.parse(Help.SECRET)));
         page.append(".SH MEMBERS OF A CLUSTER\n").append(body(HelpText.parse(Help.MEMBER))).append(".PP\n").append(body(HelpText.parse(Help.MEMBERS)));
         return page.append(".SH SEE ALSO\n.BR xargs (1),\n.BR parallel (1)\n").toString();
     }

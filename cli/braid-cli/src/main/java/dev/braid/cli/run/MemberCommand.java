@@ -5,6 +5,7 @@ import dev.braid.cli.cluster.ClusterLoader;
 import dev.braid.cli.cluster.MemberSettings;
 import dev.braid.cli.cluster.ProcessHost;
 import dev.braid.cli.cluster.RunningMember;
+import dev.braid.cli.cluster.SecretSetting;
 import dev.braid.cli.process.Processes;
 import dev.braid.cli.text.Bytes;
 import dev.braid.engine.MemberProfile;
@@ -27,7 +28,8 @@ public final class MemberCommand {
 
     /** The options, each with an example of its value. */
     static final Map<String, String> OPTIONS = Map.of(
-            "--join", "10.0.0.5:5701", "--slots", "8", "--bind", "10.0.0.6", "--classpath", "tasks.jar", "--tags", "eu,ssd", "--resources", "gpu=2");
+            "--join", "10.0.0.5:5701", "--slots", "8", "--bind", "10.0.0.6", "--classpath", "tasks.jar", "--tags", "eu,ssd",
+            "--resources", "gpu=2", SecretOptions.FILE, SecretOptions.EXAMPLE, SecretOptions.NONE, "");
     private static final Pattern BIND = Pattern.compile("([^\\s:]+)(?::(\\d{1,5}))?");
     private static final Pattern SLOTS = Pattern.compile("[1-9]\\d{0,4}");
     private static final Pattern TAG = Pattern.compile("[^\\s,]+");
@@ -77,7 +79,8 @@ public final class MemberCommand {
                 options.get("--join").isEmpty() ? List.of() : MemberAddress.parseAll("--join ", options.get("--join").get()),
                 profile(options),
                 Version.number(),
-                classPath(options.get("--classpath").orElse("")));
+                classPath(options.get("--classpath").orElse("")),
+                SecretOptions.of(options).read(console));
     }
 
     private MemberProfile profile(OptionValues options) throws UsageException {
@@ -135,6 +138,9 @@ public final class MemberCommand {
             console.signals().onSignal(signal -> handleSignal(signal, host));
             try (RunningMember member = ClusterLoader.provider().start(settings, this::printError)) {
                 host.setAddress(member.address());
+                if (settings.secret() instanceof SecretSetting.Present secret) {
+                    printError("using " + secret);
+                }
                 printError("ready at " + member.address() + ", with " + count(slots, "slot") + " in a cluster of "
                         + count(member.memberCount(), "member"));
                 do {

@@ -3,13 +3,18 @@ package dev.braid.cli.run;
 import dev.braid.EngineException;
 import dev.braid.cli.cluster.Cluster;
 import dev.braid.cli.cluster.ClusterLoader;
+import dev.braid.cli.cluster.ClusterOptions;
 import dev.braid.cli.text.Bytes;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Implements {@code braid members}: lists the members of a cluster. */
 public final class MembersCommand {
+
+    /** The options, each with an example of its value. */
+    static final Map<String, String> OPTIONS = Map.of(SecretOptions.FILE, SecretOptions.EXAMPLE, SecretOptions.NONE, "");
 
     private MembersCommand() {}
 
@@ -18,12 +23,14 @@ public final class MembersCommand {
         if (OptionValues.isHelp(args)) {
             return console.print(Help.MEMBERS);
         }
-        List<String> operands = OptionValues.parse("braid members", args, Map.of()).operands();
+        OptionValues options = OptionValues.parse("braid members", args, OPTIONS);
+        List<String> operands = options.operands();
         if (operands.isEmpty()) {
             throw new UsageException("the address of a member is missing; say for example braid members 127.0.0.1:5701");
         }
         List<String> addresses = MemberAddress.parseAll("", String.join(",", operands));
-        try (Cluster cluster = ClusterLoader.provider().connect(addresses, message -> console.printError("braid members: " + message))) {
+        var target = new ClusterOptions(addresses, Optional.empty(), SecretOptions.of(options).read(console));
+        try (Cluster cluster = ClusterLoader.provider().connect(target, message -> console.printError("braid members: " + message))) {
             return console.print(cluster.members().stream().map(MembersCommand::describe).collect(Collectors.joining()));
         } catch (EngineException e) {
             console.printError("braid members: " + e.getMessage());

@@ -43,21 +43,17 @@ final class OptionParser {
         this.args = args;
     }
 
-    /**
-     * Returns the options; empty if {@code --help} was given.
-     *
-     * @param usualShell the user's shell for lines that are commands; empty for {@code sh}
-     */
-    static Optional<RunOptions> parse(List<Bytes> all, Bytes usualShell) throws UsageException {
+    /** Returns the options; empty if {@code --help} was given. With {@code --cluster}, reads the cluster secret. */
+    static Optional<RunOptions> parse(List<Bytes> all, Console console) throws UsageException {
         int lists = SourceParser.firstListMarker(all);
         CommandArguments args = new CommandArguments(all.subList(0, lists));
         if (args.has(RunOption.HELP)) {
             return Optional.empty();
         }
-        return Optional.of(new OptionParser(args).options(all.subList(lists, all.size()), usualShell));
+        return Optional.of(new OptionParser(args).options(all.subList(lists, all.size()), console));
     }
 
-    private RunOptions options(List<Bytes> lists, Bytes usualShell) throws UsageException {
+    private RunOptions options(List<Bytes> lists, Console console) throws UsageException {
         checkMaxArgs();
         int jobs = jobs();
         Sources sources = SourceParser.parse(args, lists, jobs);
@@ -70,8 +66,8 @@ final class OptionParser {
                 new ViewOptions(file(RunOption.REPORT), file(RunOption.TRACE), port()),
                 args.has(RunOption.DRY_RUN),
                 sources,
-                CommandParser.parse(args, sources.columnsAtMost(), usualShell),
-                cluster());
+                CommandParser.parse(args, sources.columnsAtMost(), console.variable("PARALLEL_SHELL")),
+                cluster(console));
     }
 
     /**
@@ -145,11 +141,15 @@ final class OptionParser {
         throw given.invalid("not a load; say for example 4, or 100% for one running process for each processor");
     }
 
-    private Optional<ClusterOptions> cluster() throws UsageException {
+    private Optional<ClusterOptions> cluster(Console console) throws UsageException {
         Optional<GivenOption> given = args.last(RunOption.CLUSTER);
         Optional<GivenOption> tag = args.last(RunOption.MEMBER_TAG);
         if (given.isEmpty() && tag.isPresent()) {
             throw tag.get().invalid("only members of a cluster have tags; add --cluster HOST:PORT");
+        }
+        Optional<GivenOption> secretOption = args.last(RunOption.SECRET_FILE).or(() -> args.last(RunOption.NO_SECRET));
+        if (given.isEmpty() && secretOption.isPresent()) {
+            throw new UsageException(secretOption.get().name() + " has no effect without --cluster; add --cluster HOST:PORT");
         }
         if (given.isEmpty()) {
             return Optional.empty();
@@ -163,7 +163,10 @@ final class OptionParser {
         if (jobs.isPresent() && RELATIVE_JOBS.matcher(jobs.get().value()).matches()) {
             throw jobs.get().invalid("with --cluster it must be a number; without " + jobs.get().name() + ", members use all their slots");
         }
-        return Optional.of(new ClusterOptions(MemberAddress.parseAll("--cluster ", given.get().value()), tag.map(GivenOption::value)));
+        return Optional.of(new ClusterOptions(
+                MemberAddress.parseAll("--cluster ", given.get().value()),
+                tag.map(GivenOption::value),
+                new SecretOptions(file(RunOption.SECRET_FILE), args.has(RunOption.NO_SECRET)).read(console)));
     }
 
     private static int number(GivenOption given, String problem) throws UsageException {

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The command line of a command with few options, each of which takes a value.
+ * The command line of a command with few options.
  *
  * @param values by the name of the option, with its dashes
  * @param operands the other arguments
  */
-record OptionValues(Map<String, String> values, List<String> operands) {
+record OptionValues(Map<String, Bytes> values, List<String> operands) {
 
     /** Returns whether the help is asked for. */
     static boolean isHelp(List<Bytes> args) {
@@ -24,10 +24,10 @@ record OptionValues(Map<String, String> values, List<String> operands) {
     /**
      * Parses the arguments.
      *
-     * @param names the options, each with an example of its value
+     * @param names the options, each with an example of its value; the example is empty if the option takes none
      */
     static OptionValues parse(String command, List<Bytes> args, Map<String, String> names) throws UsageException {
-        Map<String, String> values = new HashMap<>();
+        Map<String, Bytes> values = new HashMap<>();
         List<String> operands = new ArrayList<>();
         for (int i = 0; i < args.size(); i++) {
             String arg = args.get(i).text();
@@ -42,15 +42,26 @@ record OptionValues(Map<String, String> values, List<String> operands) {
                         .map(word -> "did you mean " + word + "?")
                         .orElse(command + " --help lists all options"));
             }
+            if (names.get(name).isEmpty()) {
+                if (equals >= 0) {
+                    throw new UsageException(args.get(i) + ": this option takes no value; use " + name + " alone");
+                }
+                values.put(name, Bytes.of(""));
+                continue;
+            }
             if (equals < 0 && i + 1 == args.size()) {
                 throw new UsageException(name + ": a value is missing; say for example " + name + " " + names.get(name));
             }
-            values.put(name, equals < 0 ? args.get(++i).text() : arg.substring(equals + 1));
+            values.put(name, equals < 0 ? args.get(++i) : new Bytes(args.get(i).latin1().substring(equals + 1)));
         }
         return new OptionValues(values, operands);
     }
 
     Optional<String> get(String name) {
+        return bytes(name).map(Bytes::text);
+    }
+
+    Optional<Bytes> bytes(String name) {
         return Optional.ofNullable(values.get(name));
     }
 }

@@ -72,7 +72,7 @@ public final class RunCommand {
      * @throws UsageException if the command line is wrong; nothing was run
      */
     public static int run(List<Bytes> args, Console console) throws UsageException {
-        Optional<RunOptions> options = OptionParser.parse(args, console.variable("PARALLEL_SHELL"));
+        Optional<RunOptions> options = OptionParser.parse(args, console);
         return options.isEmpty() ? Help.print(console) : new RunCommand(args, console, options.get()).execute();
     }
 

@@ -43,6 +43,8 @@ enum RunOption {
     JSONL("", "jsonl"),
     CLUSTER("--cluster 10.0.0.5:5701", "cluster"),
     MEMBER_TAG("--member-tag gpu", "member-tag"),
+    SECRET_FILE("--secret-file " + SecretOptions.EXAMPLE, "secret-file"),
+    NO_SECRET("", "no-secret"),
     JOBLOG("--joblog runs.log", "joblog", "jl"),
     RESUME("", "resume"),
     RESUME_FAILED("", "resume-failed"),

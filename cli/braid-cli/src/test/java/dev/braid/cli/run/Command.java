@@ -46,7 +46,8 @@ final class Command {
     /** The folder for temporary files; empty when no run is in progress. */
     static final Path SCRATCH = scratch();
 
-    private final Map<String, String> environment = new HashMap<>(Map.of("TMPDIR", SCRATCH.toString()));
+    private final Map<String, String> environment =
+            new HashMap<>(Map.of("TMPDIR", SCRATCH.toString(), "XDG_CONFIG_HOME", SCRATCH.toString()));
     private final CompletableFuture<IntConsumer> listener = new CompletableFuture<>();
     private final CompletableFuture<Integer> death = new CompletableFuture<>();
     private final AtomicLong nanos = new AtomicLong(System.nanoTime());
@@ -205,12 +206,12 @@ final class Command {
         return run(console -> ReportCommand.run(args, console));
     }
 
-    private interface ConsoleCommand {
+    interface ConsoleCommand {
 
         int run(Console console) throws UsageException;
     }
 
-    private Result run(ConsoleCommand command) throws UsageException {
+    Result run(ConsoleCommand command) throws UsageException {
         var signals = new Signals() {
             @Override
             public void onSignal(IntConsumer action) {

@@ -62,9 +62,12 @@ class DocumentsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            braid ''                          | run report member members --help --version
+            braid ''                          | run report secret member members --help --version
             braid r                           | run report
-            braid member --s                  | --slots
+            braid member --s                  | --secret-file --slots
+            braid members --                  | --no-secret --secret-file --help
+            braid secret --                   | --secret-file --help
+            braid run --secret-file ''        | ''
             braid run --re                    | --recend --retries --resume-failed --results --report --recstart --resume
             braid run -j 4 --halt ''          | now soon never
             braid run --halt = s              | soon

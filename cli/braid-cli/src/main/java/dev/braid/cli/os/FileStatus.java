@@ -1,0 +1,55 @@
+package dev.braid.cli.os;
+
+import dev.braid.cli.text.Bytes;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.file.Files;
+
+/** Answers questions about the existence, owner and permissions of files. */
+public final class FileStatus {
+
+    private static final int EXISTS = 0;
+    private static final int SEARCHABLE = 1;
+    private static final int GROUP_AND_OTHERS = 0077;
+
+    private FileStatus() {}
+
+    /** Returns whether a file certainly does not exist. Behind a dangling link or an inaccessible directory, that is not certain. */
+    public static boolean isAbsent(Bytes file) {
+        try (Arena arena = Arena.ofConfined()) {
+            Libc libc = new Libc(arena);
+            String path = file.latin1();
+            for (int end = path.length(); end > 0; end = path.lastIndexOf('/', end - 1)) {
+                MemorySegment prefix = NativeStrings.of(arena, new Bytes(path.substring(0, end)));
+                int result = libc.access(prefix, EXISTS);
+                if (result == 0) {
+                    return end < path.length();
+                }
+                if ((result != -Libc.ENOENT && result != -Libc.ENOTDIR) || libc.readLink(prefix, arena.allocate(1)) >= 0) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
+    /** Returns whether this user lacks the permission to enter a directory. */
+    public static boolean isForbidden(Bytes directory) {
+        try (Arena arena = Arena.ofConfined()) {
+            return new Libc(arena).access(NativeStrings.of(arena, directory), SEARCHABLE) == -Libc.EACCES;
+        }
+    }
+
+    /** Returns whether an open file belongs to this user. */
+    public static boolean isOwned(FdInput file) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            return (int) Files.getAttribute(file.path(), "unix:uid") == new Libc(arena).effectiveUserId();
+        }
+    }
+
+    /** Returns whether an open file grants permissions only to its owner. */
+    public static boolean isOwnerOnly(FdInput file) throws IOException {
+        return ((int) Files.getAttribute(file.path(), "unix:mode") & GROUP_AND_OTHERS) == 0;
+    }
+}

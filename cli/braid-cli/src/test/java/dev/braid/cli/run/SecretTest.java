@@ -1,0 +1,186 @@
+package dev.braid.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.braid.cli.run.Command.Result;
+import dev.braid.cli.text.Bytes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code braid secret}, and how the other commands select their secret. */
+class SecretTest {
+
+    private final Path home;
+    private final Path file;
+    private String configHome = "";
+
+    SecretTest(@TempDir Path home) {
+        this.home = home;
+        this.file = home.resolve(".config/braid/cluster-secret");
+    }
+
+    @Test void a_new_secret_is_private_and_is_not_printed() throws Exception {
+        Result result = create();
+
+        assertThat(result.status()).isZero();
+        assertThat(result.out() + result.err()).contains(file.toString(), "Running members must be restarted")
+                .doesNotContain(Files.readString(file).strip());
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve(".config/braid")))).isEqualTo("rwx------");
+    }
+
+    @Test void an_existing_secret_is_never_overwritten() throws Exception {
+        create();
+        String before = Files.readString(file);
+
+        Result result = create();
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.err()).contains(file + " already exists");
+        assertThat(file).hasContent(before);
+    }
+
+    @Test void a_secret_is_not_written_through_a_link() throws Exception {
+        Path link = Files.createSymbolicLink(home.resolve("link"), home.resolve("target"));
+
+        assertThat(create("--secret-file", link.toString()).status()).isEqualTo(1);
+        assertThat(home.resolve("target")).doesNotExist();
+    }
+
+    @Test void an_operand_or_an_empty_name_does_not_create_the_default_file() {
+        assertThatThrownBy(() -> create("file")).hasMessageContaining("use --secret-file");
+        assertThatThrownBy(() -> create("--secret-file=")).hasMessageContaining("the file name is empty");
+        assertThat(home).isEmptyDirectory();
+    }
+
+    @Test void the_default_file_is_used_once_it_exists() throws Exception {
+        assertThat(selected()).isEqualTo("no cluster secret (" + file + " does not exist)");
+        create();
+        assertThat(selected()).isEqualTo("the cluster secret in " + file);
+    }
+
+    @Test void XDG_CONFIG_HOME_moves_the_default_file() throws Exception {
+        configHome = home.resolve("other").toString();
+        create();
+
+        assertThat(selected()).isEqualTo("the cluster secret in " + configHome + "/braid/cluster-secret");
+    }
+
+    @Test void without_HOME_the_default_file_is_in_the_home_directory_of_the_account() throws Exception {
+        Command service = command().with("HOME", "");
+
+        assertThat(service.run(console -> console.print(SecretOptions.defaultFile(console).orElseThrow().text())).out())
+                .isEqualTo(System.getProperty("user.home") + "/.config/braid/cluster-secret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rw-r-----", "rw----r--", "rw--w----"})
+    void the_default_file_must_be_private_but_a_named_one_need_not_be(String permissions) throws Exception {
+        create();
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
+
+        assertAllRefuse(file + " is accessible to other users; restrict it with chmod 600");
+        assertThat(selected("--secret-file", file.toString())).isEqualTo("the cluster secret in " + file);
+    }
+
+    @Test void the_default_file_must_belong_to_the_user() throws Exception {
+        create();
+        assumeTrue(Files.getAttribute(file, "unix:uid").equals(0), "only root can give a file away");
+        Files.setAttribute(file, "unix:uid", 65_534);
+
+        assertAllRefuse(file + " belongs to another user");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', empty", "password, too short"})
+    void an_invalid_default_file_is_an_error(String content, String problem) throws Exception {
+        create();
+        Files.writeString(file, content);
+
+        assertAllRefuse(file + " is " + problem);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".config", ".config/braid", ".config/braid/cluster-secret"})
+    void a_dangling_link_does_not_count_as_having_no_secret(String name) throws IOException {
+        Files.createDirectories(home.resolve(name).getParent());
+        Files.createSymbolicLink(home.resolve(name), home.resolve("unmounted"));
+
+        assertAllRefuse("cannot read the cluster secret in " + file);
+    }
+
+    @Test void the_options_override_even_an_unreadable_default_file() throws Exception {
+        Files.createDirectories(file);
+        create("--secret-file", home + "/named");
+
+        assertAllRefuse("cannot read the cluster secret in " + file);
+        assertThat(selected("--no-secret")).isEqualTo("no cluster secret (--no-secret was given)");
+        assertThat(selected("--secret-file=" + home + "/named")).isEqualTo("the cluster secret in " + home + "/named");
+    }
+
+    @Test void a_bad_option_does_not_fall_back_to_the_default_file() throws Exception {
+        create();
+
+        assertAllRefuse("cannot read the cluster secret in " + home + "/missing", "--secret-file", home + "/missing");
+        assertAllRefuse("/dev/zero is too long", "--secret-file", "/dev/zero");
+        assertAllRefuse("the file name is empty", "--secret-file", "");
+        assertAllRefuse("contradict each other", "--secret-file", file.toString(), "--no-secret");
+        assertAllRefuse("no value", "--no-secret=false");
+    }
+
+    @Test void a_local_run_ignores_the_default_file_and_rejects_the_options() throws Exception {
+        Files.createDirectories(file);
+
+        assertThat(command().run("echo", ":::", "a")).isEqualTo(new Result(0, "a\n", ""));
+        assertThatThrownBy(() -> command().run("--no-secret", "echo")).hasMessageContaining("no effect without --cluster");
+    }
+
+    @Test void a_run_does_not_overwrite_its_secret() throws Exception {
+        create();
+
+        assertThatThrownBy(() -> command().run("--cluster", "a:1", "--report", file.toString(), "echo"))
+                .hasMessageContaining("it holds the cluster secret");
+    }
+
+    private Command command() {
+        return new Command().with("HOME", home.toString()).with("XDG_CONFIG_HOME", configHome);
+    }
+
+    private Result create(String... options) throws UsageException {
+        return command().run(console -> SecretCommand.run(args(options), console));
+    }
+
+    /** Describes the secret that {@code braid run --cluster} selects. */
+    private String selected(String... options) throws UsageException {
+        return command().run(console -> {
+            RunOptions run = OptionParser.parse(args(options, "--cluster", "a:1"), console).orElseThrow();
+            return console.print(run.cluster().orElseThrow().secret().toString());
+        }).out();
+    }
+
+    /** The cluster module is not on this class path, so a command that wrongly continues cannot connect or listen. */
+    private void assertAllRefuse(String message, String... options) {
+        List<Command.ConsoleCommand> commands = List.of(
+                console -> MemberCommand.run(args(options), console),
+                console -> MembersCommand.run(args(options, "a:1"), console),
+                console -> RunCommand.run(args(options, "--cluster", "a:1", "echo"), console));
+        for (Command.ConsoleCommand each : commands) {
+            assertThatThrownBy(() -> command().run(each)).isInstanceOf(UsageException.class).hasMessageContaining(message);
+        }
+    }
+
+    private static List<Bytes> args(String[] options, String... more) {
+        return Stream.concat(Stream.of(options), Stream.of(more)).map(Bytes::of).toList();
+    }
+}
