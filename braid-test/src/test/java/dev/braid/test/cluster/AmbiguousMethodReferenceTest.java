@@ -95,8 +95,8 @@ class AmbiguousMethodReferenceTest {
     void the_receiver_of_a_bound_reference_is_checked() throws Exception {
         Shape shape = new Circle();
         Serializable text = "x";
-        RemoteFunction<String, Boolean, Exception> first = shape::equals;
-        RemoteFunction<String, Boolean, Exception> second = text::equals;
+        RemoteFunction<Object, Boolean, Exception> first = shape::equals;
+        RemoteFunction<Object, Boolean, Exception> second = text::equals;
 
         assertThat(remote().map(List.of("x"), first)).containsExactly(false);
         assertRejected("::equals", () -> remote().map(List.of("x"), second));
