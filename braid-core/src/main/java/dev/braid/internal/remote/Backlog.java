@@ -29,7 +29,7 @@ final class Backlog implements SentReservation.Claimant {
             boolean isSuspect) {
 
         static Constraints of(SentTask task, @Nullable MemberLink target) {
-            Class<?> type = task.run.hasDoubts() ? task.type : null;
+            Class<?> type = task.run.hasDoubts() && task.heedsDoubts() ? task.type : null;
             Set<MemberLink> refusing = Set.copyOf(task.refusals.keySet());
             return new Constraints(task.run, task.owner, target, type, task.siblingLink(), task.tried, refusing, task.isSuspect());
         }

@@ -14,6 +14,8 @@ final class CapacityEstimator {
 
     private static final int MAX_TASKS = 2_048;
 
+    private static final long LOOKAHEAD_PER_SLOT = 32;
+
     /** The weight of a new measurement: one in this many. */
     private static final int MEMORY = 16;
 
@@ -32,8 +34,13 @@ final class CapacityEstimator {
         averageBytes = averaged(averageBytes, bytes);
     }
 
+    /** Returns how many elements of an iterator may be deferred for each member with {@code slots}. */
+    long lookaheadFor(int slots) {
+        return Math.min(LOOKAHEAD_PER_SLOT * slots, affordableTasks());
+    }
+
     /** Returns how many tasks the caller can afford to hold in memory for each member; 0 before the first measurement. */
-    long affordableTasks() {
+    private long affordableTasks() {
         return averageBytes == 0 ? 0 : (long) Math.min(MAX_TASKS, MAX_BYTES / averageBytes);
     }
 

@@ -113,7 +113,8 @@ public final class Cluster {
 
     /** Creates a run, which the caller must close. It starts with its first task, because a result stream may never be read. */
     synchronized RemoteRun open(RunPlan plan, RemoteOptions options, RunSettings settings, Payload function, Class<?> functionType) {
-        return new RemoteRun(this, nextRun++, plan, options, settings, function, functionType);
+        OutlierDetector outliers = members.outliersOf(functionType, options.requirements().tags());
+        return new RemoteRun(this, nextRun++, plan, options, settings, function, outliers);
     }
 
     synchronized MemberGroup groupFor(Requirements requirements) {
@@ -515,7 +516,7 @@ public final class Cluster {
             long least = run.sumOverMembers(run.capacity::leastTasksFor);
             long wanted = run.sumOverMembers(run.capacity::tasksFor);
             long capacity = Math.max(least, Math.min(wanted, source.left() / 2));
-            long lookahead = run.defersByOwner() ? run.memberCount() * run.capacity.affordableTasks() : 0;
+            long lookahead = run.defersByOwner() ? run.sumOverMembers(run.capacity::lookaheadFor) : 0;
             grows = source.setCapacity(Math.clamp(capacity, 1, run.options.maxTasks()), lookahead);
         }
         if (grows) {

@@ -127,8 +127,8 @@ final class Dispatcher {
     private void dispatch(Backlog backlog, @Nullable MemberLink only, Changes changes) {
         for (SentTask task = nextTask(backlog, changes); task != null; task = nextTask(backlog, changes)) {
             if (task.run.needsResources()) {
-                backlog.search = backlog.search == null ? new ResourceSearch(backlog, clock) : backlog.search;
-                backlog.search.adjust(balancer, changes);
+                backlog.search = backlog.search == null ? new ResourceSearch(backlog, balancer, clock) : backlog.search;
+                backlog.search.adjust(changes);
                 return;
             }
             MemberLink link = only == null ? balancer.choose(task.run, backlog::accepts) : only;
@@ -158,6 +158,8 @@ final class Dispatcher {
                     backlog.tasks.forEach(waiting -> permits.release(waiting, changes));
                     return null;
                 }
+            } else if ((backlog.fit == Fit.TRIED || backlog.fit == Fit.RESTING) && !members.newcomers().isEmpty()) {
+                return null; // a broken member may be the first to respond
             } else if (permits.acquire(task, changes)) {
                 return task;
             } else {
@@ -328,12 +330,13 @@ final class Dispatcher {
     private void onEnded(MemberLink link, SentTask task, long nanos, Event event, Changes changes) {
         RemoteRun run = task.run;
         boolean isAtOwner = link.member.equals(task.owner); // then a failure may be due to the member's data
+        long memberCount = run.memberCount() + members.newcomers().size();
         if (!task.cancelled && !run.over && !isAtOwner) {
-            isReviewDue |= run.outliers.onEnded(link, task, event, changes);
+            isReviewDue |= run.outliers.onEnded(link, task, event, memberCount, changes);
         }
         // The quick failures of a broken member would make all tasks look short, and it would get hundreds in advance. Tasks that need
         // resources are never sent in advance.
-        if (!run.needsResources() && (event instanceof Event.Returned || isAtOwner || run.outliers.isFailureTypical())) {
+        if (!run.needsResources() && (event instanceof Event.Returned || isAtOwner || run.outliers.failsEverywhere(memberCount))) {
             run.capacity.recordDuration(nanos);
         }
         run.capacity.recordSize(task.argument.size() + event.size());

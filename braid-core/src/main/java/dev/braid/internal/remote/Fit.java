@@ -16,23 +16,23 @@ enum Fit {
     /** It may be lost. */
     SILENT,
 
-    /** It fails far more tasks than the others; see {@link OutlierDetector}. */
-    RESTING,
-
     /** It could not read an element like this one, or the caller could not read its result. */
     DOUBTFUL,
+
+    /** It fails far more tasks than the others; see {@link OutlierDetector}. */
+    RESTING,
     NONE;
 
     static Fit of(MemberLink link, SentTask task) {
         if (!link.serves(task.run) || task.refusals.containsKey(link)) {
             return NONE;
         }
-        if (task.run.doubts(link, task)) {
-            return DOUBTFUL;
-        }
         boolean isOwner = link.member.equals(task.owner);
         if (!isOwner && task.run.outliers.isResting(link, task)) {
             return RESTING;
+        }
+        if (task.heedsDoubts() && task.run.doubts(link, task)) {
+            return DOUBTFUL;
         }
         if (link.connection.isMissingResponse()) {
             return SILENT;

@@ -15,6 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoadBalancer {
 
+    /** A member that fails fast looks idle to every caller, so a failure rate that is this much higher outweighs a lower load. */
+    private static final double FAILURE_MARGIN = 0.1;
+
+    /** How many full members are considered for a task that is sent in advance. Any others get it with their next response. */
+    private static final int MAX_FULL_CANDIDATES = 16;
+
     private final Host host;
 
     LoadBalancer(Host host) {
@@ -41,16 +47,23 @@ final class LoadBalancer {
             return first;
         }
         MemberLink second = run.group.draw(host.random());
-        if (second.totalLoad() >= first.totalLoad() || second.isFull(run) || !isEligible.test(second)) {
+        boolean failsMore = run.outliers.failureRate(second) > run.outliers.failureRate(first) + FAILURE_MARGIN;
+        if (second.totalLoad() >= first.totalLoad() || failsMore || second.isFull(run) || !isEligible.test(second)) {
             return first;
         }
-        run.group.update(first); // it has had its turn
+        run.group.endTurn(first);
         return second;
+    }
+
+    /** Returns a random {@linkplain MemberGroup#at position} in a group. */
+    int randomPosition() {
+        return host.random().nextInt();
     }
 
     /** Each run has all slots of a member to itself, so a busier member may be the one with a free slot. */
     private static @Nullable MemberLink leastLoaded(RemoteRun run, Predicate<MemberLink> isEligible) {
         int withFreeSlot = run.group.size() - run.full.size(); // among the members that the scan has yet to see
+        int candidates = 0;
         MemberLink fallback = null;
         for (MemberLink link : run.group.byLoad()) {
             if (!link.isFull(run)) {
@@ -61,7 +74,7 @@ final class LoadBalancer {
             } else if (fallback == null && isEligible.test(link)) {
                 fallback = link;
             }
-            if (fallback != null && withFreeSlot <= 0) {
+            if (withFreeSlot <= 0 && (fallback != null || ++candidates > MAX_FULL_CANDIDATES)) {
                 break;
             }
         }

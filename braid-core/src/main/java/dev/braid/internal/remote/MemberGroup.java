@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.WeakHashMap;
 import java.util.function.IntToLongFunction;
 import java.util.random.RandomGenerator;
 
@@ -27,25 +26,22 @@ final class MemberGroup {
     }
 
     private final Requirements requirements;
-    private final AwakeClock clock;
     private final Map<MemberLink, Rank> ranks = new HashMap<>();
     private final SortedMap<Rank, MemberLink> byLoad = new TreeMap<>();
-    private final RandomSet<MemberLink> all = new RandomSet<>();
-    private final RandomSet<MemberLink> withFreeSlot = new RandomSet<>();
+    private final IndexedSet<MemberLink> all = new IndexedSet<>();
+    private final IndexedSet<MemberLink> withFreeSlot = new IndexedSet<>();
     private final Map<Integer, Integer> countBySlots = new HashMap<>();
     private final Set<MemberLink> excluded = new LinkedHashSet<>();
-    private final Map<Class<?>, OutlierDetector> outliers = new WeakHashMap<>(); // by the class of the function
     private long nextTurn;
 
     /** How many started runs use this group. */
     int runCount;
 
-    MemberGroup(Requirements requirements, AwakeClock clock) {
-        this.clock = clock;
+    MemberGroup(Requirements requirements) {
         this.requirements = requirements;
     }
 
-    /** Adds, moves or excludes a member according to its current state. It goes behind all members with the same load. */
+    /** Adds, moves or excludes a member according to its current state. */
     void update(MemberLink link) {
         if (!link.isUsable() || link.reasonAgainst(requirements) != null) {
             remove(link);
@@ -53,21 +49,34 @@ final class MemberGroup {
             return;
         }
         Rank old = ranks.get(link);
-        var rank = new Rank(link.ownLoad(), nextTurn++, old == null ? link.slotsFor(requirements) : old.slots);
         if (old == null) {
             excluded.remove(link);
             all.add(link);
-            countBySlots.merge(rank.slots, 1, Integer::sum);
-        } else {
-            byLoad.remove(old);
+            int slots = link.slotsFor(requirements);
+            countBySlots.merge(slots, 1, Integer::sum);
+            rank(link, slots);
+        } else if (old.load != link.ownLoad()) {
+            rank(link, old.slots);
         }
-        ranks.put(link, rank);
-        byLoad.put(rank, link);
         if (link.totalLoad() <= 1) {
             withFreeSlot.add(link);
         } else {
             withFreeSlot.remove(link);
         }
+    }
+
+    /** Moves a member behind all others with the same load. */
+    void endTurn(MemberLink link) {
+        rank(link, slotsOf(link));
+    }
+
+    private void rank(MemberLink link, int slots) {
+        var rank = new Rank(link.ownLoad(), nextTurn++, slots);
+        Rank old = ranks.put(link, rank);
+        if (old != null) {
+            byLoad.remove(old);
+        }
+        byLoad.put(rank, link);
     }
 
     void remove(MemberLink link) {
@@ -78,7 +87,6 @@ final class MemberGroup {
             all.remove(link);
             withFreeSlot.remove(link);
             countBySlots.computeIfPresent(rank.slots, (_, count) -> count == 1 ? null : count - 1);
-            outliers.values().forEach(detector -> detector.forget(link));
         }
     }
 
@@ -93,7 +101,12 @@ final class MemberGroup {
 
     /** Returns a random member, if possible one with a slot that no caller uses. The group must not be empty. */
     MemberLink draw(RandomGenerator random) {
-        return (withFreeSlot.isEmpty() ? all : withFreeSlot).draw(random);
+        return (withFreeSlot.isEmpty() ? all : withFreeSlot).at(random.nextInt());
+    }
+
+    /** Returns the member at a position in a ring whose order does not depend on load. The group must not be empty. */
+    MemberLink at(int position) {
+        return all.at(position);
     }
 
     /** Returns the cluster's other members. */
@@ -114,10 +127,5 @@ final class MemberGroup {
             sum += members.getValue() * ofSlots.applyAsLong(members.getKey());
         }
         return sum;
-    }
-
-    /** Returns the detector for a function. Failure rates are comparable only between members that do the same work. */
-    OutlierDetector outliersOf(Class<?> function) {
-        return outliers.computeIfAbsent(function, _ -> new OutlierDetector(clock));
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ final class Membership {
     private final Map<String, MemberLink> links = new LinkedHashMap<>();
     private final Map<MemberLink, Availability> availability = new HashMap<>();
     private final SequencedMap<Requirements, MemberGroup> groups = new LinkedHashMap<>(); // the least recently used first
+    private final Map<Class<?>, Map<List<String>, OutlierDetector>> outliers = new WeakHashMap<>(); // by function and tags
     private final Set<MemberLink> newcomers = new HashSet<>();
     private final Set<MemberLink> unavailable = new LinkedHashSet<>();
     private final Set<MemberLink> indebted = new HashSet<>();
@@ -87,7 +89,7 @@ final class Membership {
     MemberGroup groupFor(Requirements requirements) {
         MemberGroup group = groups.get(requirements);
         if (group == null) {
-            group = new MemberGroup(requirements, clock);
+            group = new MemberGroup(requirements);
             shuffled(links.values()).forEach(group::update);
         }
         groups.putLast(requirements, group);
@@ -100,6 +102,11 @@ final class Membership {
                     .forEach(groups::remove);
         }
         return group;
+    }
+
+    /** Returns the detector for a function and tags. Failure rates are comparable only between members that do the same work. */
+    OutlierDetector outliersOf(Class<?> function, List<String> tags) {
+        return outliers.computeIfAbsent(function, _ -> new HashMap<>()).computeIfAbsent(tags, _ -> new OutlierDetector(clock));
     }
 
     /** All callers list the members in the same order, and would otherwise all start with the oldest. */
@@ -123,6 +130,7 @@ final class Membership {
         availability.remove(link);
         List.of(newcomers, unavailable, indebted).forEach(index -> index.remove(link));
         groups.values().forEach(group -> group.remove(link));
+        forgetFailures(link);
         version++;
     }
 
@@ -136,6 +144,9 @@ final class Membership {
             index(newcomers, link, _ -> now.isNew);
             index(unavailable, link, _ -> !now.isUsable || now.isSilent || now.isDefective);
             updateLoad(link);
+            if (!now.isUsable) {
+                forgetFailures(link);
+            }
         }
     }
 
@@ -147,6 +158,10 @@ final class Membership {
                 group.update(link);
             }
         }
+    }
+
+    private void forgetFailures(MemberLink link) {
+        outliers.values().forEach(byTags -> byTags.values().forEach(detector -> detector.forget(link)));
     }
 
     private static void index(Set<MemberLink> index, MemberLink link, Predicate<MemberLink> belongs) {

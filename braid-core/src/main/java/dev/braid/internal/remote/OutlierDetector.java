@@ -16,7 +16,9 @@ import java.util.Objects;
  *
  * <p><b>Confirmation.</b> So the evidence may be misleading: a stretch of bad input or a general outage reaches one member first. The rest
  * therefore starts silently, and is lifted as soon as the others fail too. It is logged only if later tasks succeed elsewhere while
- * <em>probes</em>, single tasks sent to the resting member, keep failing. From then on, probes back off exponentially.
+ * <em>probes</em>, single tasks sent to the resting member, keep failing.
+ *
+ * <p>Probes back off exponentially. Each failed probe costs a task, so the longest backoff grows with the duration of the tasks.
  */
 final class OutlierDetector {
 
@@ -34,7 +36,12 @@ final class OutlierDetector {
     private static final int MEMORY = 16;
     private static final int PROBE_MEMORY = 2;
 
-    private static final int CONFIRMING_PROBES = 2;
+    /** A rest is confirmed if a healthy member would fail that many probes in a row with less than this probability. */
+    private static final double SIGNIFICANCE = 0.005;
+
+    /** A member that fails only some tasks may rest again and again. It is logged at most once in this interval. */
+    private static final long LOG_INTERVAL_NANOS = 3_600_000_000_000L;
+
     private static final long MIN_BACKOFF_NANOS = 1_000_000_000;
     private static final long MAX_BACKOFF_NANOS = 30_000_000_000L;
 
@@ -43,6 +50,7 @@ final class OutlierDetector {
         long outcomes;
         double failureRate;
         double evidence;
+        long nextLogAt; // on the AwakeClock
     }
 
     /** The state of a resting member. Tasks are identified by {@link SentTask#sequence}. */
@@ -61,6 +69,7 @@ final class OutlierDetector {
     private final Map<MemberLink, Rest> resting = new HashMap<>();
     private double sumOfRates;
     private long nextTask;
+    private long maxBackoffNanos = Long.MAX_VALUE / 4; // unbounded until a task has succeeded
 
     OutlierDetector(AwakeClock clock) {
         this.clock = clock;
@@ -72,9 +81,15 @@ final class OutlierDetector {
         return rest != null && (!task.tried.isEmpty() || clock.withGaps() - rest.nextProbeAt < 0);
     }
 
-    /** Returns whether most tasks fail wherever they run. */
-    boolean isFailureTypical() {
-        return sumOfRates > records.size() / 2.0;
+    /** Returns the share of recent tasks that failed at a member. */
+    double failureRate(MemberLink link) {
+        TrackRecord record = records.get(link);
+        return record == null ? 0 : record.failureRate;
+    }
+
+    /** Returns whether tasks fail at all of {@code memberCount} members. */
+    boolean failsEverywhere(long memberCount) {
+        return sumOfRates > memberCount - 0.5;
     }
 
     void onSent(MemberLink link, SentTask task) {
@@ -87,11 +102,18 @@ final class OutlierDetector {
         }
     }
 
-    /** Records a task's outcome. Returns whether a resting member may now get a task. */
-    boolean onEnded(MemberLink link, SentTask task, Event outcome, Changes changes) {
+    /**
+     * Records a task's outcome. Returns whether a resting member may now get a task.
+     *
+     * @param memberCount how many members could have run the task, resting ones included
+     */
+    boolean onEnded(MemberLink link, SentTask task, Event outcome, long memberCount, Changes changes) {
         TrackRecord record = records.get(link);
         if (record == null) {
             return false; // the member is draining
+        }
+        if (outcome instanceof Event.Returned returned) {
+            maxBackoffNanos = Math.max(MAX_BACKOFF_NANOS, 2 * returned.nanos());
         }
         boolean failed = outcome instanceof Event.Threw;
         Rest rest = resting.get(link);
@@ -101,11 +123,11 @@ final class OutlierDetector {
         sumOfRates += step;
 
         // The alternative hypothesis is that the member succeeds half as often as the others.
-        double baseline = Math.max(MIN_BASELINE, othersRate(record));
+        double baseline = baseline(record);
         double likelihoodRatio = failed ? (1 + baseline) / (2 * baseline) : 0.5;
         record.evidence = excess(link) <= 0 ? 0 : Math.clamp(record.evidence + Math.log(likelihoodRatio), 0, THRESHOLD);
 
-        boolean isLastSuitable = task.run.memberCount() - resting.size() <= 1;
+        boolean isLastSuitable = memberCount - resting.size() <= 1;
         if (rest == null && record.evidence >= THRESHOLD && excess(link) > MARGIN_TO_START && !isLastSuitable) {
             startRest(link);
         }
@@ -114,7 +136,7 @@ final class OutlierDetector {
         }
         boolean isLifted = resting.keySet().removeIf(member -> excess(member) < MARGIN_TO_CONTINUE);
         if (isProbe && failed) {
-            onProbeFailed(link, task, changes);
+            onProbeFailed(link, record, task, changes);
         }
         return (!failed && onSuccess(link, task)) || isLifted;
     }
@@ -127,6 +149,10 @@ final class OutlierDetector {
 
     private double othersRate(TrackRecord record) {
         return (sumOfRates - record.failureRate) / Math.max(1, records.size() - 1);
+    }
+
+    private double baseline(TrackRecord record) {
+        return Math.max(MIN_BASELINE, othersRate(record));
     }
 
     private double excess(MemberLink link) {
@@ -142,15 +168,19 @@ final class OutlierDetector {
         resting.put(link, rest);
     }
 
-    private void onProbeFailed(MemberLink link, SentTask probe, Changes changes) {
+    private void onProbeFailed(MemberLink link, TrackRecord record, SentTask probe, Changes changes) {
         Rest rest = resting.get(link);
         if (rest == null) {
             return;
         }
-        if (rest.isConfirmed) {
-            rest.backoffNanos = Math.min(2 * rest.backoffNanos, MAX_BACKOFF_NANOS);
-        } else if (++rest.failedProbes >= CONFIRMING_PROBES && rest.othersSucceed) {
-            rest.isConfirmed = true;
+        rest.backoffNanos = Math.min(2 * rest.backoffNanos, maxBackoffNanos);
+        rest.failedProbes++;
+        if (rest.isConfirmed || !rest.othersSucceed || Math.pow(baseline(record), rest.failedProbes) >= SIGNIFICANCE) {
+            return;
+        }
+        rest.isConfirmed = true;
+        if (clock.now() >= record.nextLogAt) {
+            record.nextLogAt = clock.now() + LOG_INTERVAL_NANOS;
             changes.warn(probe.run.label() + ": the member " + link.member + " fails far more tasks than the others;"
                     + " it is rested, and gets only an occasional task as a probe until it recovers");
         }

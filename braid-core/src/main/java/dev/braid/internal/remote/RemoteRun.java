@@ -36,7 +36,6 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     final RemoteOptions options;
     final RunSettings settings;
     final Payload function;
-    private final Class<?> functionType;
     private final RunPlan plan;
 
     /** Supplies the tasks; written once, before the run starts. */
@@ -53,7 +52,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
 
     // Used only while the cluster's lock is held. Other classes hold it, so Error Prone cannot check that.
     MemberGroup group; // the members that meet its requirements
-    OutlierDetector outliers;
+    final OutlierDetector outliers;
     final Set<MemberLink> links = new LinkedHashSet<>(); // the members at which it is open
     final Set<MemberLink> full = new HashSet<>(); // the members of its group at which it has a task for each slot
     final Set<Backlog> backlogs = new LinkedHashSet<>(); // its waiting tasks, except those bound to the owner of their key
@@ -71,22 +70,21 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     /** A member, and the class of elements that it could not run. */
     private record Pairing(MemberLink link, Class<?> type) {}
 
-    RemoteRun(Cluster cluster, int id, RunPlan plan, RemoteOptions options, RunSettings settings, Payload function, Class<?> functionType) {
+    RemoteRun(
+            Cluster cluster, int id, RunPlan plan, RemoteOptions options, RunSettings settings, Payload function, OutlierDetector outliers) {
         this.cluster = cluster;
         this.id = id;
         this.plan = plan;
         this.options = options;
         this.settings = settings;
         this.function = function;
-        this.functionType = functionType;
         this.group = cluster.groupFor(options.requirements());
-        this.outliers = group.outliersOf(functionType);
+        this.outliers = outliers;
     }
 
     /** Called when the run starts. The group is looked up again, because only a started run keeps it from being discarded. */
     void joinGroup() {
         group = cluster.groupFor(options.requirements());
-        outliers = group.outliersOf(functionType);
         group.runCount++;
     }
 

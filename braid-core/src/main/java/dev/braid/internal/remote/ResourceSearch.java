@@ -27,21 +27,26 @@ final class ResourceSearch {
 
     private final Backlog backlog;
     private final RemoteRun run;
+    private final LoadBalancer balancer;
     private final AwakeClock clock;
     private final SequencedMap<MemberLink, SentReservation> queued = new LinkedHashMap<>();
     private final SequencedMap<MemberLink, SentReservation> standby = new LinkedHashMap<>();
+    private int cursor; // the position in the group for the next standby reservation
+    private int unsuitable; // how many members a scan has rejected since the last review, which saves scanning for them again
     private long lastGrant;
     private long patienceNanos = PATIENCE_NANOS;
 
-    ResourceSearch(Backlog backlog, AwakeClock clock) {
+    ResourceSearch(Backlog backlog, LoadBalancer balancer, AwakeClock clock) {
         this.backlog = backlog;
         this.run = backlog.constraints.run();
+        this.balancer = balancer;
         this.clock = clock;
+        this.cursor = balancer.randomPosition();
         this.lastGrant = clock.now();
     }
 
     /** Adds and releases reservations to match the number of waiting tasks. */
-    void adjust(LoadBalancer balancer, Changes changes) {
+    void adjust(Changes changes) {
         MemberLink target = backlog.constraints.target();
         if (target != null) {
             if (canQueueAt(target)) {
@@ -53,20 +58,21 @@ final class ResourceSearch {
         while (queued.size() > wanted) {
             queued.pollLastEntry().getValue().release(changes);
         }
-        while (queued.size() < Math.min(wanted, membersWithFreeSlot())) {
+        while (queued.size() < Math.min(wanted, candidates())) {
             MemberLink link = balancer.choose(run, this::canQueueAt);
             if (link == null) {
+                unsuitable += candidates() - queued.size();
                 return;
             }
             queueAt(link, changes);
         }
-        List<MemberLink> more = run.group.byLoad().stream()
-                .filter(link -> canQueueAt(link) && !standby.containsKey(link))
-                .limit(Math.min(MAX_STANDBY - standby.size(), unasked()))
-                .toList();
-        for (MemberLink link : more) {
-            standby.put(link, link.reserveStandby(backlog));
-            changes.touch(link);
+        // The scan is bounded, because nearly all members may have a reservation already. The next call continues it.
+        for (int left = Math.min(run.group.size(), 2 * MAX_STANDBY); left > 0 && standby.size() < MAX_STANDBY && unasked() > 0; left--) {
+            MemberLink link = run.group.at(cursor++);
+            if (canQueueAt(link) && !standby.containsKey(link)) {
+                standby.put(link, link.reserveStandby(backlog));
+                changes.touch(link);
+            }
         }
     }
 
@@ -80,6 +86,7 @@ final class ResourceSearch {
 
     /** Drops the reservations that have expired, or whose member no longer suits the tasks. */
     void prune(Changes changes) {
+        unsuitable = 0;
         releaseIf(reservation -> !reservation.isLive() || !backlog.accepts(reservation.link), changes);
     }
 
@@ -113,12 +120,12 @@ final class ResourceSearch {
         changes.touch(link);
     }
 
-    private int membersWithFreeSlot() {
-        return run.group.size() - run.full.size();
+    private int candidates() {
+        return run.group.size() - run.full.size() - unsuitable;
     }
 
     private int unasked() {
-        return Math.max(0, membersWithFreeSlot() - queued.size() - standby.size());
+        return Math.max(0, candidates() - queued.size() - standby.size());
     }
 
     private void releaseIf(Predicate<SentReservation> isUnwanted, Changes changes) {

@@ -82,6 +82,11 @@ final class SentTask implements SentReservation.Claimant {
         return sibling == null ? null : sibling.link;
     }
 
+    /** A retry prefers a doubtful member to one where it has failed, since a refusal costs no attempt, until it has run in vain once. */
+    boolean heedsDoubts() {
+        return tried.isEmpty() || unfinished > 0;
+    }
+
     boolean isSuspect() {
         return lostMembers.size() >= SUSPECT_LOSSES;
     }

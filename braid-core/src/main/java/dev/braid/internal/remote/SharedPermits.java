@@ -3,6 +3,7 @@ package dev.braid.internal.remote;
 import dev.braid.internal.wire.Need;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * before it is placed until it has ended. Guarded by the {@link Cluster}.
  *
  * <p>When members come or go, a limit may get another keeper. Running tasks then report their permits to it, and new tasks wait for {@link
- * #HANDOVER_NANOS}, so that those of other callers have done so too.
+ * #HANDOVER_NANOS}, so that those of other callers have done so too. A running task also keeps its permit at the previous keeper, which would
+ * otherwise grant it to a caller that has not noticed the change yet.
  */
 final class SharedPermits {
 
@@ -24,6 +26,7 @@ final class SharedPermits {
     private final Membership members;
     private final AwakeClock clock;
     private final Map<SentTask, SentReservation> permits = new LinkedHashMap<>();
+    private final Map<SentTask, SentReservation> previousPermits = new HashMap<>();
     private List<MemberLink> keepers = List.of(); // the members that may keep a limit, when last looked at
     private long keepersVersion; // the version of the membership at that time
     private final Map<Need, Optional<MemberLink>> keeperByLimit = new WeakHashMap<>(); // a cache: finding a keeper scans all members
@@ -52,7 +55,11 @@ final class SharedPermits {
         if (permit != null && permit.link == keeper && permit.isLive()) {
             return permit.isGranted;
         }
-        release(task, changes);
+        if (permit != null && task.link != null) {
+            release(previousPermits.put(task, permit), changes);
+        } else {
+            release(task, changes);
+        }
         if (task.link != null || former.stream().allMatch(earlier -> keeperOf(limit, earlier.links) == keeper)) {
             permits.put(task, keeper.reservePermit(limit, task));
             changes.touch(keeper);
@@ -87,7 +94,13 @@ final class SharedPermits {
     }
 
     void release(SentTask task, Changes changes) {
-        SentReservation permit = permits.isEmpty() ? null : permits.remove(task);
+        if (!permits.isEmpty()) {
+            release(permits.remove(task), changes);
+            release(previousPermits.remove(task), changes);
+        }
+    }
+
+    private static void release(@Nullable SentReservation permit, Changes changes) {
         if (permit != null) {
             permit.release(changes);
         }

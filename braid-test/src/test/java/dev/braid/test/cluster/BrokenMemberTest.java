@@ -3,6 +3,7 @@ package dev.braid.test.cluster;
 import static dev.braid.test.cluster.Calls.CALLS;
 import static dev.braid.test.cluster.Calls.numbers;
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -158,5 +159,49 @@ class BrokenMemberTest {
     @VirtualTimeTest
     void a_failure_names_its_member() {
         assertThatThrownBy(() -> CALLS.on(cluster(3)).map(numbers(3), BROKEN_AT_M0)).hasMessage("disk full").hasStackTraceContaining(" at m0");
+    }
+
+    // Cases in which a broken member still attracted most tasks
+
+    @VirtualTimeTest
+    void probes_do_not_use_up_a_run_of_long_tasks() throws Exception {
+        var outcomes = CALLS.on(cluster(2))
+                .outcomes(numbers(28), _ -> Members.current().equals("m0") ? workUnless(true) : Journal.work(ofMinutes(2)));
+
+        assertThat(Outcomes.failures(outcomes)).hasSizeLessThanOrEqualTo(20);
+    }
+
+    @VirtualTimeTest(schedules = 10)
+    void a_broken_member_that_responds_first_does_not_get_all_tasks() throws Exception {
+        TestCluster cluster = cluster(2);
+        cluster.hang("m1");
+        BackgroundThread.startAfter(ofMillis(500), () -> cluster.resume("m1"));
+        Thread retried = BackgroundThread.start(() -> CALLS.withRetry(Retry.times(1)).on(cluster.newCaller()).map(numbers(8), BROKEN_AT_M0));
+
+        assertThat(Outcomes.failures(CALLS.on(cluster).outcomes(numbers(40), BROKEN_AT_M0))).hasSizeLessThanOrEqualTo(20);
+        retried.join();
+    }
+
+    @VirtualTimeTest(schedules = 3)
+    void the_low_load_of_a_broken_member_does_not_attract_other_callers() throws Exception {
+        TestCluster cluster = cluster(10);
+
+        CALLS.forEach(numbers(15), _ -> {
+            TestCluster caller = cluster.newCaller();
+            for (int call = 0; call < 10; call++) {
+                CALLS.on(caller).outcomes(numbers(3), BROKEN_AT_M0);
+            }
+        });
+
+        assertThat(Journal.countByMember().get("m0")).isLessThan(90);
+    }
+
+    @VirtualTimeTest(schedules = 3)
+    void calls_that_need_different_amounts_of_a_resource_share_what_they_learn() throws Exception {
+        TestCluster cluster = Members.numbered(2, MemberProfile.ofSlots(4).withResource("memory", 1_000));
+
+        FanOut.limit(4).forEach(numbers(60), number -> CALLS.on(cluster).withResource("memory", number + 1).outcomes(List.of(0), BROKEN_AT_M0));
+
+        assertThat(Journal.countByMember().get("m0")).isLessThan(20);
     }
 }

@@ -16,6 +16,8 @@ import dev.braid.test.junit.VirtualTimeTest;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where tasks queue for resources and shared limits. */
 @ExtendWith(Journal.class)
@@ -97,5 +99,32 @@ class ReservationsTest {
         assertThat(log).singleElement().asString().startsWith("the shared limit api is 20 in one call and 1 in another;");
         assertThat(Journal.entries().get(1).start()).isGreaterThanOrEqualTo(ofSeconds(2));
         assertThat(Journal.mostAtOnce()).isEqualTo(20);
+    }
+
+    @VirtualTimeTest(schedules = 5)
+    void a_free_resource_is_found_at_the_member_with_the_highest_load() throws Exception {
+        TestCluster cluster = Members.numbered(24, EIGHT_CORES.withTag("large"));
+        Members.start(cluster, "small", MemberProfile.ofSlots(1).withResource("cores", 8));
+        RemoteFanOut whole = CALLS.on(cluster).withResource("cores", 8);
+        Thread others = BackgroundThread.start(() -> whole.withTag("large").map(nCopies(24, 3_000), ReservationsTest::work));
+        Context.sleep(ofSeconds(1));
+
+        assertThat(whole.map(List.of(0), ReservationsTest::work)).containsExactly("small");
+        others.join();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b", "c", "d"})
+    void P8_a_caller_that_notices_a_new_keeper_late_does_not_get_the_permit_of_a_running_task(String joining) throws Exception {
+        VirtualTime.withSeed(1).run(() -> {
+            TestCluster cluster = Members.numbered(1, EIGHT_CORES);
+            BackgroundThread.start(() -> CALLS.on(cluster.newCaller()).withSharedLimit("api", 1).map(List.of(3_000), ReservationsTest::work));
+            BackgroundThread.startAfter(ofMillis(1_080), () -> Members.start(cluster, joining));
+            Context.sleep(ofMillis(50)); // so that this caller lists the members 50 ms after the other
+
+            CALLS.on(cluster).withSharedLimit("api", 1).map(List.of(1_000), ReservationsTest::work);
+
+            assertThat(Journal.mostAtOnce()).isEqualTo(1);
+        });
     }
 }

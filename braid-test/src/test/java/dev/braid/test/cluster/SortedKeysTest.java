@@ -63,10 +63,10 @@ class SortedKeysTest {
         var read = new AtomicInteger();
         byte[] element = new byte[1 << 20];
         Stream<byte[]> endless = Stream.generate(() -> element).peek(_ -> read.incrementAndGet());
-        RemoteFanOut calls = CALLS.withTimeout(ofMillis(2_500)).on(Members.ofSlots(1, "a", "b")).withAffinity(_ -> "hot");
+        RemoteFanOut calls = CALLS.withTimeout(ofMillis(2_500)).on(Members.ofSlots(2, "a", "b")).withAffinity(_ -> "hot");
 
         assertThatThrownBy(() -> calls.forEach(endless, _ -> work(0))).isInstanceOf(DeadlineExceededException.class);
 
-        assertThat(read).hasValueBetween(60, 70);
+        assertThat(read).hasValueBetween(60, 76);
     }
 }

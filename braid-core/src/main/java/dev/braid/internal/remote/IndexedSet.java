@@ -4,10 +4,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.random.RandomGenerator;
 
-/** A set that adds, removes, and draws a random element in constant time. Not thread-safe. */
-final class RandomSet<E> {
+/** A set that adds, removes, and finds an element by position in constant time. Not thread-safe. */
+final class IndexedSet<E> {
 
     private final List<E> elements = new ArrayList<>();
     private final Map<E, Integer> positions = new HashMap<>();
@@ -34,8 +33,8 @@ final class RandomSet<E> {
         return elements.isEmpty();
     }
 
-    /** Returns a random element. The set must not be empty. */
-    E draw(RandomGenerator random) {
-        return elements.get(random.nextInt(elements.size()));
+    /** Returns the element at a position, modulo the size. The set must not be empty. */
+    E at(int position) {
+        return elements.get(Math.floorMod(position, elements.size()));
     }
 }
