@@ -36,6 +36,7 @@ final class ProcessCodec {
         return out.putDuration(request.grace())
                 .putDuration(request.timeout().orElse(Duration.ZERO))
                 .putInt(request.failures() == Failures.THROWN ? 1 : 0)
+                .putDuration(request.slotWait())
                 .toArray();
     }
 
@@ -51,10 +52,11 @@ final class ProcessCodec {
         }
         Duration grace = getDuration(in);
         if (!in.hasRemaining()) {
-            return new ProcessRequest(command, variables, grace, Optional.empty(), Failures.RETURNED);
+            return new ProcessRequest(command, variables, grace, Optional.empty(), Failures.RETURNED, ProcessRequest.MAX_SLOT_WAIT);
         }
         Optional<Duration> timeout = Optional.of(getDuration(in)).filter(Duration::isPositive);
-        return new ProcessRequest(command, variables, grace, timeout, in.getInt() == 0 ? Failures.RETURNED : Failures.THROWN);
+        Failures failures = in.getInt() == 0 ? Failures.RETURNED : Failures.THROWN;
+        return new ProcessRequest(command, variables, grace, timeout, failures, getDuration(in));
     }
 
     static byte[] write(ProcessReply reply) {

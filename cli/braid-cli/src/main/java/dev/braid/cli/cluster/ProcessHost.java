@@ -34,9 +34,6 @@ public final class ProcessHost implements AutoCloseable {
     /** Callers fetch output at once. One that has not done so for this long is lost. */
     private static final Duration MAX_UNREAD = Duration.ofMinutes(1);
 
-    /** How long a process waits for a slot here before its caller looks for another member. */
-    private static final long MAX_WAIT_MILLIS = 500;
-
     private static final long POLL_MILLIS = 10;
 
     /** Set once, when the member starts. Requests arrive as objects, which find this process's host here. */
@@ -92,7 +89,7 @@ public final class ProcessHost implements AutoCloseable {
         if (request.command().isEmpty()) {
             return new ProcessReply.NotStarted(0, "there is no command");
         }
-        if (!slots.tryAcquire(MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+        if (!slots.tryAcquire(request.slotWait().toMillis(), TimeUnit.MILLISECONDS)) {
             return new ProcessReply.Busy();
         }
         try {

@@ -13,8 +13,13 @@ import java.util.Optional;
  * @param grace how long processes may take to end before they are killed
  * @param timeout how long the process may run once it has a slot
  * @param failures how the caller wants to receive the reply for a failed job
+ * @param slotWait how long the process waits for a slot before its caller looks for another member
  */
-record ProcessRequest(List<Bytes> command, Map<String, String> variables, Duration grace, Optional<Duration> timeout, Failures failures) {
+record ProcessRequest(
+        List<Bytes> command, Map<String, String> variables, Duration grace,
+        Optional<Duration> timeout, Failures failures, Duration slotWait) {
+
+    static final Duration MAX_SLOT_WAIT = Duration.ofMillis(500);
 
     enum Failures {
         /** For older callers, which lack {@link JobFailedException}. */

@@ -40,6 +40,9 @@ public final class RemoteProcessRunner implements ProcessRunner {
      */
     private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(2);
 
+    /** Short, because another member may be idle. It doubles with each busy member, so that a full cluster is not flooded. */
+    private static final long FIRST_SLOT_WAIT_MILLIS = 10;
+
     private static final RemoteProcess PROCESS = new RemoteProcess();
 
     private final Cluster cluster;
@@ -91,7 +94,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
 
     /** Sends one empty request, so that a cluster that rejects this caller fails the run once, before any job. */
     private void checkAccess() {
-        byte[] request = ProcessCodec.write(new ProcessRequest(List.of(), Map.of(), grace, Optional.empty(), Failures.RETURNED));
+        byte[] request = ProcessCodec.write(new ProcessRequest(List.of(), Map.of(), grace, Optional.empty(), Failures.RETURNED, Duration.ZERO));
         try {
             onCluster(FanOut.unlimited()).map(List.of(request), PROCESS);
         } catch (InterruptedException e) {
@@ -139,10 +142,11 @@ public final class RemoteProcessRunner implements ProcessRunner {
     }
 
     private Call callUntilAccepted(ProcessSpec process, Listener listener) throws InterruptedException, IOException {
-        byte[] request = ProcessCodec.write(new ProcessRequest(process.command(), process.variables(), grace, timeout, Failures.THROWN));
         running.incrementAndGet();
         try {
-            while (true) {
+            for (long wait = FIRST_SLOT_WAIT_MILLIS; ; wait = Math.min(2 * wait, ProcessRequest.MAX_SLOT_WAIT.toMillis())) {
+                byte[] request = ProcessCodec.write(new ProcessRequest(
+                        process.command(), process.variables(), grace, timeout, Failures.THROWN, Duration.ofMillis(wait)));
                 var observer = new CallObserver();
                 ProcessReply reply = call(request, observer);
                 if (!(reply instanceof ProcessReply.Busy)) {
@@ -160,7 +164,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
 
     /** Returns the reply of the member that has run the process, also if the current context was cancelled meanwhile. */
     private ProcessReply call(byte[] request, CallObserver observer) throws InterruptedException, IOException {
-        FanOut policy = FanOut.limit(1).withName("job").withGrace(NO_WARNING).withObserver(observer);
+        FanOut policy = FanOut.limit(1).withName("cluster").withGrace(NO_WARNING).withObserver(observer);
         policy = timeout.map(TIMEOUT_MARGIN::plus).map(policy::withTaskTimeout).orElse(policy);
         try {
             return ProcessCodec.readReply(onCluster(policy).map(List.of(request), PROCESS).getFirst());

@@ -24,11 +24,11 @@ class ProcessCodecTest {
 
     static List<ProcessRequest> requests() {
         return List.of(
-                new ProcessRequest(List.of(), Map.of(), Duration.ZERO, Optional.empty(), Failures.RETURNED),
+                new ProcessRequest(List.of(), Map.of(), Duration.ZERO, Optional.empty(), Failures.RETURNED, Duration.ZERO),
                 new ProcessRequest(List.of(Bytes.of("cp"), EMPTY, NO_TEXT), Map.of("NAME", "jörg €", "REMOVED", ""), Duration.ofMillis(1_500),
-                        Optional.of(Duration.ofNanos(1)), Failures.THROWN),
+                        Optional.of(Duration.ofNanos(1)), Failures.THROWN, Duration.ofMillis(10)),
                 new ProcessRequest(List.of(Bytes.of("x".repeat(100_000))), Map.of(), ChronoUnit.FOREVER.getDuration(),
-                        Optional.empty(), Failures.THROWN));
+                        Optional.empty(), Failures.THROWN, Duration.ZERO));
     }
 
     @ParameterizedTest(name = "{index}")
@@ -44,7 +44,8 @@ class ProcessCodecTest {
         ProcessRequest request = ProcessCodec.readRequest(older);
 
         assertThat(request).isEqualTo(
-                new ProcessRequest(List.of(Bytes.of("ls")), Map.of("A", "b"), Duration.ofSeconds(5), Optional.empty(), Failures.RETURNED));
+                new ProcessRequest(List.of(Bytes.of("ls")), Map.of("A", "b"), Duration.ofSeconds(5),
+                        Optional.empty(), Failures.RETURNED, Duration.ofMillis(500)));
         assertThat(ProcessCodec.write(request)).startsWith(older);
     }
 

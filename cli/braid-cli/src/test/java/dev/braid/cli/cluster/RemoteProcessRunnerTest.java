@@ -59,8 +59,8 @@ class RemoteProcessRunnerTest {
     @ValueSource(strings = {"false", "no-such-program", "seq 1000000"})
     void a_failed_job_is_an_exception_except_for_older_callers(String command) throws Exception {
         List<Bytes> words = words(command.split(" "));
-        byte[] older = ProcessCodec.write(new ProcessRequest(words, Map.of(), GRACE, Optional.empty(), Failures.RETURNED));
-        byte[] current = ProcessCodec.write(new ProcessRequest(words, Map.of(), GRACE, Optional.empty(), Failures.THROWN));
+        byte[] older = ProcessCodec.write(new ProcessRequest(words, Map.of(), GRACE, Optional.empty(), Failures.RETURNED, Duration.ZERO));
+        byte[] current = ProcessCodec.write(new ProcessRequest(words, Map.of(), GRACE, Optional.empty(), Failures.THROWN, Duration.ZERO));
 
         ProcessReply returned = ProcessCodec.readReply(new RemoteProcess().apply(older));
 
