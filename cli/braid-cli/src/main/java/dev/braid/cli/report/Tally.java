@@ -50,7 +50,7 @@ public final class Tally {
         started++;
     }
 
-    /** @param member the cluster member that ran the line; empty if none did */
+    /** Counts a finished line; {@code member} is empty unless it ran on a cluster. */
     public synchronized void countEnded(Line line, LineOutcome outcome, String member) {
         byOutcome.merge(outcome, 1L, Long::sum);
         countAtMember(outcome, member, 1);
