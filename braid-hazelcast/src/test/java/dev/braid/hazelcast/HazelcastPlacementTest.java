@@ -37,6 +37,16 @@ class HazelcastPlacementTest {
         client = HazelcastEngine.of(CLUSTER.startClient(_ -> {}));
     }
 
+    @Test void small_calls_spread_over_all_members() throws Exception {
+        Map<String, Integer> counts = new HashMap<>();
+        for (int call = 0; call < 400; call++) {
+            FanOut.unlimited().on(call % 2 == 0 ? member : client).map(List.of(1, 2, 3), LocalCluster::currentMember)
+                    .forEach(place -> counts.merge(place, 1, Integer::sum));
+        }
+
+        assertThat(counts.values()).hasSize(4).allMatch(count -> count <= 1.3 * 300);
+    }
+
     record FileKey(Path file) {}
 
     static final class CyclicKey {
