@@ -1,5 +1,6 @@
 package dev.braid.examples.md5;
 
+import dev.braid.EngineException;
 import dev.braid.FanOut;
 import dev.braid.engine.ClusterSecret;
 import dev.braid.engine.Engine;
@@ -81,9 +82,16 @@ public final class Md5All {
     }
 
     private static Map<Path, String> onCluster(String address, Path root) throws IOException, InterruptedException {
-        ClusterSecret secret = ClusterSecret.read(Path.of(System.getProperty("secret.file", "cluster-secret")));
-        try (HazelcastEngine cluster = HazelcastEngine.connect(secret, address)) {
+        try (HazelcastEngine cluster = HazelcastEngine.connect(readSecret(), address)) {
             return onCluster(cluster, root);
+        }
+    }
+
+    private static ClusterSecret readSecret() {
+        try {
+            return ClusterSecret.read(Path.of(System.getProperty("secret.file", "cluster-secret")));
+        } catch (IOException e) {
+            throw new EngineException(e.getMessage() + " (-Dsecret.file)", e); // an IOException would be blamed on DIR
         }
     }
 
@@ -110,6 +118,8 @@ public final class Md5All {
         try {
             shape.md5All(Path.of(args[1])).forEach((file, sum) -> out.println(sum + "  " + file));
             return 0;
+        } catch (EngineException e) {
+            err.println("md5all: " + e.getMessage());
         } catch (NoSuchFileException e) {
             err.println("md5all: " + e.getFile() + ": there is no such file or directory");
         } catch (FileSystemException e) {
