@@ -8,6 +8,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Hedge;
 import dev.braid.Outcomes;
@@ -186,14 +187,15 @@ class BrokenMemberTest {
     void the_low_load_of_a_broken_member_does_not_attract_other_callers() throws Exception {
         TestCluster cluster = cluster(10);
 
-        CALLS.forEach(numbers(15), _ -> {
+        CALLS.forEach(numbers(15), number -> {
+            Context.sleep(ofMillis(67L * number));
             TestCluster caller = cluster.newCaller();
             for (int call = 0; call < 10; call++) {
                 CALLS.on(caller).outcomes(numbers(3), BROKEN_AT_M0);
             }
         });
 
-        assertThat(Journal.countByMember().get("m0")).isLessThan(90);
+        assertThat(Journal.countByMember().get("m0")).isLessThan(75); // its share is 45
     }
 
     @VirtualTimeTest(schedules = 3)
