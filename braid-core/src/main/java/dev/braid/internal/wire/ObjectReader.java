@@ -10,6 +10,7 @@ import java.io.ObjectInputFilter.Status;
 import java.io.ObjectInputStream;
 import java.io.ObjectStreamClass;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ final class ObjectReader extends ObjectInputStream {
     private static final String JVM_FILTER = "the JVM's serialization filter (jdk.serialFilter)";
     private static final String ENGINE_FILTER = "the serialization filter";
     private static final String REMEDY = "; allow it in that filter, or send something else";
+    private static final Class<?> PLATFORM_PATH = Path.of("").getClass();
 
     private final @Nullable ClassLoader loader;
     private final @Nullable ObjectInputFilter engineFilter;
@@ -94,6 +96,10 @@ final class ObjectReader extends ObjectInputStream {
     }
 
     private Status checkBoth(FilterInfo info) {
+        // The JDK also filters what readResolve returns. A path is sent as text, and no allowlist names the platform's class for it.
+        if (info.serialClass() == PLATFORM_PATH) {
+            return Status.ALLOWED;
+        }
         try {
             Status ofJvm = check(JVM_FILTER, jvmFilter, info);
             Status ofEngine = check(ENGINE_FILTER, engineFilter, info);

@@ -95,6 +95,11 @@ class DeserializationFilterTest {
         assertThat(CALLS.on(engine("maxarray=100")).map(List.of(new byte[100]), bytes -> bytes).getFirst()).hasSize(100);
     }
 
+    @VirtualTimeTest
+    void a_path_passes_an_allowlist_that_does_not_name_the_class_of_the_platform() throws Exception {
+        assertThat(CALLS.on(engine("dev.braid.**;java.**;!*")).map(List.of(Path.of("a")), path -> path)).containsExactly(Path.of("a"));
+    }
+
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"default", "merging", "ignoring"})
