@@ -32,8 +32,8 @@ public final class MemberConfigs {
         Objects.requireNonNull(secret, "secret");
         ClusterSecret earlier = InstanceSetting.SECRET.get(config.getUserContext());
         if (earlier != null && !earlier.equals(secret)) {
-            throw new IllegalStateException("MemberConfigs.requireSecret(…, " + secret + "): the configuration already requires " + earlier
-                    + ", which is different; a member has one secret, so set it in one place");
+            throw new IllegalStateException("MemberConfigs.requireSecret(…, " + secret + "): the configuration already requires "
+                    + earlier + ", which is different; a member has one secret, so set it in one place");
         }
         return set(config, InstanceSetting.SECRET, secret, "requireSecret");
     }

@@ -110,6 +110,9 @@ class DeserializationTest {
         List<Object> objects = List.of(new JavaObject(1), new CompactObject(1), new DataObject());
         try (HazelcastEngine plain = HazelcastEngine.connectToCluster(cluster.name, cluster.address);
                 HazelcastEngine restricted = HazelcastEngine.connect(SECRET, cluster.address)) {
+            for (HazelcastEngine caller : List.of(plain, restricted)) { // so that neither has to fetch the Compact schema for a response
+                caller.hazelcast().getMap("objects").set(1, new CompactObject(1));
+            }
             for (Object object : objects) {
                 response.set(object);
                 assertThat(objectsCreatedBy(restricted)).as("%s", object).isZero();
