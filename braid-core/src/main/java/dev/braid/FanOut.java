@@ -163,7 +163,7 @@ public sealed interface FanOut extends CallForms permits Policy {
      * Returns this policy for tasks that run on the members of a cluster.
      *
      * <pre>{@code
-     * Engine cluster = HazelcastEngine.of(hazelcast);
+     * Engine cluster = HazelcastEngine.of(hazelcast, secret);
      * List<Page> pages = CRAWL.on(cluster).map(urls, Crawler::fetch);
      * }</pre>
      */

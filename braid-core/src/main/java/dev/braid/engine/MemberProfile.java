@@ -13,7 +13,8 @@ import java.util.TreeSet;
  * The slots, tags and resources that a member offers to callers. Immutable.
  *
  * <pre>{@code
- * HazelcastEngine.of(hazelcast, MemberProfile.ofSlots(64).withTag("eu").withResource("gpu", 2));
+ * MemberConfigs.requireSecret(config, secret);
+ * MemberConfigs.setProfile(config, MemberProfile.ofSlots(64).withTag("eu").withResource("gpu", 2));
  * }</pre>
  */
 public final class MemberProfile {
