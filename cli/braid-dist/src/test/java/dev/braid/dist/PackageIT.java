@@ -3,6 +3,7 @@ package dev.braid.dist;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.braid.fixtures.members.FreeAddresses;
 import dev.braid.fixtures.otlp.OtlpReceiver;
 import dev.braid.fixtures.shell.Shell;
 import dev.braid.fixtures.shell.Shell.Result;
@@ -49,10 +50,21 @@ class PackageIT {
     @Test
     void it_runs_processes_at_members() throws Exception {
         String start = "braid/bin/braid secret >/dev/null; "
-                + "braid/bin/braid member 2>member & m=$!; while kill -0 $m && ! grep -qs ready member; do sleep 0.1; done; ";
+                + "braid/bin/braid member --bind " + FreeAddresses.find(1).getFirst() + " 2>member & m=$!; "
+                + "while kill -0 $m && ! grep -qs ready member; do sleep 0.1; done; ";
         String address = "$(sed -nE 's/.*ready at ([^,]*),.*/\\1/p' member)";
 
         assertThat(run(start + "braid/bin/braid run --cluster " + address + " echo ::: a; kill $m; wait $m")).isEqualTo(new Result(0, "a\n", ""));
+    }
+
+    @Test
+    void an_inaccessible_secret_is_an_error_but_the_HOME_of_another_user_is_not() throws Exception {
+        assumeTrue(run("id -u").out().equals("0\n"), "only root can switch users");
+        String dryRun = " setpriv --reuid=65534 --regid=65534 --clear-groups braid/bin/braid run --dry-run --cluster a:1 echo ::: a";
+        run("mkdir -m 700 locked");
+
+        assertThat(run("XDG_CONFIG_HOME=$PWD/locked" + dryRun).err()).contains("locked/braid/cluster-secret: Permission denied");
+        assertThat(run("XDG_CONFIG_HOME= HOME=$PWD/locked" + dryRun)).isEqualTo(new Result(0, "echo a\n", ""));
     }
 
     @Test

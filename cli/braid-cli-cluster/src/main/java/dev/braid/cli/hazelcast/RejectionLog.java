@@ -87,7 +87,7 @@ final class RejectionLog extends Handler {
     }
 
     private void reportRejected(Kind kind, String what) {
-        report(kind, "rejected " + what + "; this member uses " + secret + " (logged at most once a minute)");
+        report(kind, "rejected " + what + " (logged at most once a minute); this member uses " + secret);
     }
 
     private void report(Kind kind, String message) {

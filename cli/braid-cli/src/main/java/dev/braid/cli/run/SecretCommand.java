@@ -31,7 +31,8 @@ public final class SecretCommand {
                 .orElseThrow(() -> new UsageException("this user has no home directory; set HOME, or use --secret-file FILE"));
         try {
             if (named.isEmpty()) {
-                Folder.createPrivate(new Bytes(file.latin1().substring(0, file.latin1().lastIndexOf('/'))));
+                Folder.createPrivate(parent(parent(file))); // otherwise a lax umask would let others remove the secret
+                Folder.createPrivate(parent(file));
             }
             create(file);
         } catch (IOException e) {
@@ -43,6 +44,10 @@ public final class SecretCommand {
         return console.print("Created a cluster secret in " + file + ", readable only by you.\n"
                 + "Copy it to every machine that runs a member or a caller" + (named.isEmpty() ? "" : ", and pass it with --secret-file")
                 + ".\nRunning members must be restarted to adopt it.\n");
+    }
+
+    private static Bytes parent(Bytes path) {
+        return new Bytes(path.latin1().substring(0, path.latin1().lastIndexOf('/')));
     }
 
     private static void create(Bytes file) throws IOException {

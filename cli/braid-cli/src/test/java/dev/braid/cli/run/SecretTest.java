@@ -37,7 +37,9 @@ class SecretTest {
         assertThat(result.out() + result.err()).contains(file.toString(), "Running members must be restarted")
                 .doesNotContain(Files.readString(file).strip());
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve(".config/braid")))).isEqualTo("rwx------");
+        for (String directory : List.of(".config", ".config/braid")) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve(directory)))).isEqualTo("rwx------");
+        }
     }
 
     @Test void an_existing_secret_is_never_overwritten() throws Exception {
