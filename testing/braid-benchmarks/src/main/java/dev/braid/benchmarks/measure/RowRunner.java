@@ -13,7 +13,8 @@ public final class RowRunner {
     /** Runs {@code warmUps} rounds for the JIT compiler, then {@code rounds} measured ones, numbered from {@code first} on. */
     public static void run(Row row, int warmUps, int first, int rounds, Consumer<Sample> to) throws Exception {
         List<Candidate> candidates = new ArrayList<>(row.candidates().get());
-        for (int round = -warmUps; round < rounds; round++) {
+        int measured = Math.min(rounds, row.turns().maxRounds());
+        for (int round = -Math.min(warmUps, row.turns().maxRounds() - measured); round < measured; round++) {
             for (Candidate candidate : candidates) {
                 double value = takeTurn(candidate, row.turns());
                 if (round >= 0) {

@@ -39,12 +39,12 @@ public sealed interface Target {
         }
     }
 
-    /** Braid's value must be at most {@code max}, in the row's unit. */
-    record Value(double max) implements Target {
+    /** The candidate's value must be at most {@code max}, in the row's unit. */
+    record Value(String candidate, double max) implements Target {
 
-        @Override
-        public String candidate() {
-            return Braid.NAME;
+        /** Creates a target for Braid. */
+        public Value(double max) {
+            this(Braid.NAME, max);
         }
 
         @Override
@@ -53,12 +53,12 @@ public sealed interface Target {
         }
     }
 
-    /** Braid's value must be at least {@code min}, in a row where higher values are better. */
-    record Minimum(double min) implements Target {
+    /** The candidate's value must be at least {@code min}, in a row where higher values are better. */
+    record Minimum(String candidate, double min) implements Target {
 
-        @Override
-        public String candidate() {
-            return Braid.NAME;
+        /** Creates a target for Braid. */
+        public Minimum(double min) {
+            this(Braid.NAME, min);
         }
 
         @Override

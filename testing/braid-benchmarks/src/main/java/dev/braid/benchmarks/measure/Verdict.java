@@ -15,7 +15,7 @@ public record Verdict(Target target, double measured) {
                 switch (target) {
                     case Target.Ratio ratio -> result.ratio(Braid.NAME, ratio.peer());
                     case Target.VariantRatio ratio -> result.ratio(ratio.variant(), ratio.peer());
-                    case Target.Value _, Target.Minimum _ -> result.median(Braid.NAME);
+                    case Target.Value _, Target.Minimum _ -> result.median(target.candidate());
                 };
         return new Verdict(target, measured);
     }

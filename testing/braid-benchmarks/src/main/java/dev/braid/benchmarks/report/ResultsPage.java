@@ -59,15 +59,17 @@ public record ResultsPage(Path file) {
         text.append("## %s%n%n%s%n%n".formatted(part.section().title(), part.section().text()));
         text.append("![%s](%s.svg)%n%n".formatted(part.section().title(), part.section().id()));
         for (Result result : part.results()) {
-            text.append(header(result.row())).append(" middle half | Braid / this | target |\n|---|---|---|---|---|\n");
+            boolean hasRatios = result.candidates().contains(Braid.NAME);
+            text.append(header(result.row())).append(hasRatios ? " middle half | Braid / this |" : " middle half |").append(" target |\n");
+            text.append("|---".repeat(hasRatios ? 5 : 4)).append("|\n");
             for (String candidate : result.candidates()) {
                 String name = candidate.equals(Braid.NAME) ? "**" + candidate + "**" : candidate;
-                text.append("| %s | %s | %s … %s | %s | %s |%n".formatted(
+                text.append("| %s | %s | %s … %s | %s%s |%n".formatted(
                         name,
                         Numbers.value(result.median(candidate)),
                         Numbers.value(result.quartile(candidate, 1)),
                         Numbers.value(result.quartile(candidate, 3)),
-                        Numbers.ratio(result.ratio(Braid.NAME, candidate)),
+                        hasRatios ? Numbers.ratio(result.ratio(Braid.NAME, candidate)) + " | " : "",
                         targets(result, candidate)));
             }
             text.append('\n');

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 /** Measures tasks on the members of a Hazelcast cluster, which are processes on this machine. */
 final class Clusters {
 
-    private static final String NAME = "benchmarks";
+    static final String NAME = "benchmarks";
     static final String RAW = "IExecutorService";
     private static final String LOCAL = "Braid, in this JVM";
     private static final int MEMBERS = 3;
@@ -104,11 +104,11 @@ final class Clusters {
         }
     }
 
-    private static HazelcastInstance connect(List<MemberProcess> members) {
+    static HazelcastInstance connect(List<MemberProcess> members) {
         var config = new ClientConfig();
         config.setClusterName(NAME);
         config.setProperty("hazelcast.logging.type", "none");
-        config.getNetworkConfig().addAddress(members.getFirst().address());
+        config.getNetworkConfig().addAddress(members.getFirst().address()).getAutoDetectionConfig().setEnabled(false);
         return HazelcastClient.newHazelcastClient(config);
     }
 

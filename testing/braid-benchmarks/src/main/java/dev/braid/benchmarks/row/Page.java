@@ -17,6 +17,7 @@ public enum Page {
     PERMITS("permits", Sections::permits),
     LIMITS("limits", Sections::limits),
     CLUSTERS("clusters", Sections::clusters),
+    MEMBERS("members", Sections::members),
     JDBC("jdbc", Sections::jdbc),
     SPRING("spring", Sections::spring);
 

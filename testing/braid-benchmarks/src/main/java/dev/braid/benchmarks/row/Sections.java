@@ -81,6 +81,12 @@ public final class Sections {
         return List.of(Clusters.section(size));
     }
 
+    static List<Section> members(Size size) {
+        var model = new ManyMembers(size);
+        var real = new RealMembers(size);
+        return List.of(model.cpu(), model.latency(), model.resources(), real.cpu(), real.threads());
+    }
+
     static List<Section> jdbc(Size size) {
         return List.of(JdbcCalls.statements(size), JdbcCalls.rows(size));
     }

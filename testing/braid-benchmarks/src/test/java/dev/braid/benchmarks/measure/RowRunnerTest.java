@@ -42,6 +42,16 @@ class RowRunnerTest {
         assertThat(samples).containsExactly(new Sample("a", 0, 5));
     }
 
+    @Test
+    void a_single_round_row_runs_once_without_a_warm_up() throws Exception {
+        List<Sample> samples = new ArrayList<>();
+
+        RowRunner.run(Rows.row(List.of(candidate("a", () -> 1.0)), Turns.SINGLE_ROUND), 1, 0, 3, samples::add);
+
+        assertThat(turns).containsExactly("a");
+        assertThat(samples).containsExactly(new Sample("a", 0, 1));
+    }
+
     private Candidate candidate(String name, Callable<Double> measurement) {
         return new Candidate(name, () -> {
             turns.add(name);
