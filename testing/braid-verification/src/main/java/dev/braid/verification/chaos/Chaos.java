@@ -28,6 +28,7 @@ public final class Chaos {
     private long histories;
     private long calls;
     private long failedCalls;
+    private long rejectedCalls;
     private long tasks;
 
     private Chaos() {}
@@ -85,6 +86,7 @@ public final class Chaos {
         report.history().faults().forEach(fault -> faults.merge(fault.kind(), 1, Integer::sum));
         calls += report.count(Entry.Type.CALL);
         failedCalls += report.count(Entry.Type.FAILED);
+        rejectedCalls += report.count(Entry.Type.REJECTED);
         tasks += report.count(Entry.Type.BEGUN);
         if (report.findings().isEmpty()) {
             return true;
@@ -101,7 +103,8 @@ public final class Chaos {
     }
 
     private String summary() {
-        return String.format(Locale.ROOT, "%,d histories, %,d faults %s, %,d calls, of which %,d failed for a fault, %,d tasks",
-                histories, faults.values().stream().mapToInt(count -> count).sum(), faults, calls, failedCalls, tasks);
+        return String.format(Locale.ROOT,
+                "%,d histories, %,d faults %s, %,d calls, of which %,d failed for a fault and %,d lacked the secret, %,d tasks",
+                histories, faults.values().stream().mapToInt(count -> count).sum(), faults, calls, failedCalls, rejectedCalls, tasks);
     }
 }

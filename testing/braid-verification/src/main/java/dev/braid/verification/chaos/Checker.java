@@ -2,15 +2,18 @@ package dev.braid.verification.chaos;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,9 @@ final class Checker {
     private static final long SECOND = 1_000_000_000;
     private static final long LEASE = 10 * SECOND;
     private static final long REACH = 12 * SECOND;
+
+    /** Callers avoid a member that has been silent for this long. */
+    private static final long SILENCE = SECOND;
 
     /** A task that ignores its cancel is interrupted again after this time. */
     private static final long CLEAN_UP = SECOND;
@@ -47,17 +53,27 @@ final class Checker {
     private final long start;
     private final long slack;
     private final Troubles troubles;
+    private final Set<String> mayBeRested;
     private final List<Entry> deaths;
+    private final List<Entry> exceptions;
     private final List<Span> calls;
     private final List<Span> runs;
+    private final Map<Span, String> misplaced = new LinkedHashMap<>();
     private final List<String> findings = new ArrayList<>();
 
-    /** @param slack by how much a busy machine may be late */
-    Checker(History history, long start, List<Entry> journal, Duration slack) {
+    /**
+     * Creates a checker.
+     *
+     * @param slack by how much a busy machine may be late
+     * @param mayBeRested the members with a full disk in this history or a recent one
+     */
+    Checker(History history, long start, List<Entry> journal, Duration slack, Set<String> mayBeRested) {
+        this.mayBeRested = mayBeRested;
         this.start = start;
         this.slack = slack.toNanos();
         this.troubles = new Troubles(history, start, journal);
         this.deaths = journal.stream().filter(entry -> entry.type() == Entry.Type.DOWN).toList();
+        this.exceptions = journal.stream().filter(entry -> entry.type() == Entry.Type.CAUGHT).toList();
         this.calls = spans(journal, Entry.Type.CALL);
         this.runs = spans(journal, Entry.Type.BEGUN);
     }
@@ -75,6 +91,7 @@ final class Checker {
             }
         }
         open.values().forEach(begun -> spans.add(new Span(begun, null)));
+        spans.sort(Comparator.comparingLong(Span::from)); // the entries of different processes may arrive out of order
         return spans;
     }
 
@@ -90,12 +107,17 @@ final class Checker {
         Map<PlannedCall.Kind, List<Span>> runsByKind = new EnumMap<>(PlannedCall.Kind.class);
         for (Span call : calls) {
             List<Span> own = runsByCall.getOrDefault(call.start.subject(), List.of());
-            checkEnd(call);
+            checkEnd(call, own);
+            checkOutsider(call);
             own.forEach(run -> checkJoin(call, run));
             checkRepetitions(call, own);
+            checkRetries(call, own);
             checkLimits(call, own);
             runsByKind.computeIfAbsent(kind(call), _ -> new ArrayList<>()).addAll(own);
         }
+        checkAffinity(runsByKind.getOrDefault(PlannedCall.Kind.AFFINITY, List.of()));
+        reportMisplaced();
+        exceptions.forEach(this::checkMemberIsNamed);
         List<Span> withResource = runsByKind.getOrDefault(PlannedCall.Kind.RESOURCE, List.of());
         for (String member : Node.MEMBERS) {
             beyond(Node.RESOURCE_TOTAL, at(member, withResource)).forEach(run -> report(run, "holds more of the resource than its member has"));
@@ -131,7 +153,7 @@ final class Checker {
     }
 
     /** P4, P9, and nothing is lost: a call ends, in time, and fails only for a reason. */
-    private void checkEnd(Span call) {
+    private void checkEnd(Span call, List<Span> own) {
         Entry end = call.end;
         if (hadFullHeap(call)) {
             return; // any line of the caller may throw. A call that hangs keeps its node from settling
@@ -140,7 +162,11 @@ final class Checker {
             report(call, "P4: has not ended");
         } else if (end.type() == Entry.Type.WRONG) {
             report(call, end.text());
-        } else if (end.type() == Entry.Type.FAILED && !isExcused(call, end.text())) {
+        } else if (end.type() == Entry.Type.REJECTED && kind(call) != PlannedCall.Kind.OUTSIDER) {
+            report(call, "was rejected although it has the secret: " + end.text());
+        } else if (end.type() == Entry.Type.RETURNED && kind(call) == PlannedCall.Kind.OUTSIDER) {
+            report(call, "has succeeded without the secret");
+        } else if (end.type() == Entry.Type.FAILED && !isExcused(call, own, end.text())) {
             report(call, "has failed without a reason: " + end.text());
         } else if (kind(call) == PlannedCall.Kind.DEADLINE && end.type() == Entry.Type.RETURNED) {
             long late = call.until() - call.from() - Long.parseLong(call.word(2)) * 1_000_000;
@@ -151,7 +177,10 @@ final class Checker {
         }
     }
 
-    private boolean isExcused(Span call, String failure) {
+    private boolean isExcused(Span call, List<Span> own, String failure) {
+        if (failure.contains(Job.DiskFullException.class.getSimpleName())) {
+            return own.stream().anyMatch(Checker::hitFullDisk); // checkRetries verifies that no retry was wasted
+        }
         if (failure.contains("OutOfMemoryError") || failure.contains("in a heap of")) {
             return Node.MEMBERS.stream().anyMatch(member -> troubles.hasFullHeap(member, call.from(), call.until()));
         }
@@ -159,6 +188,19 @@ final class Checker {
             return members(call).stream().anyMatch(member -> troubles.hides(call.node(), member, call.from(), call.until()));
         }
         return members(call).stream().allMatch(member -> troubles.hides(call.node(), member, call.from(), call.until()));
+    }
+
+    private static boolean hitFullDisk(Span run) {
+        return run.end != null && run.end.type() == Entry.Type.DISK_FULL;
+    }
+
+    /** No fault excuses running a task for a caller that lacks the secret. */
+    private void checkOutsider(Span call) {
+        if (kind(call) == PlannedCall.Kind.OUTSIDER) {
+            runs.stream()
+                    .filter(run -> run.word(0).equals(call.start.subject()))
+                    .forEach(run -> report(run, "has started without the secret"));
+        }
     }
 
     /** P1, P3, P5: no task outlasts its call, unless contact was lost; then none outlasts the lease. */
@@ -174,19 +216,77 @@ final class Checker {
         }
     }
 
-    /** A task begins again only after a fault, and can tell. */
+    /** A task begins again only after a fault, and can tell. Each retry counts its attempts from 1 again. */
     private void checkRepetitions(Span call, List<Span> own) {
         if (kind(call) == PlannedCall.Kind.HEDGED) {
             return;
         }
         boolean mayRepeat = kind(call) == PlannedCall.Kind.VERSIONS || !isUndisturbed(call);
-        Set<String> seen = new HashSet<>();
+        Map<String, Integer> starts = new HashMap<>();
         for (Span run : own) {
-            if (!seen.add(run.word(1) + " " + run.word(2))) {
+            if (starts.merge(run.word(1) + " " + run.word(2), 1, Integer::sum) > 1 + diskFailures(run, own).size()) {
                 report(run, "has begun twice as the same attempt");
             } else if (!mayRepeat && !run.word(2).equals("1")) {
                 report(run, "has begun again without a fault");
             }
+        }
+    }
+
+    /** Returns the members at which the task of {@code run} has hit a full disk before, once for each failure. */
+    private static List<String> diskFailures(Span run, List<Span> own) {
+        return own.stream()
+                .takeWhile(other -> !other.equals(run))
+                .filter(other -> hitFullDisk(other) && other.word(1).equals(run.word(1)))
+                .map(Span::node)
+                .toList();
+    }
+
+    /** A retry returns to a member where its task has failed only if the caller reaches no other healthy, suitable member. */
+    private void checkRetries(Span call, List<Span> own) {
+        if (kind(call) == PlannedCall.Kind.AFFINITY || kind(call) == PlannedCall.Kind.HEDGED) {
+            return;
+        }
+        Predicate<String> isReached = member -> !troubles.separates(call.node(), member, call.from(), call.until());
+        for (Span run : own) {
+            List<String> failedAt = diskFailures(run, own);
+            if (failedAt.contains(run.node()) && isReached.test(run.node())) {
+                members(call).stream()
+                        .filter(member -> !failedAt.contains(member) && isReached.test(member) && !mayBeRested.contains(member))
+                        .filter(member -> !troubles.hasSlowLink(call.node(), run.from()) && !troubles.hasSlowLink(member, run.from()))
+                        .findFirst()
+                        .ifPresent(member -> misplaced.put(run, "was retried where it had failed, although " + member + " was suitable"));
+            }
+        }
+    }
+
+    /** While the cluster is stable, neither retries nor later tasks leave the owner of their key because its disk is full. */
+    private void checkAffinity(List<Span> keyed) {
+        Map<String, Span> latestByKey = new HashMap<>();
+        for (Span run : keyed) {
+            Span previous = latestByKey.put(run.word(1), run);
+            if (previous != null
+                    && hitFullDisk(previous)
+                    && !previous.node().equals(run.node())
+                    && previous.from() - start >= 2 * slack // Hazelcast may still be migrating partitions after the previous history
+                    && Node.ALL.stream().noneMatch(node -> troubles.hasSlowLink(node, run.from()))
+                    && troubles.isCalm(previous.from(), run.from())) {
+                misplaced.put(run, "has left " + previous.node() + ", the owner of its key");
+            }
+        }
+    }
+
+    /** On a busy machine, a healthy member may fall silent briefly. Misplaced tasks count unless one such stall explains them all. */
+    private void reportMisplaced() {
+        LongSummaryStatistics times = misplaced.keySet().stream().mapToLong(Span::from).summaryStatistics();
+        if (times.getMax() - times.getMin() >= slack - SILENCE) {
+            misplaced.forEach(this::report);
+        }
+    }
+
+    private void checkMemberIsNamed(Entry caught) {
+        List<String> words = caught.words();
+        if (Collections.indexOfSubList(words, List.of("at", words.get(1))) < 0) {
+            findings.add("a failure at " + seconds(caught.time() - start) + " does not name its member: " + caught.text());
         }
     }
 

@@ -32,12 +32,21 @@ record Entry(long time, Type type, String node, String subject, String text) {
         /** A call has ended as it may after some faults. The text has the exception. */
         FAILED,
 
+        /** A call has failed with an error about the cluster secret. The text has the exception. */
+        REJECTED,
+
         /** A call has ended as it never may. The text says how. */
         WRONG,
 
         /** The text has the call of a task, its index, and its attempt. */
         BEGUN,
-        ENDED
+        ENDED,
+
+        /** Replaces {@link #ENDED} for a task that failed because of a full disk. */
+        DISK_FULL,
+
+        /** A caller has received a task's exception. The text has the task, the member that threw it, and its suppressed messages. */
+        CAUGHT
     }
 
     static Entry now(Type type, String node, String subject, String text) {

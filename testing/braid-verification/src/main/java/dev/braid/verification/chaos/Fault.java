@@ -32,6 +32,9 @@ record Fault(Kind kind, String node, String other, long from, long until) {
         SPLIT_CALLER,
         FULL_HEAP,
 
+        /** Every task at a member fails immediately, so that member always has a free slot. */
+        FULL_DISK,
+
         /** The node makes a call with a task that kills each member that runs it. */
         POISON
     }

@@ -44,7 +44,7 @@ record History(long seed, List<Fault> faults) {
     private static Fault draw(RandomGenerator random) {
         Fault.Kind kind = pick(Stream.of(Fault.Kind.values()).filter(any -> any != Fault.Kind.POISON).toList(), random);
         String node = switch (kind) {
-            case RESTART, SPLIT_MEMBERS, FULL_HEAP -> pick(Node.MEMBERS, random);
+            case RESTART, SPLIT_MEMBERS, FULL_HEAP, FULL_DISK -> pick(Node.MEMBERS, random);
             case SPLIT_CALLER -> pick(Node.CLIENTS, random);
             default -> pick(Node.ALL, random);
         };

@@ -38,8 +38,30 @@ record Job(String call, int index, Ending ending, int millis, Serializable lugga
      */
     record Reply(String call, int index, boolean isWhole, long remainingMillis, Serializable luggage) implements Serializable {}
 
+    /** Remembers where it was thrown, so that the caller can verify the member that Braid reports. */
+    abstract static class JobException extends Exception {
+
+        private static final long serialVersionUID = 1;
+
+        final String member = Machine.current().memberName();
+
+        JobException(String task) {
+            super(task);
+        }
+    }
+
+    /** The exception of {@link Fault.Kind#FULL_DISK}. */
+    static final class DiskFullException extends JobException {
+
+        private static final long serialVersionUID = 1;
+
+        DiskFullException(String task) {
+            super(task);
+        }
+    }
+
     /** The exception of {@link Ending#THROW}. */
-    static final class PlannedException extends Exception {
+    static final class PlannedException extends JobException {
 
         private static final long serialVersionUID = 1;
 
@@ -57,6 +79,10 @@ record Job(String call, int index, Ending ending, int millis, Serializable lugga
         machine.allocate();
         String run = machine.newName();
         machine.record(Entry.Type.BEGUN, run, call + " " + index + " " + RemoteTask.current().orElseThrow().attempt());
+        if (machine.hasFullDisk()) {
+            machine.record(Entry.Type.DISK_FULL, run, "");
+            throw new DiskFullException(name());
+        }
         try {
             long remaining = Context.current().remaining().map(Duration::toMillis).orElse(-1L);
             try {

@@ -1,5 +1,6 @@
 package dev.braid.verification.chaos;
 
+import dev.braid.internal.host.Host;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
@@ -25,6 +26,9 @@ abstract class Machine extends ClassLoader {
     private final String start;
     private final AtomicLong names = new AtomicLong();
 
+    /** Written by the thread that injects faults; tasks that start before this time fail. */
+    private volatile long diskFullUntil = Host.ofCaller().nanoTime();
+
     /** @param start how often the node has been started */
     Machine(String node, int start) {
         super(node, Machine.class.getClassLoader());
@@ -46,6 +50,17 @@ abstract class Machine extends ClassLoader {
     }
 
     abstract void record(Entry entry);
+
+    /** Returns the name under which engines list this node's member. */
+    abstract String memberName();
+
+    final void fillDisk(long until) {
+        diskFullUntil = until;
+    }
+
+    final boolean hasFullDisk() {
+        return Host.ofCaller().nanoTime() - diskFullUntil < 0;
+    }
 
     /** Kills the node. May return. */
     abstract void crash();

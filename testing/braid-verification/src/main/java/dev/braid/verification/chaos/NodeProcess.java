@@ -11,6 +11,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.braid.EngineException;
 import dev.braid.TaskRunnable;
 import dev.braid.hazelcast.HazelcastEngine;
+import dev.braid.hazelcast.MemberConfigs;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -63,7 +64,9 @@ final class NodeProcess extends Machine {
         crashWhenHazelcastLacksMemory();
         HazelcastInstance hazelcast = Node.MEMBERS.contains(getName()) ? startMember() : connect();
         start(() -> watch(hazelcast));
-        var node = new Node(this, IntStream.range(0, Node.callersOf(getName())).mapToObj(_ -> HazelcastEngine.of(hazelcast)).toList());
+        List<HazelcastEngine> engines =
+                IntStream.range(0, Node.callersOf(getName())).mapToObj(_ -> HazelcastEngine.of(hazelcast, Node.SECRET)).toList();
+        var node = new Node(this, engines, Node.CLIENTS.contains(getName()) ? List.of(outsider(hazelcast)) : List.of());
         var orders = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line; (line = orders.readLine()) != null; ) {
             String[] order = line.split(" ", 2);
@@ -72,11 +75,17 @@ final class NodeProcess extends Machine {
                     long[] numbers = Stream.of(order[1].split(" ", -1)).mapToLong(Long::parseLong).toArray();
                     start(() -> node.play(numbers[0], numbers[1], numbers[2]));
                 }
-                case "fill" -> fillHeap(Long.parseLong(order[1]));
+                case "fill-heap" -> fillHeap(Long.parseLong(order[1]));
+                case "fill-disk" -> fillDisk(Long.parseLong(order[1]));
                 default -> ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
                         .dumpThreads(order[1], HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
             }
         }
+    }
+
+    /** The outsider shares a connected client, so only Braid's authentication keeps it out, not the cluster's name. */
+    private HazelcastEngine outsider(HazelcastInstance client) {
+        return getName().equals(Node.WITHOUT_SECRET) ? HazelcastEngine.of(client) : HazelcastEngine.of(client, Node.WRONG_SECRET);
     }
 
     /** A thread that fails ends the process, which then starts again. */
@@ -108,7 +117,9 @@ final class NodeProcess extends Machine {
 
     /** With the times of {@code braid member}. */
     private HazelcastInstance startMember() {
-        var config = new Config().setClassLoader(this);
+        var config = new Config().setClassLoader(this).setClusterName(HazelcastEngine.clusterName(Node.SECRET));
+        MemberConfigs.requireSecret(config, Node.SECRET);
+        MemberConfigs.setProfile(config, Node.profileOf(getName()));
         NetworkConfig network = config.getNetworkConfig().setPort(PORT).setPortAutoIncrement(false);
         network.getInterfaces().setEnabled(true).addInterface(Network.addressOf(getName()));
         network.getJoin().getMulticastConfig().setEnabled(false);
@@ -123,7 +134,7 @@ final class NodeProcess extends Machine {
         config.setProperty("hazelcast.merge.first.run.delay.seconds", "15");
         config.setProperty("hazelcast.merge.next.run.delay.seconds", "10");
         HazelcastInstance member = Hazelcast.newHazelcastInstance(config);
-        HazelcastEngine engine = HazelcastEngine.of(member, Node.profileOf(getName()));
+        HazelcastEngine engine = HazelcastEngine.of(member);
         runtime.addShutdownHook(new Thread(() -> leave(engine)));
         return member;
     }
@@ -144,7 +155,7 @@ final class NodeProcess extends Machine {
     private static HazelcastInstance connect() {
         while (true) {
             try {
-                return HazelcastEngine.connect(addresses().toArray(String[]::new)).hazelcast();
+                return HazelcastEngine.connect(Node.SECRET, addresses().toArray(String[]::new)).hazelcast();
             } catch (EngineException e) {
                 // the members are starting, or cut off
             }
@@ -191,6 +202,11 @@ final class NodeProcess extends Machine {
         } catch (IOException e) {
             crash(); // the run has ended
         }
+    }
+
+    @Override
+    String memberName() {
+        return Network.addressOf(getName()) + ":" + PORT;
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.braid.FanOut;
 import dev.braid.Hedge;
 import dev.braid.Observer;
 import dev.braid.Outcome;
+import dev.braid.Retry;
 import dev.braid.engine.Engine;
 import dev.braid.engine.RemoteFanOut;
 import java.io.PrintWriter;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -27,6 +29,8 @@ import java.util.stream.Stream;
 final class PlannedCall {
 
     static final int SHARED_LIMIT = 3;
+
+    private static final Retry RETRY = Retry.times(3).on(Job.DiskFullException.class);
 
     enum Kind {
         MAP,
@@ -52,6 +56,12 @@ final class PlannedCall {
 
         /** With an element that no member can read, and now and then a result that none can send. */
         MISFITS,
+
+        /** Local tasks that each make a cluster call, and are retried as a whole, as in {@code braid run --cluster}. */
+        NESTED,
+
+        /** From a caller that has no cluster secret, or a wrong one. */
+        OUTSIDER,
         POISON
     }
 
@@ -70,6 +80,7 @@ final class PlannedCall {
     private final RandomGenerator random;
     private final String name;
     private final int limit;
+    private final boolean isRetried;
     private final int timeoutMillis;
     private final List<String> members;
     private final List<Job> jobs;
@@ -84,6 +95,7 @@ final class PlannedCall {
         this.random = random;
         this.name = machine.newName();
         this.limit = (kind == Kind.MAP || kind == Kind.STREAM) && random.nextBoolean() ? random.nextInt(4, 12) : Integer.MAX_VALUE;
+        this.isRetried = random.nextBoolean();
         this.timeoutMillis = kind == Kind.DEADLINE ? random.nextInt(100, 3_000) : 0;
         this.members = switch (kind) {
             case TAGGED -> List.of(History.pick(Node.MEMBERS, random));
@@ -129,13 +141,13 @@ final class PlannedCall {
     void run(Engine engine) throws InterruptedException {
         machine.record(Entry.Type.CALL, name, kind + " " + limit + " " + timeoutMillis + " " + String.join(" ", members));
         try {
-            call(policy(engine));
+            call(engine);
             require(ends.values().stream().allMatch(count -> count == 1), "a task has several outcomes: " + ends);
             machine.record(Entry.Type.RETURNED, name, "");
         } catch (InterruptedException e) {
             throw e;
-        } catch (EngineException | OutOfMemoryError e) {
-            machine.record(Entry.Type.FAILED, name, e.toString());
+        } catch (EngineException | Job.DiskFullException | OutOfMemoryError e) {
+            machine.record(e.toString().contains("secret") ? Entry.Type.REJECTED : Entry.Type.FAILED, name, e.toString());
         } catch (Exception | Error e) {
             var stack = new StringWriter();
             e.printStackTrace(new PrintWriter(stack));
@@ -143,7 +155,7 @@ final class PlannedCall {
         }
     }
 
-    private RemoteFanOut policy(Engine engine) {
+    private FanOut localPolicy() {
         FanOut local = (limit == Integer.MAX_VALUE ? FanOut.unlimited() : FanOut.limit(limit)).withName(name).withObserver(new Observer() {
             @Override
             public void taskEnded(Task task, Outcome<?> outcome, Duration elapsed) {
@@ -151,8 +163,17 @@ final class PlannedCall {
                 if (outcome instanceof Outcome.Failure<?> failure && task.index() < 2) {
                     quorum.cancel(failure.exception());
                 }
+                if (outcome instanceof Outcome.Failure<?>(Job.JobException thrown, _)) {
+                    String notes = Stream.of(thrown.getSuppressed()).map(Throwable::getMessage).collect(Collectors.joining(" "));
+                    machine.record(Entry.Type.CAUGHT, "", thrown.getMessage() + " " + thrown.member + " " + notes);
+                }
             }
         });
+        return isRetried ? local.withRetry(RETRY) : local;
+    }
+
+    private RemoteFanOut policy(Engine engine) {
+        FanOut local = localPolicy();
         return switch (kind) {
             case DEADLINE -> local.withTimeout(Duration.ofMillis(timeoutMillis)).withPartialOnDeadline().on(engine);
             case HEDGED -> local.withHedge(Hedge.after(Duration.ofMillis(100))).on(engine);
@@ -160,15 +181,20 @@ final class PlannedCall {
             case SHARED_LIMIT -> local.on(engine).withSharedLimit("partner", SHARED_LIMIT);
             case TAGGED -> local.on(engine).withTag(members.getFirst());
             case AFFINITY -> local.on(engine).withAffinity(Job::index);
+            case NESTED -> FanOut.limit(1).on(engine);
             default -> local.on(engine);
         };
     }
 
-    private void call(RemoteFanOut policy) throws Exception {
+    private void call(Engine engine) throws Exception {
+        RemoteFanOut policy = policy(engine);
         switch (kind) {
+            case NESTED -> requireReplies(jobs, localPolicy().map(jobs, job -> policy.map(List.of(job), Job::run).getFirst()));
             case STREAM -> {
                 try (Stream<Job.Reply> replies = policy.stream(jobs, Job::run)) {
                     requireReplies(jobs, replies.sorted(Comparator.comparingInt(Job.Reply::index)).toList());
+                } catch (RuntimeException e) {
+                    throw e.getCause() instanceof Job.DiskFullException checked ? checked : e;
                 }
             }
             case QUORUM -> {
@@ -220,7 +246,7 @@ final class PlannedCall {
         }
     }
 
-    private void requireOutcome(Job job, Outcome<Job.Reply> outcome) throws WrongAnswer {
+    private void requireOutcome(Job job, Outcome<Job.Reply> outcome) throws WrongAnswer, Job.DiskFullException {
         String planned = switch (job.ending()) {
             case THROW -> Job.PlannedException.class.getName() + ": " + job.name();
             case RETURN_HUGE -> "in a heap of";
@@ -235,6 +261,7 @@ final class PlannedCall {
             case Outcome.Cancelled<Job.Reply> _ -> require(kind == Kind.DEADLINE, "P6: " + job.name() + " is cancelled");
             case Outcome.Failure<Job.Reply>(Throwable thrown, _) when !planned.isEmpty() && thrown.toString().contains(planned) -> {}
             case Outcome.Failure<Job.Reply>(EngineException thrown, _) -> throw thrown;
+            case Outcome.Failure<Job.Reply>(Job.DiskFullException thrown, _) -> throw thrown;
             case Outcome.Failure<Job.Reply>(OutOfMemoryError thrown, _) -> throw thrown;
             case Outcome.Failure<Job.Reply>(Throwable thrown, _) -> require(false, "P6: " + job.name() + " has failed with " + thrown);
         }

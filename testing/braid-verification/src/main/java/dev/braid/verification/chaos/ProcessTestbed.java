@@ -79,11 +79,13 @@ final class ProcessTestbed extends Testbed {
 
     @Override
     void inject(Fault fault) throws InterruptedException {
+        long until = System.nanoTime() + (fault.until() - fault.from()) * 1_000_000;
         switch (fault.kind()) {
             case KILL -> signal(fault.node(), "KILL");
             case RESTART -> signal(fault.node(), "TERM");
             case PAUSE -> signal(fault.node(), "STOP");
-            case FULL_HEAP -> order(fault.node(), "fill " + (System.nanoTime() + (fault.until() - fault.from()) * 1_000_000));
+            case FULL_HEAP -> order(fault.node(), "fill-heap " + until);
+            case FULL_DISK -> order(fault.node(), "fill-disk " + until);
             default -> {}
         }
     }

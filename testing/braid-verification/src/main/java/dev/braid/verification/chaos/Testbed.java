@@ -22,6 +22,9 @@ abstract class Testbed {
     /** How long after that the tasks of lost callers may take to end. */
     private static final Duration MAX_LEASE = Duration.ofSeconds(15);
 
+    /** For how many histories callers may rest a member that had a full disk. They need several probes to notice its recovery. */
+    private static final int MAX_REST_HISTORIES = 4;
+
     /**
      * What a history has brought.
      *
@@ -39,6 +42,7 @@ abstract class Testbed {
     private final Map<String, Entry.Type> states = new HashMap<>(); // UP, SETTLED or DOWN
 
     private final Map<String, Integer> starts = new HashMap<>();
+    private final List<History> played = new ArrayList<>();
 
     /** Starts a node. Its end is recorded as {@link Entry.Type#DOWN}. */
     abstract void start(String node, int start) throws InterruptedException;
@@ -70,6 +74,7 @@ abstract class Testbed {
 
     /** Plays a history, after the nodes have settled. */
     final Report play(History history) throws InterruptedException {
+        played.add(history);
         if (!settle(history.seed())) {
             return report(history, now(), List.of("the nodes have not started"));
         }
@@ -150,7 +155,9 @@ abstract class Testbed {
 
     private synchronized Report report(History history, long start, List<String> others) {
         List<Entry> entries = List.copyOf(journal);
-        return new Report(history, entries, Stream.concat(others.stream(), new Checker(history, start, entries, slack()).check().stream()).toList());
+        List<Fault> recent = played.reversed().stream().limit(MAX_REST_HISTORIES).flatMap(earlier -> earlier.faults().stream()).toList();
+        var checker = new Checker(history, start, entries, slack(), nodesWith(Fault.Kind.FULL_DISK, recent));
+        return new Report(history, entries, Stream.concat(others.stream(), checker.check().stream()).toList());
     }
 
     private static long now() {

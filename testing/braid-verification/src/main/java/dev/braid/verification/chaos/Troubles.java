@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Knows when the faults of a history excuse what. A slow link excuses nothing. Times are those of the journal. */
+/** Knows when the faults of a history excuse what. A slow link or a full disk is no loss of contact. Times are those of the journal. */
 final class Troubles {
 
     /** How long it takes until each side has given the other up. */
@@ -37,6 +37,7 @@ final class Troubles {
 
     private final List<Trouble> troubles = new ArrayList<>();
     private final List<Trouble> deadly = new ArrayList<>(); // by the node that may die
+    private final List<Trouble> slowLinks = new ArrayList<>();
 
     Troubles(History history, long start, List<Entry> journal) {
         for (Fault fault : history.faults()) {
@@ -62,6 +63,7 @@ final class Troubles {
                 troubles.add(new Trouble(fault.node(), "", fault.kind(), from, until));
                 troubles.add(new Trouble("", fault.node(), fault.kind(), from, until));
             }
+            case SLOW_LINK -> slowLinks.add(new Trouble("", fault.node(), fault.kind(), from, until));
             case KILL, RESTART -> troubles.add(new Trouble("", fault.node(), fault.kind(), from, until));
             default -> fault.brokenRoutes().forEach(route -> {
                 troubles.add(new Trouble(route.from(), route.to(), fault.kind(), from, until));
@@ -103,6 +105,10 @@ final class Troubles {
     boolean hasFullHeap(String node, long from, long until) {
         return troubles.stream()
                 .anyMatch(trouble -> trouble.kind == Fault.Kind.FULL_HEAP && trouble.member.equals(node) && trouble.overlaps(from, until));
+    }
+
+    boolean hasSlowLink(String node, long time) {
+        return slowLinks.stream().anyMatch(trouble -> trouble.member.equals(node) && trouble.overlaps(time, time));
     }
 
     /** Returns for how long a node was paused, in all. */

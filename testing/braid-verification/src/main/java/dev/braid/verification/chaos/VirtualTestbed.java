@@ -21,15 +21,22 @@ final class VirtualTestbed extends Testbed {
 
     private static final long SLOW_BYTES_PER_SECOND = 300_000;
 
-    private final TestCluster cluster = TestCluster.of();
+    /** One history in this many runs on a cluster without a secret, whose messages are not wrapped. */
+    private static final int OPEN_CLUSTER = 4;
+
+    private final boolean hasSecret;
+    private final TestCluster cluster;
     private final Map<String, VirtualMachine> machines = new TreeMap<>(); // those that are up
     private final List<VirtualMachine> all = new ArrayList<>();
 
-    private VirtualTestbed() {}
+    private VirtualTestbed(long seed) {
+        hasSecret = seed % OPEN_CLUSTER != 0;
+        cluster = hasSecret ? TestCluster.ofSecret(Node.SECRET) : TestCluster.of();
+    }
 
     static Report run(History history) throws InterruptedException {
         return VirtualTime.withSeed(history.seed()).call(() -> {
-            var testbed = new VirtualTestbed();
+            var testbed = new VirtualTestbed(history.seed());
             Report report = testbed.play(history);
             testbed.close();
             return report;
@@ -41,6 +48,7 @@ final class VirtualTestbed extends Testbed {
 
         private final PausableHost host = new PausableHost();
         private final List<TestCluster> engines = new ArrayList<>();
+        private final List<TestCluster> outsiders = new ArrayList<>();
         private final List<Thread> threads = new ArrayList<>();
         private final Map<String, Link> links = new HashMap<>();
         private boolean isDead;
@@ -67,6 +75,11 @@ final class VirtualTestbed extends Testbed {
             if (!isDead) {
                 VirtualTestbed.this.record(entry);
             }
+        }
+
+        @Override
+        String memberName() {
+            return getName();
         }
 
         @Override
@@ -122,6 +135,8 @@ final class VirtualTestbed extends Testbed {
                 Thread.currentThread().setContextClassLoader(machine);
                 cluster.start(node, Node.profileOf(node));
                 Thread.currentThread().setContextClassLoader(own);
+            } else {
+                machine.outsiders.add(cluster.newCaller(hasSecret && node.equals(Node.WITHOUT_SECRET) ? null : Node.WRONG_SECRET));
             }
         });
         machines.put(node, machine);
@@ -132,7 +147,7 @@ final class VirtualTestbed extends Testbed {
     @Override
     void play(String node, long seed, long until, long poisonAt) {
         VirtualMachine machine = Objects.requireNonNull(machines.get(node));
-        machine.start(() -> new Node(machine, machine.engines).play(seed, until, poisonAt));
+        machine.start(() -> new Node(machine, machine.engines, machine.outsiders).play(seed, until, poisonAt));
     }
 
     @Override
@@ -141,6 +156,7 @@ final class VirtualTestbed extends Testbed {
         if (machine == null) {
             return;
         }
+        long until = machine.host.nanoTime() + (fault.until() - fault.from()) * 1_000_000;
         switch (fault.kind()) {
             case KILL -> machine.crash();
             case RESTART -> machine.start(() -> {
@@ -148,7 +164,8 @@ final class VirtualTestbed extends Testbed {
                 machine.die();
             });
             case PAUSE -> machine.host.pause();
-            case FULL_HEAP -> machine.heapFullUntil = machine.host.nanoTime() + (fault.until() - fault.from()) * 1_000_000;
+            case FULL_HEAP -> machine.heapFullUntil = until;
+            case FULL_DISK -> machine.fillDisk(until);
             default -> {}
         }
     }
@@ -170,6 +187,7 @@ final class VirtualTestbed extends Testbed {
                 if (wanted != machine.links.getOrDefault(member, Link.GOOD) && (wanted == Link.GOOD || machines.containsKey(member))) {
                     machine.links.put(member, wanted);
                     machine.engines.forEach(engine -> set(engine, member, wanted));
+                    machine.outsiders.forEach(engine -> set(engine, member, wanted));
                 }
             }
         });

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,14 +18,20 @@ class CheckerTest {
     /** x reaches no member from second 1 to 5. */
     private static final History SPLIT = new History(0, List.of(new Fault(Fault.Kind.SPLIT_CALLER, "x", "x", 1_000, 5_000)));
 
-    /** Reads entries such as {@code 2 BEGUN a t1 c 0 1}, with commas between them: second, type, node, subject and text. */
+    private static final History CALM = new History(0, List.of());
+
     private static List<String> check(History history, String journal) {
+        return check(history, journal, Duration.ZERO, Set.of());
+    }
+
+    /** Reads entries such as {@code 2 BEGUN a t1 c 0 1}, with commas between them: second, type, node, subject and text. */
+    private static List<String> check(History history, String journal, Duration slack, Set<String> mayBeRested) {
         List<Entry> entries = Stream.of(journal.split(", ", -1))
                 .map(line -> (line + " ").split(" ", 5))
                 .map(field -> new Entry(
                         Long.parseLong(field[0]) * 1_000_000_000, Entry.Type.valueOf(field[1]), field[2], field[3], field[4].strip()))
                 .toList();
-        return new Checker(history, 0, entries, Duration.ZERO).check();
+        return new Checker(history, 0, entries, slack, mayBeRested).check();
     }
 
     @ParameterizedTest
@@ -41,12 +50,44 @@ class CheckerTest {
             more of the resource        | false | RESOURCE 9 0 a | 1 BEGUN a t c 0 1, 1 BEGUN a u c 1 1, 1 BEGUN a v c 2 1, 2 ENDED a t, \
             2 ENDED a u, 2 ENDED a v, 2 RETURNED x c
             has died                    | false | MAP 9 0 a      | 1 RETURNED x c, 2 DOWN y -
+            started without the secret  | false | OUTSIDER 9 0 a | 1 BEGUN a t c 0 1, 2 ENDED a t, 2 REJECTED x c wrong secret
+            succeeded without the       | false | OUTSIDER 9 0 a | 2 RETURNED x c
+            has failed without a reason | true  | OUTSIDER 9 0 a | 2 FAILED x c no member
+            although it has the secret  | false | MAP 9 0 a      | 2 REJECTED x c wrong secret
+            does not name its member    | false | MAP 9 0 a      | 1 CAUGHT x - c/0 a, 2 RETURNED x c
+            does not name its member    | false | MAP 9 0 a      | 1 CAUGHT x - c/0 a thrown by a task at b, 2 RETURNED x c
+            has failed without a reason | false | MAP 9 0 a      | 1 BEGUN a t c 0 1, 2 ENDED a t, 2 FAILED x c DiskFullException
+            although b was suitable     | true  | MAP 9 0 a b    | 1 BEGUN a t c 0 1, 1 DISK_FULL a t, 1 BEGUN a u c 0 1, \
+            1 DISK_FULL a u, 2 FAILED x c DiskFullException
+            twice as the same attempt   | false | MAP 9 0 a b    | 1 BEGUN a t c 0 1, 1 DISK_FULL a t, 1 BEGUN b u c 0 1, 2 ENDED b u, \
+            2 BEGUN b v c 0 1, 3 ENDED b v, 3 RETURNED x c
+            has left a, the owner       | true  | AFFINITY 9 0 a b | 1 BEGUN a t c 0 1, 1 DISK_FULL a t, 1 BEGUN b u c 0 1, 2 ENDED b u, \
+            2 RETURNED x c
             """)
     void a_broken_promise_is_found(String finding, boolean isExcusedBySplit, String call, String entries) {
         String journal = "0 CALL x c " + call + ", " + entries;
 
-        assertThat(check(new History(0, List.of()), journal)).singleElement().asString().contains(finding);
+        assertThat(check(CALM, journal)).singleElement().asString().contains(finding);
         assertThat(check(SPLIT, journal).isEmpty()).isEqualTo(isExcusedBySplit);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MAP 9 0 a b c, abca", "MAP 9 0 a b, aba", "TAGGED 9 0 a, aa", "AFFINITY 9 0 a b c, aa"})
+    void a_retry_may_return_to_a_broken_member_that_is_the_owner_or_the_last_suitable_one(String call, String members) {
+        String attempts = IntStream.range(0, members.length())
+                .mapToObj(i -> "1 BEGUN %1$s t%2$d c 0 1, 1 DISK_FULL %1$s t%2$d, ".formatted(members.charAt(i), i))
+                .collect(Collectors.joining());
+
+        assertThat(check(CALM, "0 CALL x c " + call + ", " + attempts + "2 FAILED x c DiskFullException")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, a, 2, 2", "1, b, 2, 0", "5, a, 2, 0", "5, a, 9, 2"})
+    void a_wasted_retry_is_excused_by_a_rested_member_or_one_stall_of_a_busy_machine(int slack, String rested, int second, int findings) {
+        String journal = "0 CALL x c MAP 9 0 a b, 1 BEGUN a t c 0 1, 1 DISK_FULL a t, 2 BEGUN a u c 0 1, 2 DISK_FULL a u, "
+                + second + " BEGUN a v c 0 1, 9 ENDED a v, 9 RETURNED x c";
+
+        assertThat(check(CALM, journal, Duration.ofSeconds(slack), Set.of(rested))).hasSize(findings);
     }
 
     @ParameterizedTest

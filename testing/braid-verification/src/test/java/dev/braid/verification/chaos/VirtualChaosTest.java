@@ -2,7 +2,9 @@ package dev.braid.verification.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -20,5 +22,21 @@ class VirtualChaosTest {
 
         assertThat(report.findings()).as("%s", report.history()).isEmpty();
         assertThat(report.count(Entry.Type.RETURNED)).isGreaterThan(30);
+    }
+
+    @Test
+    void a_member_that_fails_fast_and_callers_without_the_secret_break_no_guarantee() throws InterruptedException {
+        var history = new History(1, List.of(new Fault(Fault.Kind.FULL_DISK, "a", "a", 2_000, 28_000)));
+
+        Testbed.Report report = VirtualTestbed.run(history);
+
+        assertThat(report.findings()).isEmpty();
+        assertThat(report.count(Entry.Type.DISK_FULL)).isPositive();
+        assertThat(report.count(Entry.Type.CAUGHT)).isPositive();
+        assertThat(report.journal())
+                .filteredOn(entry -> entry.type() == Entry.Type.REJECTED)
+                .extracting(Entry::text)
+                .anyMatch(error -> error.contains("this caller has none"))
+                .anyMatch(error -> error.contains("rejected " + Node.WRONG_SECRET));
     }
 }
