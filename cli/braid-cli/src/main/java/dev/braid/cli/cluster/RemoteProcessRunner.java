@@ -94,7 +94,8 @@ public final class RemoteProcessRunner implements ProcessRunner {
 
     /** Sends one empty request, so that a cluster that rejects this caller fails the run once, before any job. */
     private void checkAccess() {
-        byte[] request = ProcessCodec.write(new ProcessRequest(List.of(), Map.of(), grace, Optional.empty(), Failures.RETURNED, Duration.ZERO));
+        byte[] request =
+                ProcessCodec.write(new ProcessRequest(List.of(), Map.of(), grace, Optional.empty(), Failures.RETURNED, Duration.ZERO));
         try {
             onCluster(FanOut.unlimited()).map(List.of(request), PROCESS);
         } catch (InterruptedException e) {
