@@ -36,6 +36,7 @@ final class NodeProcess extends Machine {
 
     static final int HEAP_MEGABYTES = 256;
 
+    private static final String CLUSTER = HazelcastEngine.clusterName(Node.SECRET);
     private static final int PORT = 5701;
     private static final Duration DRAIN = Duration.ofSeconds(2);
 
@@ -117,7 +118,7 @@ final class NodeProcess extends Machine {
 
     /** With the times of {@code braid member}. */
     private HazelcastInstance startMember() {
-        var config = new Config().setClassLoader(this).setClusterName(HazelcastEngine.clusterName(Node.SECRET));
+        var config = new Config().setClassLoader(this).setClusterName(CLUSTER);
         MemberConfigs.requireSecret(config, Node.SECRET);
         MemberConfigs.setProfile(config, Node.profileOf(getName()));
         NetworkConfig network = config.getNetworkConfig().setPort(PORT).setPortAutoIncrement(false);
@@ -152,10 +153,11 @@ final class NodeProcess extends Machine {
         return Node.MEMBERS.stream().map(member -> Network.addressOf(member) + ":" + PORT).toList();
     }
 
+    /** Connects without the secret, which the outsider's engine would otherwise inherit from the client. */
     private static HazelcastInstance connect() {
         while (true) {
             try {
-                return HazelcastEngine.connect(Node.SECRET, addresses().toArray(String[]::new)).hazelcast();
+                return HazelcastEngine.connectToCluster(CLUSTER, addresses().toArray(String[]::new)).hazelcast();
             } catch (EngineException e) {
                 // the members are starting, or cut off
             }
