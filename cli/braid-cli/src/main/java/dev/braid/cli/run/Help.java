@@ -110,9 +110,9 @@ final class Help {
                                     queued, argv, slot, start, end, exit, signal, outcome
                                     (ok, failed, timeout, cancelled, skipped), stdout and
                                     stderr, null where there is none; also problem, attempts
-                                    and columns where they apply. Text that is not UTF-8 has
-                                    U+FFFD in it, and a second field with the exact bytes,
-                                    such as stdout_base64
+                                    and columns where they apply, and member on a cluster.
+                                    Text that is not UTF-8 has U+FFFD in it, and a second
+                                    field with the exact bytes, such as stdout_base64
                   --progress MODE   show progress: auto (default): a bar if standard error
                                     is a terminal, plain if CI is set; plain: a line from
                                     time to time; none. NO_COLOR and TERM=dumb are respected
