@@ -30,6 +30,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -254,7 +255,8 @@ final class MemberRun implements Source {
         if (abandoned || failure instanceof ExpiredException) {
             notRun(task);
         } else if (!(failure instanceof RunFunction.RefusedException)) {
-            session.onEnded(task, new Event.Threw(task.id(), task.nanos(), ThrownCodec.write(failure)));
+            long nanos = failure instanceof CancellationException ? Event.Threw.CANCELLATION : task.nanos();
+            session.onEnded(task, new Event.Threw(task.id(), nanos, ThrownCodec.write(failure)));
         } else if (function.isLoaded()) {
             session.onEnded(task, new Event.TaskRefused(task.id(), String.valueOf(failure.getMessage())));
         } else {

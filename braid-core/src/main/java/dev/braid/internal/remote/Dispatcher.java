@@ -329,6 +329,17 @@ final class Dispatcher {
     /** A member has ended a task with a result or an exception. */
     private void onEnded(MemberLink link, SentTask task, long nanos, Event event, Changes changes) {
         RemoteRun run = task.run;
+        if (nanos != Event.Threw.CANCELLATION) {
+            recordOutcome(link, task, nanos, event, changes);
+        }
+        run.capacity.recordSize(task.argument.size() + event.size());
+        run.stalled.remove(link);
+        changes.resize(run);
+        complete(task, new Answer.Ended(event, link), changes);
+    }
+
+    private void recordOutcome(MemberLink link, SentTask task, long nanos, Event event, Changes changes) {
+        RemoteRun run = task.run;
         boolean isAtOwner = link.member.equals(task.owner); // then a failure may be due to the member's data
         long memberCount = run.memberCount() + members.newcomers().size();
         if (!task.cancelled && !run.over && !isAtOwner) {
@@ -339,10 +350,6 @@ final class Dispatcher {
         if (!run.needsResources() && (event instanceof Event.Returned || isAtOwner || run.outliers.failsEverywhere(memberCount))) {
             run.capacity.recordDuration(nanos);
         }
-        run.capacity.recordSize(task.argument.size() + event.size());
-        run.stalled.remove(link);
-        changes.resize(run);
-        complete(task, new Answer.Ended(event, link), changes);
     }
 
     /** A member has returned a task. */

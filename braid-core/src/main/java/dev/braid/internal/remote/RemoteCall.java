@@ -128,7 +128,8 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         }
         // The task's own retry policy may also reject a result. A local task may make many successful calls in one attempt.
         TaskWorker retried = retriedTask(worker);
-        if (retried != null && (retried != retriedCaller || ended.event() instanceof Event.Threw)) {
+        boolean failed = ended.event() instanceof Event.Threw threw && threw.nanos() != Event.Threw.CANCELLATION;
+        if (retried != null && (retried != retriedCaller || failed)) {
             retried.addTriedMember(ended.link().member);
         }
     }

@@ -30,9 +30,13 @@ public sealed interface Event extends Message {
     /**
      * A task has thrown.
      *
+     * @param nanos how long the function took, or {@link #CANCELLATION}
      * @param payload the exception, as bytes of {@link ThrownCodec}
      */
     record Threw(long task, long nanos, Payload payload) implements Event {
+
+        /** Marks a {@code CancellationException}, which says nothing about the health of the member or the duration of tasks. */
+        public static final long CANCELLATION = -1;
 
         @Override
         public Threw with(Payload thrown) {

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -205,5 +206,22 @@ class BrokenMemberTest {
         FanOut.limit(4).forEach(numbers(60), number -> CALLS.on(cluster).withResource("memory", number + 1).outcomes(List.of(0), BROKEN_AT_M0));
 
         assertThat(Journal.countByMember().get("m0")).isLessThan(20);
+    }
+
+    /** The command declines jobs at full members this way. As successes, they made the only member with a free slot look broken. */
+    @VirtualTimeTest(schedules = 3)
+    void a_task_that_cancels_itself_is_neither_a_success_nor_a_failure_of_its_member() throws Exception {
+        List<String> log = LogLines.record(() -> {
+            for (boolean othersFail : List.of(false, true)) {
+                CALLS.withLimit(1).on(cluster(2)).outcomes(numbers(40), _ -> {
+                    if (Members.current().equals("m0")) {
+                        throw new CancellationException("busy");
+                    }
+                    return workUnless(othersFail);
+                });
+            }
+        });
+
+        assertThat(log).isEmpty();
     }
 }

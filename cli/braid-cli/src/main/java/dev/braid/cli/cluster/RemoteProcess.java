@@ -2,7 +2,6 @@ package dev.braid.cli.cluster;
 
 import dev.braid.Context;
 import dev.braid.engine.RemoteFunction;
-import java.util.Optional;
 
 /** Runs a process at the member that this is called at. Takes and returns the bytes of {@link ProcessCodec}. */
 final class RemoteProcess implements RemoteFunction<byte[], byte[], RuntimeException> {
@@ -14,22 +13,19 @@ final class RemoteProcess implements RemoteFunction<byte[], byte[], RuntimeExcep
         ProcessRequest request = ProcessCodec.readRequest(bytes);
         ProcessReply reply = ProcessHost.current().run(request);
         if (request.failures() == ProcessRequest.Failures.THROWN && !Context.current().isCancelled()) {
-            Optional<String> failure = failureOf(reply);
-            if (failure.isPresent()) {
-                throw new JobFailedException(failure.get(), reply);
-            }
+            throwUnlessSucceeded(reply);
         }
         return ProcessCodec.write(reply);
     }
 
-    private static Optional<String> failureOf(ProcessReply reply) {
-        return switch (reply) {
-            case ProcessReply.Ended ended when ended.end().wasStopped() -> Optional.of("timed out");
-            case ProcessReply.Ended ended when ended.end().termination().isSuccess() -> Optional.empty();
-            case ProcessReply.Ended ended -> Optional.of(ended.end().termination().describe());
-            case ProcessReply.NotStarted(_, String message) -> Optional.of(message);
-            case ProcessReply.NotStored(String message) -> Optional.of(message);
-            case ProcessReply.Busy() -> Optional.empty();
-        };
+    private static void throwUnlessSucceeded(ProcessReply reply) {
+        switch (reply) {
+            case ProcessReply.Ended ended when ended.end().wasStopped() -> throw new JobFailedException("timed out", reply);
+            case ProcessReply.Ended ended when ended.end().termination().isSuccess() -> {}
+            case ProcessReply.Ended ended -> throw new JobFailedException(ended.end().termination().describe(), reply);
+            case ProcessReply.NotStarted(_, String message) -> throw new JobFailedException(message, reply);
+            case ProcessReply.NotStored(String message) -> throw new JobFailedException(message, reply);
+            case ProcessReply.Busy() -> throw new MemberBusyException();
+        }
     }
 }

@@ -171,6 +171,8 @@ public final class RemoteProcessRunner implements ProcessRunner {
             return ProcessCodec.readReply(onCluster(policy).map(List.of(request), PROCESS).getFirst());
         } catch (JobFailedException e) {
             return e.reply();
+        } catch (MemberBusyException e) {
+            return new ProcessReply.Busy();
         } catch (TaskTimeoutException e) {
             return observer.reply().orElseGet(ProcessReply.Busy::new); // without a reply, the process has not started
         } catch (EngineException e) {

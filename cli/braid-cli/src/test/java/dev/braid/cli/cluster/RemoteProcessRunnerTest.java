@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -66,6 +67,17 @@ class RemoteProcessRunnerTest {
 
         assertThatThrownBy(() -> new RemoteProcess().apply(current))
                 .isInstanceOfSatisfying(JobFailedException.class, thrown -> assertThat(thrown.reply()).hasSameClassAs(returned));
+    }
+
+    @Test void a_full_member_declines_a_job_with_a_cancellation() throws Exception {
+        Job holder = holdSlot();
+        byte[] request =
+                ProcessCodec.write(new ProcessRequest(words("true"), Map.of(), GRACE, Optional.empty(), Failures.THROWN, Duration.ZERO));
+
+        assertThatThrownBy(() -> new RemoteProcess().apply(request)).isInstanceOf(CancellationException.class);
+
+        holder.cancel();
+        holder.end.get();
     }
 
     @Test void a_program_that_cannot_start_has_a_member() {
