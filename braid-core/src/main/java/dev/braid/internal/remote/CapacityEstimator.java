@@ -12,6 +12,8 @@ final class CapacityEstimator {
     /** The same towards the end of a run: about as long as a message takes, so that no member waits for its next task. */
     private static final long LEAST_AHEAD_NANOS = 5_000_000;
 
+    private static final long REQUEST_COST_NANOS = 50_000;
+
     private static final int MAX_TASKS = 2_048;
 
     private static final long LOOKAHEAD_PER_SLOT = 32;
@@ -32,6 +34,11 @@ final class CapacityEstimator {
     /** Records the size of a task, including its result. */
     void recordSize(long bytes) {
         averageBytes = averaged(averageBytes, bytes);
+    }
+
+    /** Returns whether tasks are known to take less time than a request costs. */
+    boolean areTasksTrivial() {
+        return averageNanos > 0 && averageNanos < REQUEST_COST_NANOS;
     }
 
     /** Returns how many elements of an iterator may be deferred for each member with {@code slots}. */

@@ -179,6 +179,7 @@ final class Dispatcher {
         link.begin(task, resources);
         changes.touch(link);
         dequeue(task, changes);
+        task.run.lastLink = link;
         task.run.outliers.onSent(link, task);
     }
 

@@ -21,6 +21,9 @@ final class LoadBalancer {
     /** How many full members are considered for a task that is sent in advance. Any others get it with their next response. */
     private static final int MAX_FULL_CANDIDATES = 16;
 
+    /** Bounds the imbalance if the tasks of a batch turn out to be slow. */
+    private static final int MAX_BATCH = 8;
+
     private final Host host;
 
     LoadBalancer(Host host) {
@@ -42,6 +45,10 @@ final class LoadBalancer {
 
     /** Returns an eligible member, if possible one at which the run has a free slot; null if none is eligible. */
     @Nullable MemberLink choose(RemoteRun run, Predicate<MemberLink> isEligible) {
+        MemberLink last = run.lastLink;
+        if (last != null && isWorthBatching(last, run) && run.group.slotsOf(last) > 0 && isEligible.test(last)) {
+            return last;
+        }
         MemberLink first = leastLoaded(run, isEligible);
         if (first == null || first.connection.otherTasks() == 0) {
             return first;
@@ -58,6 +65,12 @@ final class LoadBalancer {
     /** Returns a random {@linkplain MemberGroup#at position} in a group. */
     int randomPosition() {
         return host.random().nextInt();
+    }
+
+    /** Tasks that are cheaper than a request join one that is about to be sent. In a large cluster, each would otherwise travel alone. */
+    private static boolean isWorthBatching(MemberLink link, RemoteRun run) {
+        int unsent = link.connection.unsent();
+        return run.capacity.areTasksTrivial() && unsent > 0 && unsent < MAX_BATCH;
     }
 
     /** Each run has all slots of a member to itself, so a busier member may be the one with a free slot. */

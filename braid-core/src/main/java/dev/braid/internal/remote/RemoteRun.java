@@ -56,6 +56,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     final Set<MemberLink> links = new LinkedHashSet<>(); // the members at which it is open
     final Set<MemberLink> full = new HashSet<>(); // the members of its group at which it has a task for each slot
     final Set<Backlog> backlogs = new LinkedHashSet<>(); // its waiting tasks, except those bound to the owner of their key
+    @Nullable MemberLink lastLink; // the member that got its latest task
     long lastUsable; // the last time that a member was known to accept this run's tasks, if none does now
     boolean over; // whether it was cancelled, so that no more tasks start
     final CapacityEstimator capacity = new CapacityEstimator();
