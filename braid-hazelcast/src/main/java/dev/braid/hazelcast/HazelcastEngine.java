@@ -91,7 +91,8 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
 
     /**
      * Returns the cluster of an application's own member or client. Such a member runs tasks too, unless it is drained. A member uses the
-     * secret that it {@linkplain MemberConfigs#requireSecret started with}, and logs a warning once if it has none.
+     * secret that it {@linkplain MemberConfigs#requireSecret started with}, and logs a warning once if it has none. A client that
+     * {@code connect} has created keeps its secret.
      */
     public static HazelcastEngine of(HazelcastInstance hazelcast) {
         if (isMember(hazelcast)) {

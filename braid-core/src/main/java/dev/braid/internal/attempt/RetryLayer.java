@@ -31,7 +31,7 @@ public final class RetryLayer extends WorkerFunction {
         this.function = function;
     }
 
-    /** Returns the worker whose task is retried if the attempt on {@code worker} fails: itself, or that attempt's hedged task. Null if none. */
+    /** Returns the task that is retried if the attempt on {@code worker} fails: its own, or the one that it hedges. Null if none. */
     public static @Nullable TaskWorker retriedTask(TaskWorker worker) {
         if (worker.run().source() instanceof HedgeSource hedge) {
             return hedge.retried();

@@ -145,7 +145,8 @@ final class Responder {
         held = null;
         cancel(request.hold);
         cancel(request.flush);
-        var response = new Response(token, member.host().nanoTime(), member.openSlots(), expected, events.take(), member.taskCount() - tasks);
+        int otherTasks = member.taskCount() - tasks;
+        var response = new Response(token, member.host().nanoTime(), member.openSlots(), expected, events.take(), otherTasks);
         hasUrgent &= events.unsent() > 0;
         Runnable complete = () -> request.answer.complete(toBytes(response));
         return () -> SystemHost.runOffTimer(complete); // completing the future runs the engine's callbacks

@@ -502,10 +502,7 @@ public final class Cluster {
 
     // Capacity
 
-    /**
-     * Sets how many tasks a run may have in flight. The number shrinks toward the end of the run, so that no member has many while others
-     * have none.
-     */
+    /** Sets how many tasks a run may have in flight. */
     void updateCapacity(RemoteRun run) {
         CapacitySource source = run.source();
         if (source == null) {
@@ -513,11 +510,7 @@ public final class Cluster {
         }
         boolean grows;
         synchronized (this) { // also held while setting the capacity, or a stale value could overwrite a newer one
-            long least = run.sumOverMembers(run.capacity::leastTasksFor);
-            long wanted = run.sumOverMembers(run.capacity::tasksFor);
-            long capacity = Math.max(least, Math.min(wanted, source.left() / 2));
-            long lookahead = run.defersByOwner() ? run.sumOverMembers(run.capacity::lookaheadFor) : 0;
-            grows = source.setCapacity(Math.clamp(capacity, 1, run.options.maxTasks()), lookahead);
+            grows = source.setCapacity(run.capacityWith(source.left()), run.lookahead());
         }
         if (grows) {
             source.ensureWorkers();

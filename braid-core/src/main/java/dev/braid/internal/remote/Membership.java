@@ -26,7 +26,8 @@ final class Membership {
     private static final int MAX_IDLE_GROUPS = 8;
 
     /** The part of a link's state that decides which tasks it may get. */
-    private record Availability(boolean isUsable, boolean isUnknown, boolean isNew, boolean hasFailed, boolean isSilent, boolean isDefective) {}
+    private record Availability(
+            boolean isUsable, boolean isUnknown, boolean isNew, boolean hasFailed, boolean isSilent, boolean isDefective) {}
 
     private final AwakeClock clock;
     private final Host host;

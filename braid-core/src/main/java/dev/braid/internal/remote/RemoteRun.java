@@ -72,7 +72,8 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     private record Pairing(MemberLink link, Class<?> type) {}
 
     RemoteRun(
-            Cluster cluster, int id, RunPlan plan, RemoteOptions options, RunSettings settings, Payload function, OutlierDetector outliers) {
+            Cluster cluster, int id, RunPlan plan, RemoteOptions options, RunSettings settings, Payload function,
+            OutlierDetector outliers) {
         this.cluster = cluster;
         this.id = id;
         this.plan = plan;
@@ -98,8 +99,20 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         return sumOverMembers(_ -> 1);
     }
 
+    /** Returns how many tasks may be in flight. The number shrinks toward the end, so that no member has many while others have none. */
+    long capacityWith(long tasksLeft) {
+        long least = sumOverMembers(capacity::leastTasksFor);
+        long wanted = sumOverMembers(capacity::tasksFor);
+        return Math.clamp(Math.max(least, Math.min(wanted, tasksLeft / 2)), 1, options.maxTasks());
+    }
+
+    /** Returns how many elements of an iterator may be deferred in addition to the tasks in flight. */
+    long lookahead() {
+        return defersByOwner() ? sumOverMembers(capacity::lookaheadFor) : 0;
+    }
+
     /** Sums a function of the usable slots over the members that serve this run. */
-    long sumOverMembers(IntToLongFunction ofSlots) {
+    private long sumOverMembers(IntToLongFunction ofSlots) {
         long sum = group.sum(ofSlots);
         for (MemberLink refusing : refusals.keySet()) {
             int slots = group.slotsOf(refusing);

@@ -48,7 +48,7 @@ final class TaskDetails {
     /** How many attempts have started; used by the worker's thread only. */
     private int attempts = 1;
 
-    /** The cluster members that the task's retries should avoid; written by the threads of its remote attempts, and reset by the next task. */
+    /** The cluster members that retries should avoid; written by the threads of its remote attempts, and reset by the next task. */
     private volatile Set<String> triedMembers = Set.of();
 
     /** Paces a task's cancellation checks. Created at the first one; used by the worker's thread only. */

@@ -111,7 +111,8 @@ class BrokenMemberTest {
 
     @VirtualTimeTest(schedules = 3)
     void a_member_that_has_recovered_gets_its_share_again() throws Exception {
-        CALLS.on(cluster(2)).outcomes(numbers(200), _ -> workUnless(Members.current().equals("m0") && VirtualTime.elapsed().toSeconds() < 6));
+        CALLS.on(cluster(2))
+                .outcomes(numbers(200), _ -> workUnless(Members.current().equals("m0") && VirtualTime.elapsed().toSeconds() < 6));
 
         assertThat(Journal.entries().subList(160, 200)).filteredOn(entry -> entry.member().equals("m0")).hasSizeBetween(16, 24);
     }
@@ -160,7 +161,9 @@ class BrokenMemberTest {
 
     @VirtualTimeTest
     void a_failure_names_its_member() {
-        assertThatThrownBy(() -> CALLS.on(cluster(3)).map(numbers(3), BROKEN_AT_M0)).hasMessage("disk full").hasStackTraceContaining(" at m0");
+        assertThatThrownBy(() -> CALLS.on(cluster(3)).map(numbers(3), BROKEN_AT_M0))
+                .hasMessage("disk full")
+                .hasStackTraceContaining(" at m0");
     }
 
     // Cases in which a broken member still attracted most tasks
@@ -178,7 +181,8 @@ class BrokenMemberTest {
         TestCluster cluster = cluster(2);
         cluster.hang("m1");
         BackgroundThread.startAfter(ofMillis(500), () -> cluster.resume("m1"));
-        Thread retried = BackgroundThread.start(() -> CALLS.withRetry(Retry.times(1)).on(cluster.newCaller()).map(numbers(8), BROKEN_AT_M0));
+        Thread retried =
+                BackgroundThread.start(() -> CALLS.withRetry(Retry.times(1)).on(cluster.newCaller()).map(numbers(8), BROKEN_AT_M0));
 
         assertThat(Outcomes.failures(CALLS.on(cluster).outcomes(numbers(40), BROKEN_AT_M0))).hasSizeLessThanOrEqualTo(20);
         retried.join();
@@ -203,7 +207,8 @@ class BrokenMemberTest {
     void calls_that_need_different_amounts_of_a_resource_share_what_they_learn() throws Exception {
         TestCluster cluster = Members.numbered(2, MemberProfile.ofSlots(4).withResource("memory", 1_000));
 
-        FanOut.limit(4).forEach(numbers(60), number -> CALLS.on(cluster).withResource("memory", number + 1).outcomes(List.of(0), BROKEN_AT_M0));
+        FanOut.limit(4)
+                .forEach(numbers(60), number -> CALLS.on(cluster).withResource("memory", number + 1).outcomes(List.of(0), BROKEN_AT_M0));
 
         assertThat(Journal.countByMember().get("m0")).isLessThan(20);
     }

@@ -91,7 +91,8 @@ class ReservationsTest {
         TestCluster cluster = Members.numbered(3, EIGHT_CORES);
 
         List<String> log = LogLines.record(() -> {
-            BackgroundThread.start(() -> CALLS.on(cluster.newCaller()).withSharedLimit("api", 1).map(List.of(2_000), ReservationsTest::work));
+            BackgroundThread.start(
+                    () -> CALLS.on(cluster.newCaller()).withSharedLimit("api", 1).map(List.of(2_000), ReservationsTest::work));
             Context.sleep(ofSeconds(1));
             CALLS.on(cluster).withSharedLimit("api", 20).map(nCopies(20, 1_000), ReservationsTest::work);
         });
@@ -118,7 +119,8 @@ class ReservationsTest {
     void P8_a_caller_that_notices_a_new_keeper_late_does_not_get_the_permit_of_a_running_task(String joining) throws Exception {
         VirtualTime.withSeed(1).run(() -> {
             TestCluster cluster = Members.numbered(1, EIGHT_CORES);
-            BackgroundThread.start(() -> CALLS.on(cluster.newCaller()).withSharedLimit("api", 1).map(List.of(3_000), ReservationsTest::work));
+            BackgroundThread.start(
+                    () -> CALLS.on(cluster.newCaller()).withSharedLimit("api", 1).map(List.of(3_000), ReservationsTest::work));
             BackgroundThread.startAfter(ofMillis(1_080), () -> Members.start(cluster, joining));
             Context.sleep(ofMillis(50)); // so that this caller lists the members 50 ms after the other
 
