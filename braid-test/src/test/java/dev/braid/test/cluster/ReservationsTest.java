@@ -42,7 +42,7 @@ class ReservationsTest {
 
         List<Integer> othersRunning = CALLS.on(cluster).withResource("cores", 8).map(numbers(1), _ -> Journal.running().size());
 
-        assertThat(othersRunning.getFirst()).isBetween(70, 72);
+        assertThat(othersRunning.getFirst()).isBetween(66, 72); // nine members are full, except for cores that are being handed over
         small.join();
     }
 
