@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * before it is placed until it has ended. Guarded by the {@link Cluster}.
  *
  * <p>When members come or go, a limit may get another keeper. Running tasks then report their permits to it, and new tasks wait for {@link
- * #HANDOVER_NANOS}, so that those of other callers have done so too. A running task also keeps its permit at the previous keeper, which
+ * #HANDOVER_NANOS}, so that other callers can report theirs too. A running task also keeps its permit at the previous keeper, which
  * would otherwise grant it to a caller that has not noticed the change yet.
  */
 final class SharedPermits {

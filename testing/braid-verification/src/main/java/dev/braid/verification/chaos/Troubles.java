@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Knows when the faults of a history excuse what. A slow link or a full disk is no loss of contact. Times are those of the journal. */
+/** Decides which failures the faults of a history excuse, in journal time. Slow links and full disks do not count as lost contact. */
 final class Troubles {
 
     /** How long it takes until each side has given the other up. */
