@@ -1,7 +1,7 @@
 package dev.braid.cli;
 
-import dev.braid.cli.run.Completion;
-import dev.braid.cli.run.ManualPage;
+import dev.braid.cli.help.Completion;
+import dev.braid.cli.help.ManualPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.braid.cli;
 
 import dev.braid.cli.cluster.ClusterTraining;
+import dev.braid.cli.console.Console;
+import dev.braid.cli.console.SystemSignals;
 import dev.braid.cli.os.CommandLine;
 import dev.braid.cli.os.Environment;
 import dev.braid.cli.process.SpawnException;
-import dev.braid.cli.run.Console;
-import dev.braid.cli.run.SystemSignals;
 import dev.braid.cli.text.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.braid.cli.run;
 
 import dev.braid.Context;
 import dev.braid.cli.input.Line;
-import dev.braid.cli.run.HaltPolicy.Event;
-import dev.braid.cli.run.RunOptions.Retries;
+import dev.braid.cli.plan.HaltPolicy.Event;
+import dev.braid.cli.plan.RunOptions.Retries;
 import dev.braid.cli.task.LineOutcome;
 import dev.braid.cli.task.TaskResult;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.braid.cli.run;
 
+import dev.braid.cli.console.ExitStatus;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.Line;

@@ -3,7 +3,8 @@ package dev.braid.cli.run;
 import dev.braid.CancellableContext;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.input.Line;
-import dev.braid.cli.run.HaltPolicy.Event;
+import dev.braid.cli.plan.HaltPolicy;
+import dev.braid.cli.plan.HaltPolicy.Event;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,7 @@ package dev.braid.cli.run;
 import dev.braid.CancellableContext;
 import dev.braid.Context;
 import dev.braid.cli.os.MachineStatus;
+import dev.braid.cli.plan.MachineRoom;
 import dev.braid.cli.task.LineOutcome;
 import dev.braid.cli.task.TaskResult;
 import java.time.Duration;

@@ -1,14 +1,15 @@
 package dev.braid.cli.run;
 
+import dev.braid.cli.console.UsageException;
 import dev.braid.cli.input.Line;
 import dev.braid.cli.output.Screen;
+import dev.braid.cli.plan.RunOptions.Records;
+import dev.braid.cli.plan.RunOptions.Resumption;
 import dev.braid.cli.report.EarlierRun;
 import dev.braid.cli.report.JobLog;
 import dev.braid.cli.report.Report;
 import dev.braid.cli.report.StoringReport;
 import dev.braid.cli.report.WaitingOutputs;
-import dev.braid.cli.run.RunOptions.Records;
-import dev.braid.cli.run.RunOptions.Resumption;
 import dev.braid.cli.task.LineOutcome;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.cli.task.Template;

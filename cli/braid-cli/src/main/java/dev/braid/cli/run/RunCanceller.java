@@ -2,6 +2,9 @@ package dev.braid.cli.run;
 
 import dev.braid.CancellableContext;
 import dev.braid.Context;
+import dev.braid.cli.console.Console;
+import dev.braid.cli.console.ExitStatus;
+import dev.braid.cli.console.SignalCounter;
 import dev.braid.cli.os.Signal;
 import dev.braid.cli.output.ScratchSpace;
 import dev.braid.cli.output.Screen;

@@ -3,6 +3,7 @@ package dev.braid.cli.run;
 import dev.braid.CancelledException;
 import dev.braid.Observer.End;
 import dev.braid.TaskTimeoutException;
+import dev.braid.cli.console.ExitStatus;
 import dev.braid.cli.input.InputException;
 import dev.braid.cli.os.Signal;
 import dev.braid.cli.output.OutputException;

@@ -1,10 +1,13 @@
 package dev.braid.cli.run;
 
+import dev.braid.cli.console.Console;
+import dev.braid.cli.console.UsageException;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.os.OwnSockets;
 import dev.braid.cli.output.Screen;
+import dev.braid.cli.plan.Delivery;
+import dev.braid.cli.plan.RunOptions.ViewOptions;
 import dev.braid.cli.report.ScreenStatus;
-import dev.braid.cli.run.RunOptions.ViewOptions;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.trace.Trace;
 import dev.braid.cli.view.RecordingTrace;

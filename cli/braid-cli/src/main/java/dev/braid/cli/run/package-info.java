@@ -1,4 +1,4 @@
-/** The command {@code braid run}: options, the run itself, signals and exit status. */
+/** The subcommand {@code run}: runs the jobs, and determines the exit status. */
 @NullMarked
 package dev.braid.cli.run;
 

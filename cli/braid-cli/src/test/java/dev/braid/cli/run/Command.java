@@ -3,8 +3,12 @@ package dev.braid.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.ManualHost;
+import dev.braid.cli.console.Console;
+import dev.braid.cli.console.Signals;
+import dev.braid.cli.console.UsageException;
 import dev.braid.cli.os.MachineStatus;
 import dev.braid.cli.os.ReaderGoneException;
+import dev.braid.cli.replay.ReportCommand;
 import dev.braid.cli.text.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -3,6 +3,10 @@ package dev.braid.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.help.Completion;
+import dev.braid.cli.help.ManualPage;
+import dev.braid.cli.option.RunOption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,7 +5,9 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.cli.console.UsageException;
 import dev.braid.cli.os.MachineStatus;
+import dev.braid.cli.plan.MachineRoom;
 import dev.braid.cli.run.Command.Result;
 import java.io.IOException;
 import java.io.SequenceInputStream;

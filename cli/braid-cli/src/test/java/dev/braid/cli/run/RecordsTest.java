@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.cli.console.UsageException;
 import dev.braid.cli.run.Command.Result;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

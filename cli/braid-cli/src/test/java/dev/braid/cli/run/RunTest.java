@@ -3,6 +3,7 @@ package dev.braid.cli.run;
 import static dev.braid.cli.run.Numbers.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.cli.console.UsageException;
 import dev.braid.cli.run.Command.Result;
 import java.io.IOException;
 import java.io.OutputStream;

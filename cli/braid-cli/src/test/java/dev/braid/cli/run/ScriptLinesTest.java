@@ -2,6 +2,7 @@ package dev.braid.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.cli.console.UsageException;
 import dev.braid.cli.run.Command.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.braid.cli.admin.MemberCommand;
+import dev.braid.cli.admin.MembersCommand;
+import dev.braid.cli.admin.SecretCommand;
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.option.SecretOptions;
+import dev.braid.cli.plan.OptionParser;
+import dev.braid.cli.plan.RunOptions;
 import dev.braid.cli.run.Command.Result;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package dev.braid.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.cli.plan.Delivery;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;

@@ -6,6 +6,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.cli.console.UsageException;
 import dev.braid.cli.run.Command.Result;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package dev.braid.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.cli.console.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
 import org.junit.jupiter.api.Test;

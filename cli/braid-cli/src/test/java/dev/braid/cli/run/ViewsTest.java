@@ -4,6 +4,8 @@ import static dev.braid.cli.run.Numbers.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.cli.console.ExitStatus;
+import dev.braid.cli.console.UsageException;
 import dev.braid.cli.text.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,0 +1,203 @@
+package dev.braid.cli.admin;
+
+import dev.braid.EngineException;
+import dev.braid.cli.cluster.ClusterLoader;
+import dev.braid.cli.cluster.MemberSettings;
+import dev.braid.cli.cluster.ProcessHost;
+import dev.braid.cli.cluster.RunningMember;
+import dev.braid.cli.cluster.SecretSetting;
+import dev.braid.cli.console.Console;
+import dev.braid.cli.console.ExitStatus;
+import dev.braid.cli.console.SignalCounter;
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.console.Version;
+import dev.braid.cli.help.Help;
+import dev.braid.cli.option.MemberAddress;
+import dev.braid.cli.option.OptionValues;
+import dev.braid.cli.option.SecretOptions;
+import dev.braid.cli.process.Processes;
+import dev.braid.cli.text.Bytes;
+import dev.braid.engine.MemberProfile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Implements {@code braid member}: runs a member of a cluster until a signal ends it, or it fails. */
+public final class MemberCommand {
+
+    /** The options, each with an example of its value. */
+    public static final Map<String, String> OPTIONS = Map.of(
+            "--join", "10.0.0.5:5701", "--slots", "8", "--bind", "10.0.0.6", "--classpath", "tasks.jar", "--tags", "eu,ssd",
+            "--resources", "gpu=2", SecretOptions.FILE, SecretOptions.EXAMPLE, SecretOptions.NONE, "");
+    private static final Pattern BIND = Pattern.compile("([^\\s:]+)(?::(\\d{1,5}))?");
+    private static final Pattern SLOTS = Pattern.compile("[1-9]\\d{0,4}");
+    private static final Pattern TAG = Pattern.compile("[^\\s,]+");
+    private static final Pattern RESOURCE = Pattern.compile("([^\\s,=]+)=([1-9]\\d{0,17})");
+    private static final int MAX_PORT = 65_535;
+
+    /** How long processes may take to end when the member is killed. */
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
+    private static final Duration FOREVER = Duration.ofDays(10_000);
+    private static final Duration MAX_FETCH = Duration.ofSeconds(10);
+
+    /** How often the member is checked for a failure, of which there is no event. */
+    private static final long CHECK_MILLIS = 500;
+
+    private final Console console;
+    private final SignalCounter signalCounter;
+    private final CountDownLatch firstSignal = new CountDownLatch(1);
+
+    private MemberCommand(Console console) {
+        this.console = console;
+        this.signalCounter = new SignalCounter(console.signals());
+    }
+
+    /** Runs the command and returns its exit status. Blocking; signals end it. */
+    public static int run(List<Bytes> args, Console console) throws UsageException {
+        if (OptionValues.isHelp(args)) {
+            return console.print(Help.MEMBER);
+        }
+        MemberCommand command = new MemberCommand(console);
+        return command.run(command.settings(args));
+    }
+
+    private MemberSettings settings(List<Bytes> args) throws UsageException {
+        OptionValues options = OptionValues.parse("braid member", args, OPTIONS);
+        if (!options.operands().isEmpty()) {
+            throw new UsageException(options.operands().getFirst() + ": only options may stand here; braid member --help lists them");
+        }
+        String bind = options.get("--bind").orElse("127.0.0.1");
+        Matcher address = BIND.matcher(bind);
+        if (!address.matches() || (address.group(2) != null && Integer.parseInt(address.group(2)) > MAX_PORT)) {
+            throw new UsageException("--bind " + bind + ": not an address of this machine; say for example 10.0.0.6 or 10.0.0.6:5701");
+        }
+        return new MemberSettings(
+                address.group(1),
+                address.group(2) == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(address.group(2))),
+                options.get("--join").isEmpty() ? List.of() : MemberAddress.parseAll("--join ", options.get("--join").get()),
+                profile(options),
+                Version.number(),
+                classPath(options.get("--classpath").orElse("")),
+                SecretOptions.of(options).read(console));
+    }
+
+    private MemberProfile profile(OptionValues options) throws UsageException {
+        String processors = String.valueOf(Runtime.getRuntime().availableProcessors());
+        MemberProfile profile = MemberProfile.ofSlots(slots(options.get("--slots").orElse(processors)));
+        for (Matcher tag : items(options, "--tags", TAG, "names")) {
+            profile = profile.withTag(tag.group());
+        }
+        for (Matcher resource : items(options, "--resources", RESOURCE, "names with whole numbers from 1 on")) {
+            profile = profile.withResource(resource.group(1), Long.parseLong(resource.group(2)));
+        }
+        return profile;
+    }
+
+    /** Returns the items of a list with commas, each matched by {@code item}. */
+    private static List<Matcher> items(OptionValues options, String option, Pattern item, String description) throws UsageException {
+        List<Matcher> items = options.get(option).stream()
+                .flatMap(list -> Stream.of(list.split(",", -1)))
+                .map(text -> item.matcher(text.strip()))
+                .toList();
+        if (!items.stream().allMatch(Matcher::matches)) {
+            throw new UsageException(option + " " + options.get(option).orElseThrow() + ": not a list of " + description
+                    + ", with commas between them; say for example " + option + " " + OPTIONS.get(option));
+        }
+        return items;
+    }
+
+    /** Returns the number of slots that was asked for, or fewer if the limit of open files is lower. */
+    private int slots(String text) throws UsageException {
+        if (!SLOTS.matcher(text).matches()) {
+            throw new UsageException("--slots " + text + ": not a number of processes, which is at least 1");
+        }
+        int wanted = Integer.parseInt(text);
+        int slots = Processes.allowConcurrent(wanted, 0);
+        if (slots < wanted) {
+            printError("--slots " + wanted + ": only " + slots + " can be used, because of the limit on open files; raise it with ulimit -n");
+        }
+        return slots;
+    }
+
+    private static List<Path> classPath(String text) throws UsageException {
+        List<Path> classPath = new ArrayList<>();
+        for (String name : text.isEmpty() ? new String[0] : text.split(":", -1)) {
+            if (name.isEmpty() || !Files.isReadable(Path.of(name))) {
+                throw new UsageException("--classpath " + text + ": " + (name.isEmpty() ? "''" : name) + ": there is no such jar or folder");
+            }
+            classPath.add(Path.of(name));
+        }
+        return classPath;
+    }
+
+    private int run(MemberSettings settings) {
+        int slots = settings.profile().slots();
+        try (ProcessHost host = ProcessHost.start(slots, console.temporaryFolder(), GRACE)) {
+            console.signals().onSignal(signal -> handleSignal(signal, host));
+            try (RunningMember member = ClusterLoader.provider().start(settings, this::printError)) {
+                host.setAddress(member.address());
+                if (settings.secret() instanceof SecretSetting.Present secret) {
+                    printError("using " + secret);
+                }
+                printError("ready at " + member.address() + ", with " + count(slots, "slot") + " in a cluster of "
+                        + count(member.memberCount(), "member"));
+                do {
+                    requireAlive(member, host);
+                } while (!firstSignal.await(CHECK_MILLIS, TimeUnit.MILLISECONDS));
+                requireAlive(member, host);
+                int running = host.runningCount();
+                if (running > 0) {
+                    printError("stopping when " + running + (running == 1 ? " process has" : " processes have") + " ended; a second signal kills");
+                }
+                member.drain(FOREVER);
+                host.awaitFetched(MAX_FETCH);
+                requireAlive(member, host);
+            }
+            return ExitStatus.OK;
+        } catch (EngineException e) {
+            printError(String.valueOf(e.getMessage()));
+            return ExitStatus.FAILED;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // nobody does that
+            return ExitStatus.FAILED;
+        }
+    }
+
+    /** Kills the processes of a member that has failed, as their lines run elsewhere, and throws its message. */
+    private static void requireAlive(RunningMember member, ProcessHost host) {
+        Optional<String> failure = member.failure();
+        if (failure.isPresent()) {
+            host.kill();
+            throw new EngineException(failure.get());
+        }
+    }
+
+    private void handleSignal(int signal, ProcessHost host) {
+        int number = signalCounter.next();
+        if (number == 1) {
+            firstSignal.countDown();
+        } else if (number > 1) {
+            host.kill();
+            console.signals().die(signal);
+        }
+    }
+
+    private static String count(int number, String thing) {
+        return number + " " + thing + (number == 1 ? "" : "s");
+    }
+
+    private void printError(String message) {
+        console.printError("braid member: " + message);
+    }
+}

@@ -1,0 +1,55 @@
+package dev.braid.cli.console;
+
+import dev.braid.cli.os.Libc;
+import java.util.List;
+import java.util.function.IntConsumer;
+import sun.misc.Signal;
+import sun.misc.SignalHandler;
+
+/**
+ * The signals of this process, handled by {@code sun.misc.Signal} of the supported module {@code jdk.unsupported}. A shutdown hook would
+ * come too late, because nothing can continue after it, and cannot tell a second Ctrl-C from the first. Signals that were ignored at the
+ * start of this process, as under {@code nohup}, stay ignored.
+ */
+public final class SystemSignals implements Signals {
+
+    private static final List<String> NAMES = List.of("INT", "TERM", "HUP", "USR1", "ALRM");
+
+    @Override
+    public void onSignal(IntConsumer action) {
+        for (String name : NAMES) {
+            handle(name, signal -> action.accept(signal.getNumber()));
+        }
+        Libc.ignore(dev.braid.cli.os.Signal.QUIT); // otherwise the JVM prints a thread dump into the output
+    }
+
+    @Override
+    public void onSuspend(Runnable before, Runnable after) {
+        handle("TSTP", signal -> {
+            before.run();
+            Libc.suspend();
+            onSuspend(before, after); // Libc.suspend restores the default action, so the handler must be set again
+            after.run();
+        });
+    }
+
+    /** Installs a handler unless the signal is ignored. */
+    private static void handle(String name, SignalHandler handler) {
+        Signal signal = new Signal(name);
+        SignalHandler earlier = Signal.handle(signal, handler);
+        if (earlier == SignalHandler.SIG_IGN) {
+            Signal.handle(signal, earlier);
+        }
+    }
+
+    @Override
+    public long nanoTime() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public void die(int signal) {
+        Libc.dieOf(signal);
+        Runtime.getRuntime().halt(ExitStatus.SIGNAL_BASE + signal);
+    }
+}

@@ -1,0 +1,153 @@
+package dev.braid.cli.option;
+
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.SpellingSuggester;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Splits a command line into options and operands, like {@code getopt}. Libraries cannot tell {@code -n 1 gzip} (one argument per process)
+ * from {@code -n gzip} (a dry run).
+ */
+public final class CommandArguments {
+
+    private static final String END_OF_OPTIONS = "--";
+
+    /**
+     * An option on the command line.
+     *
+     * @param name as typed, with its dashes
+     * @param value one character per byte; empty if the option takes none
+     */
+    public record GivenOption(RunOption option, String name, String value) {
+
+        public UsageException invalid(String reason) {
+            return new UsageException(name + " " + (value.isEmpty() ? "''" : new Bytes(value)) + ": " + reason);
+        }
+    }
+
+    private final List<Bytes> args;
+    private final List<GivenOption> options = new ArrayList<>();
+    private int index;
+
+    /** @throws UsageException if an option is unknown or lacks its value */
+    public CommandArguments(List<Bytes> args) throws UsageException {
+        this.args = args;
+        while (index < args.size() && isOption(args.get(index).latin1())) {
+            String arg = args.get(index++).latin1();
+            if (arg.equals(END_OF_OPTIONS)) {
+                break;
+            }
+            if (arg.startsWith("--")) {
+                addLongOption(arg);
+            } else if (isLongOptionWithOneDash(arg)) {
+                addLongOption("-" + arg);
+            } else {
+                addShortOptions(arg);
+            }
+        }
+    }
+
+    private static boolean isOption(String arg) {
+        return arg.length() > 1 && arg.charAt(0) == '-';
+    }
+
+    /** Matches {@code -halt soon}, which is not a group of short options. */
+    private static boolean isLongOptionWithOneDash(String arg) {
+        String name = arg.substring(1).replaceFirst("=.*", "");
+        return name.length() > 2 && RunOption.named(name).isPresent();
+    }
+
+    private void addLongOption(String arg) throws UsageException {
+        int equals = arg.indexOf('=');
+        String typed = equals < 0 ? arg : arg.substring(0, equals);
+        RunOption option = resolve(arg, typed, typed.substring(2));
+        if (equals >= 0 && !option.takesValue()) {
+            throw new UsageException(new Bytes(arg) + ": " + typed + " takes no value");
+        }
+        options.add(new GivenOption(option, typed, equals < 0 ? separateValue(option, typed) : arg.substring(equals + 1)));
+    }
+
+    /** Parses a group of short options; the last may have its value attached. */
+    private void addShortOptions(String arg) throws UsageException {
+        for (int i = 1; i < arg.length(); i++) {
+            String typed = "-" + arg.charAt(i);
+            String rest = arg.substring(i + 1);
+            RunOption option = isMaxArgs(typed, rest) ? RunOption.MAX_ARGS : resolve(arg, typed, typed.substring(1));
+            if (option.takesValue()) {
+                options.add(new GivenOption(option, typed, rest.isEmpty() ? separateValue(option, typed) : attachedValue(option, rest)));
+                return;
+            }
+            options.add(new GivenOption(option, typed, ""));
+        }
+    }
+
+    /** Drops the = of {@code -j=4}. For other options it may be the value itself, as in {@code -d=}. */
+    private static String attachedValue(RunOption option, String rest) {
+        boolean hasEqualsSign = rest.startsWith("=") && (option == RunOption.JOBS || option == RunOption.ARG_FILE);
+        return hasEqualsSign ? rest.substring(1) : rest;
+    }
+
+    /** Tells {@code xargs -n 1} from a dry run. */
+    private boolean isMaxArgs(String typed, String rest) {
+        return typed.equals("-n") && isNumber(rest.isEmpty() && index < args.size() ? args.get(index).latin1() : rest);
+    }
+
+    private static boolean isNumber(String text) {
+        return !text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9');
+    }
+
+    private String separateValue(RunOption option, String typed) throws UsageException {
+        if (!option.takesValue()) {
+            return "";
+        }
+        String defaultValue = option.defaultValue(typed.replaceFirst("-+", ""));
+        if (!defaultValue.isEmpty()) {
+            return defaultValue;
+        }
+        if (index == args.size()) {
+            throw new UsageException(typed + ": a value is missing; say for example " + option.example());
+        }
+        return args.get(index++).latin1();
+    }
+
+    private static RunOption resolve(String arg, String typed, String name) throws UsageException {
+        Optional<RunOption> option = name.length() == 1 == (typed.length() == 2) ? RunOption.named(name) : Optional.empty();
+        return option.orElseThrow(() -> unknown(new Bytes(arg).toString(), new Bytes(typed).toString(), name));
+    }
+
+    private static UsageException unknown(String arg, String typed, String name) {
+        Optional<String> alternative = UnsupportedOptions.alternative(name);
+        if (alternative.isPresent()) {
+            return new UsageException(typed + ": Braid has no such option; " + alternative.get());
+        }
+        if (!arg.startsWith("--")) {
+            return new UsageException(arg + ": there is no option " + typed + "; braid run --help lists all options");
+        }
+        Optional<String> suggestion = SpellingSuggester.suggest(typed, RunOption.longNames().map(word -> "--" + word).toList());
+        return new UsageException(arg + ": there is no such option"
+                + suggestion.map(word -> "; did you mean " + word + "? A").orElse("; braid run --help lists all options. A")
+                + " command that begins with - needs -- before it");
+    }
+
+    /** Returns the options in the order in which they were typed. */
+    public List<GivenOption> options() {
+        return options;
+    }
+
+    /** Returns the last occurrence of an option. */
+    public Optional<GivenOption> last(RunOption option) {
+        return options.stream().filter(typed -> typed.option() == option).reduce((_, last) -> last);
+    }
+
+    public boolean has(RunOption option) {
+        return last(option).isPresent();
+    }
+
+    /** Returns the arguments after the options. */
+    public List<Bytes> operands() {
+        return args.subList(index, args.size());
+    }
+}

@@ -1,0 +1,32 @@
+package dev.braid.cli.option;
+
+import dev.braid.cli.console.UsageException;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Parses the addresses of members. */
+public final class MemberAddress {
+
+    private static final Pattern ADDRESS = Pattern.compile("(?:[^\\s:,\\[\\]]+|\\[[0-9a-fA-F:.]+]):(\\d{1,5})");
+    private static final int MAX_PORT = 65_535;
+
+    private MemberAddress() {}
+
+    /**
+     * Returns the addresses of a list that is separated by commas.
+     *
+     * @param prefix of messages, such as {@code "--join "}; empty for an operand
+     */
+    public static List<String> parseAll(String prefix, String list) throws UsageException {
+        List<String> addresses = List.of(list.split(",", -1));
+        for (String address : addresses) {
+            var match = ADDRESS.matcher(address);
+            int port = match.matches() ? Integer.parseInt(match.group(1)) : 0;
+            if (port < 1 || port > MAX_PORT) {
+                throw new UsageException(prefix + (address.isEmpty() ? "''" : address)
+                        + ": not the address of a member; say for example 10.0.0.5:5701, and put a comma between several");
+            }
+        }
+        return addresses;
+    }
+}

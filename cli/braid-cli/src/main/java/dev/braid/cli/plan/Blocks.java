@@ -1,0 +1,123 @@
+package dev.braid.cli.plan;
+
+import dev.braid.cli.console.Console;
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.input.BlockSource;
+import dev.braid.cli.input.BlockSource.Header;
+import dev.braid.cli.input.FilePartSource;
+import dev.braid.cli.input.InputException;
+import dev.braid.cli.input.LineSource;
+import dev.braid.cli.input.RecordBoundary;
+import dev.braid.cli.option.CommandArguments;
+import dev.braid.cli.option.CommandArguments.GivenOption;
+import dev.braid.cli.option.RunOption;
+import dev.braid.cli.plan.Sources.Origin;
+import dev.braid.cli.plan.Sources.Part;
+import dev.braid.cli.text.SizeText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * How the input is cut into the standard inputs of processes.
+ *
+ * @param size the bytes of a block, or the negated number of blocks for each process that can run at a time
+ * @param records how many records a block has; 0 for as many as fit
+ * @param isInPlace whether processes get parts of a file, which is not read before
+ * @param jobs how many processes run at a time
+ */
+record Blocks(long size, int records, RecordBoundary boundary, Header header, boolean isInPlace, int jobs) {
+
+    private static final long DEFAULT_SIZE = 1L << 20;
+
+    /** Options that are about lines, of which there are none. */
+    private static final List<RunOption> OF_LINES = List.of(
+            RunOption.COLSEP, RunOption.CSV, RunOption.NULL, RunOption.DELIMITER, RunOption.LINK, RunOption.REPLACE);
+
+    /** Returns what the options say; empty if processes get lines. */
+    static Optional<Blocks> parse(CommandArguments args, List<Part> parts, int jobs) throws UsageException {
+        Optional<GivenOption> pipe = args.last(RunOption.PIPE_PART).or(() -> args.last(RunOption.PIPE));
+        for (RunOption option : List.of(RunOption.BLOCK, RunOption.RECORD_START, RunOption.RECORD_END)) {
+            if (pipe.isEmpty() && args.has(option)) {
+                throw new UsageException(args.last(option).orElseThrow().name() + " has no effect without --pipe or --pipe-part; add one of them");
+            }
+        }
+        if (pipe.isEmpty()) {
+            return Optional.empty();
+        }
+        String name = pipe.get().name();
+        for (RunOption option : OF_LINES) {
+            if (args.has(option)) {
+                throw new UsageException(name + " and " + args.last(option).orElseThrow().name()
+                        + ": with " + name + ", processes read blocks of the input and get no line as an argument; leave one of them out");
+            }
+        }
+        boolean isInPlace = args.has(RunOption.PIPE_PART);
+        Origin first = parts.getFirst().origin();
+        boolean isReadable = first instanceof Origin.File || (first instanceof Origin.StandardInput && !isInPlace);
+        if (!isReadable || parts.size() > 1) {
+            throw new UsageException(name + ": needs one " + (isInPlace ? "file; say -a FILE" : "input: standard input, or -a FILE"));
+        }
+        if (args.has(RunOption.CLUSTER)) {
+            throw new UsageException("--cluster and " + name + ": processes at members have an empty standard input; leave one of them out");
+        }
+        if (args.operands().isEmpty()) {
+            throw new UsageException(name + ": a command is missing that reads its standard input; say for example braid run " + name + " wc -l");
+        }
+        Header header = args.has(RunOption.HEADER) ? Header.FIRST_LINE : Header.NONE;
+        return Optional.of(new Blocks(size(args, isInPlace), records(args, isInPlace), boundary(args), header, isInPlace, Math.max(1, jobs)));
+    }
+
+    private static long size(CommandArguments args, boolean isInPlace) throws UsageException {
+        Optional<GivenOption> given = args.last(RunOption.BLOCK);
+        if (given.isEmpty()) {
+            return DEFAULT_SIZE;
+        }
+        boolean isNumber = isInPlace && given.get().value().startsWith("-");
+        OptionalLong size = SizeText.parse(given.get().value().substring(isNumber ? 1 : 0));
+        if (size.isEmpty() || size.getAsLong() == 0) {
+            throw given.get().invalid("not a size; say for example 10M, or with --pipe-part -1 for one block for each process that runs at a time");
+        }
+        return isNumber ? -size.getAsLong() : size.getAsLong();
+    }
+
+    private static int records(CommandArguments args, boolean isInPlace) throws UsageException {
+        Optional<GivenOption> given = args.last(RunOption.MAX_ARGS);
+        if (given.isEmpty()) {
+            return 0;
+        }
+        if (given.get().name().equals("-L") || given.get().name().equals("--max-lines")) {
+            throw given.get().invalid("blocks have whole lines anyway; for so many lines in each, say -N " + given.get().value());
+        }
+        if (isInPlace || !given.get().value().matches("[1-9]\\d{0,8}")) {
+            throw given.get().invalid("must be the number of records in a block, and needs --pipe, as a file that is read in place is not counted");
+        }
+        return Integer.parseInt(given.get().value());
+    }
+
+    private static RecordBoundary boundary(CommandArguments args) {
+        Optional<String> start = args.last(RunOption.RECORD_START).map(given -> Escapes.replace(given.value()));
+        Optional<String> end = args.last(RunOption.RECORD_END).map(given -> Escapes.replace(given.value()));
+        return start.isEmpty() && end.isEmpty() ? RecordBoundary.NEWLINE : new RecordBoundary(end.orElse(""), start.orElse(""));
+    }
+
+    /** Starts to cut. */
+    LineSource open(Origin origin, Console console) {
+        if (!isInPlace) {
+            InputStream in = origin instanceof Origin.File file ? file.read() : console.in();
+            return new BlockSource(in, (int) Math.min(Integer.MAX_VALUE, size), records, boundary, header);
+        }
+        Origin.File file = (Origin.File) origin;
+        try {
+            return new FilePartSource(file.name(), this::partSize, boundary, header);
+        } catch (IOException e) {
+            throw new InputException(file.name() + ": cannot be read: " + e.getMessage());
+        }
+    }
+
+    private long partSize(long fileSize) {
+        return size > 0 ? size : Math.max(1, Math.ceilDiv(fileSize, -size * jobs));
+    }
+}

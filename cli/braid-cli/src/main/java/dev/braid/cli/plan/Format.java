@@ -1,0 +1,10 @@
+package dev.braid.cli.plan;
+
+/** The format of outputs. */
+public enum Format {
+    TEXT,
+    /** Text; each line is preceded by the input line. */
+    TAGGED,
+    /** One object per input line. */
+    JSON
+}

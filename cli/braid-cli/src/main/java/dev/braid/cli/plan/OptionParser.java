@@ -1,0 +1,337 @@
+package dev.braid.cli.plan;
+
+import dev.braid.Rate;
+import dev.braid.cli.cluster.ClusterOptions;
+import dev.braid.cli.console.Console;
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.option.CommandArguments;
+import dev.braid.cli.option.CommandArguments.GivenOption;
+import dev.braid.cli.option.MemberAddress;
+import dev.braid.cli.option.RunOption;
+import dev.braid.cli.option.SecretOptions;
+import dev.braid.cli.plan.RunOptions.OutputOptions;
+import dev.braid.cli.plan.RunOptions.Pace;
+import dev.braid.cli.plan.RunOptions.Records;
+import dev.braid.cli.plan.RunOptions.Resumption;
+import dev.braid.cli.plan.RunOptions.Retries;
+import dev.braid.cli.plan.RunOptions.TimeLimits;
+import dev.braid.cli.plan.RunOptions.ViewOptions;
+import dev.braid.cli.task.Template;
+import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.DurationText;
+import dev.braid.cli.text.SizeText;
+import dev.braid.cli.text.SpellingSuggester;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Parses the command line of {@code braid run}. Arguments are bytes, and are parsed as strings with one character per byte. */
+public final class OptionParser {
+
+    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(5);
+    private static final int MAX_PORT = 65_535;
+    private static final String NO_PORT = "not a port; say for example --ui=8080, or --ui for any free one";
+    private static final Pattern RELATIVE_JOBS = Pattern.compile("([+-]\\d{1,6})|(\\d{1,6})%");
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,10}");
+    private static final Pattern RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(?:/(\\w+))?");
+
+    private final CommandArguments args;
+
+    private OptionParser(CommandArguments args) {
+        this.args = args;
+    }
+
+    /** Returns the options; empty if {@code --help} was given. With {@code --cluster}, reads the cluster secret. */
+    public static Optional<RunOptions> parse(List<Bytes> all, Console console) throws UsageException {
+        int lists = SourceParser.firstListMarker(all);
+        CommandArguments args = new CommandArguments(all.subList(0, lists));
+        if (args.has(RunOption.HELP)) {
+            return Optional.empty();
+        }
+        return Optional.of(new OptionParser(args).options(all.subList(lists, all.size()), console));
+    }
+
+    private RunOptions options(List<Bytes> lists, Console console) throws UsageException {
+        checkMaxArgs();
+        int jobs = jobs();
+        Sources sources = SourceParser.parse(args, lists, jobs);
+        return new RunOptions(
+                new Pace(jobs, retries(), rate(), room()),
+                halt(),
+                new TimeLimits(duration(RunOption.TIMEOUT), duration(RunOption.TASK_TIMEOUT), duration(RunOption.GRACE).orElse(DEFAULT_GRACE)),
+                new OutputOptions(delivery(), format(), progress(), args.has(RunOption.VERBOSE)),
+                records(),
+                new ViewOptions(file(RunOption.REPORT), file(RunOption.TRACE), port()),
+                args.has(RunOption.DRY_RUN),
+                sources,
+                CommandParser.parse(args, sources.columnsAtMost(), console.variable("PARALLEL_SHELL")),
+                cluster(console));
+    }
+
+    /**
+     * Accepts {@code xargs -n 1} and its synonyms only with the value 1, which is how Braid works anyway, and 0 for a command without its line.
+     * Blocks may have any number of records.
+     */
+    private void checkMaxArgs() throws UsageException {
+        boolean isPiped = args.has(RunOption.PIPE) || args.has(RunOption.PIPE_PART);
+        for (GivenOption given : args.options()) {
+            if (given.option() == RunOption.MAX_ARGS && !isPiped && !List.of("0", "1").contains(given.value())) {
+                throw given.invalid("Braid runs one process for each line; to pass several lines to one process, say xargs -P, or for {1} {2} "
+                        + "paste - - FILE | braid run -C '\\t' …");
+            }
+        }
+    }
+
+    // Execution
+
+    private int jobs() throws UsageException {
+        Optional<GivenOption> given = args.last(RunOption.JOBS);
+        if (given.isEmpty()) {
+            return args.has(RunOption.CLUSTER) ? 0 : Runtime.getRuntime().availableProcessors();
+        }
+        Optional<Integer> relative = relativeJobs(given.get().value());
+        return relative.isPresent()
+                ? relative.get()
+                : number(given.get(), "not a number of processes; say for example 8, 0 for as many as possible, or 50% of the processors");
+    }
+
+    /** Returns the number that a value like {@code +2} or {@code 50%} means on this machine; empty if it is another value. */
+    private static Optional<Integer> relativeJobs(String value) {
+        int processors = Runtime.getRuntime().availableProcessors();
+        Matcher relative = RELATIVE_JOBS.matcher(value);
+        if (!relative.matches()) {
+            return Optional.empty();
+        }
+        int jobs = relative.group(1) == null ? processors * Integer.parseInt(relative.group(2)) / 100 : processors + Integer.parseInt(relative.group(1));
+        return Optional.of(Math.max(1, jobs));
+    }
+
+    /** Parses what the machine must have left for another process. */
+    private MachineRoom room() throws UsageException {
+        Optional<GivenOption> memory = args.last(RunOption.MEMORY);
+        Optional<GivenOption> load = args.last(RunOption.LOAD);
+        for (GivenOption given : Stream.concat(memory.stream(), load.stream()).toList()) {
+            if (args.has(RunOption.CLUSTER)) {
+                throw given.invalid("with --cluster, processes run at members, not on this machine; leave " + given.name() + " out");
+            }
+        }
+        OptionalLong bytes = memory.isEmpty() ? OptionalLong.of(0) : SizeText.parse(memory.get().value());
+        if (bytes.isEmpty()) {
+            throw memory.orElseThrow().invalid("not a size; say for example 500M or 2G");
+        }
+        return new MachineRoom(bytes.getAsLong(), load.isEmpty() ? Double.POSITIVE_INFINITY : load(load.get()));
+    }
+
+    /** Parses a load in the notation of {@code -j}. */
+    private static double load(GivenOption given) throws UsageException {
+        Optional<Integer> relative = relativeJobs(given.value());
+        if (relative.isPresent()) {
+            return relative.get();
+        }
+        try {
+            double load = Double.parseDouble(given.value());
+            if (load >= 0) {
+                return load;
+            }
+        } catch (NumberFormatException e) {
+            // reported below
+        }
+        throw given.invalid("not a load; say for example 4, or 100% for one running process for each processor");
+    }
+
+    private Optional<ClusterOptions> cluster(Console console) throws UsageException {
+        Optional<GivenOption> given = args.last(RunOption.CLUSTER);
+        Optional<GivenOption> tag = args.last(RunOption.MEMBER_TAG);
+        if (given.isEmpty() && tag.isPresent()) {
+            throw tag.get().invalid("only members of a cluster have tags; add --cluster HOST:PORT");
+        }
+        Optional<GivenOption> secretOption = args.last(RunOption.SECRET_FILE).or(() -> args.last(RunOption.NO_SECRET));
+        if (given.isEmpty() && secretOption.isPresent()) {
+            throw new UsageException(secretOption.get().name() + " has no effect without --cluster; add --cluster HOST:PORT");
+        }
+        if (given.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<GivenOption> lines = args.last(RunOption.LINE_BUFFER).or(() -> args.last(RunOption.UNGROUP));
+        if (lines.isPresent()) {
+            throw new UsageException("--cluster and " + lines.get().name() + ": members send outputs when their processes have ended; leave out "
+                    + lines.get().name() + ", or say --unordered to see each output as soon as it is there");
+        }
+        Optional<GivenOption> jobs = args.last(RunOption.JOBS);
+        if (jobs.isPresent() && RELATIVE_JOBS.matcher(jobs.get().value()).matches()) {
+            throw jobs.get().invalid("with --cluster it must be a number; without " + jobs.get().name() + ", members use all their slots");
+        }
+        return Optional.of(new ClusterOptions(
+                MemberAddress.parseAll("--cluster ", given.get().value()),
+                tag.map(GivenOption::value),
+                new SecretOptions(file(RunOption.SECRET_FILE), args.has(RunOption.NO_SECRET)).read(console)));
+    }
+
+    private static int number(GivenOption given, String problem) throws UsageException {
+        if (!NUMBER.matcher(given.value()).matches()) {
+            throw given.invalid(problem);
+        }
+        return (int) Math.min(Integer.MAX_VALUE, Long.parseLong(given.value()));
+    }
+
+    private Retries retries() throws UsageException {
+        Optional<GivenOption> retries = args.last(RunOption.RETRIES);
+        Optional<Duration> backoff = duration(RunOption.BACKOFF);
+        if (retries.isEmpty()) {
+            if (backoff.isPresent()) {
+                throw new UsageException("--backoff has no effect without --retries; add for example --retries 3");
+            }
+            return new Retries(1, backoff);
+        }
+        String problem = "not a number of attempts, which is at least 1; with 3, a failing line is run up to 3 times in all";
+        int attempts = number(retries.get(), problem);
+        if (attempts == 0) {
+            throw retries.get().invalid(problem);
+        }
+        return new Retries(attempts, backoff);
+    }
+
+    private Optional<Rate> rate() throws UsageException {
+        Optional<Duration> delay = duration(RunOption.DELAY);
+        Optional<GivenOption> given = args.last(RunOption.RATE);
+        if (given.isEmpty()) {
+            return delay.map(interval -> Rate.of(1, interval));
+        }
+        if (delay.isPresent()) {
+            throw new UsageException("--delay and --rate: both set how often processes start; leave one of them out");
+        }
+        return Optional.of(rate(given.get().value()).orElseThrow(() -> given.get().invalid("not a rate; say for example 10/s, 100/m or 1/500ms")));
+    }
+
+    private static Optional<Rate> rate(String text) {
+        Matcher match = RATE.matcher(text);
+        if (!match.matches()) {
+            return Optional.empty();
+        }
+        double starts = Double.parseDouble(match.group(1));
+        String period = match.group(2) == null ? "s" : match.group(2);
+        return DurationText.parse(Character.isDigit(period.charAt(0)) ? period : "1" + period)
+                .filter(duration -> starts > 0 && duration.isPositive())
+                .map(duration -> starts == Math.rint(starts)
+                        ? Rate.of((int) starts, duration)
+                        : Rate.of(1, Duration.ofNanos((long) (duration.toNanos() / starts))));
+    }
+
+    private HaltPolicy halt() throws UsageException {
+        Optional<GivenOption> given = args.last(RunOption.HALT);
+        if (given.isEmpty()) {
+            return args.has(RunOption.KEEP_GOING) ? HaltPolicy.NEVER : HaltPolicy.NOW;
+        }
+        HaltPolicy halt = HaltPolicy.parse(given.get().value()).orElseThrow(() -> given.get().invalid(
+                "must be one of now, soon, never; now and soon can wait for several failures, as in soon,fail=3 or soon,fail=10%, or for a success, as in now,success=1"
+                        + suggestion(given.get(), List.of("now", "soon", "never"))));
+        if (args.has(RunOption.KEEP_GOING) && halt.effect() != HaltPolicy.Effect.NEVER && halt.event() == HaltPolicy.Event.FAIL) {
+            String keepGoing = args.last(RunOption.KEEP_GOING).orElseThrow().name();
+            throw new UsageException(keepGoing + " and --halt " + given.get().value() + ": " + keepGoing
+                    + " means --halt never; leave one of them out. Outputs are in the order of the lines without " + keepGoing + ", too");
+        }
+        return halt;
+    }
+
+    private Optional<Duration> duration(RunOption option) throws UsageException {
+        Optional<GivenOption> given = args.last(option);
+        if (given.isEmpty()) {
+            return Optional.empty();
+        }
+        Duration duration = DurationText.parse(given.get().value())
+                .orElseThrow(() -> given.get().invalid("not a duration; say for example 30, 1.5s, 500ms, 2m or 1h"));
+        if (duration.isZero() && option == RunOption.DELAY) {
+            return Optional.empty();
+        }
+        if (duration.isZero() && option != RunOption.GRACE) {
+            throw given.get().invalid("it must be longer than zero");
+        }
+        return Optional.of(duration);
+    }
+
+    // Output
+
+    private Delivery delivery() {
+        if (args.has(RunOption.UNGROUP) && !args.has(RunOption.TAG)) {
+            return Delivery.PIECES;
+        }
+        if (args.has(RunOption.LINE_BUFFER) || args.has(RunOption.UNGROUP)) {
+            return Delivery.LINES;
+        }
+        return args.has(RunOption.UNORDERED) ? Delivery.UNORDERED : Delivery.ORDERED;
+    }
+
+    private Format format() throws UsageException {
+        if (!args.has(RunOption.JSONL)) {
+            return args.has(RunOption.TAG) ? Format.TAGGED : Format.TEXT;
+        }
+        for (RunOption other : List.of(RunOption.TAG, RunOption.LINE_BUFFER, RunOption.UNGROUP)) {
+            Optional<GivenOption> given = args.last(other);
+            if (given.isPresent()) {
+                throw new UsageException("--jsonl and " + given.get().name() + ": each JSON object already contains the line and "
+                        + "its whole output; leave one of them out");
+            }
+        }
+        return Format.JSON;
+    }
+
+    private ProgressMode progress() throws UsageException {
+        Optional<GivenOption> given = args.last(RunOption.PROGRESS);
+        if (given.isEmpty()) {
+            return ProgressMode.AUTO;
+        }
+        List<String> names = Arrays.stream(ProgressMode.values()).map(mode -> mode.name().toLowerCase(Locale.ROOT)).toList();
+        if (!names.contains(given.get().value())) {
+            throw given.get().invalid("must be one of " + names.stream().collect(Collectors.joining(", ")) + suggestion(given.get(), names)
+                    + "; a terminal shows a bar without this option, too");
+        }
+        return ProgressMode.valueOf(given.get().value().toUpperCase(Locale.ROOT));
+    }
+
+    private static String suggestion(GivenOption given, List<String> names) {
+        return SpellingSuggester.suggest(given.value(), names).map(near -> "; did you mean " + near + "?").orElse("");
+    }
+
+    private Records records() throws UsageException {
+        Optional<Bytes> log = file(RunOption.JOBLOG);
+        Optional<GivenOption> resume = args.last(RunOption.RESUME).or(() -> args.last(RunOption.RESUME_FAILED));
+        if (resume.isPresent() && log.isEmpty()) {
+            throw new UsageException(resume.get().name() + ": the job log of the earlier run is missing; add --joblog FILE");
+        }
+        Resumption resumption = args.has(RunOption.RESUME_FAILED) ? Resumption.SUCCEEDED : resume.isPresent() ? Resumption.ALL_DONE : Resumption.NONE;
+        return new Records(log, resumption, results());
+    }
+
+    private Optional<Bytes> file(RunOption option) {
+        return args.last(option).map(GivenOption::value).map(Bytes::new);
+    }
+
+    private OptionalInt port() throws UsageException {
+        Optional<GivenOption> given = args.last(RunOption.UI);
+        if (given.isEmpty()) {
+            return OptionalInt.empty();
+        }
+        int port = number(given.get(), NO_PORT);
+        if (port > MAX_PORT) {
+            throw given.get().invalid(NO_PORT);
+        }
+        return OptionalInt.of(port);
+    }
+
+    private Optional<Bytes> results() throws UsageException {
+        Optional<GivenOption> folder = args.last(RunOption.RESULTS);
+        if (folder.isPresent() && Template.hasPlaceholder(new Bytes(folder.get().value()))) {
+            throw folder.get().invalid(
+                    "must be one folder, without placeholders; the output of line 57 is stored there, in 57/stdout and 57/stderr");
+        }
+        return folder.map(GivenOption::value).map(Bytes::new);
+    }
+}

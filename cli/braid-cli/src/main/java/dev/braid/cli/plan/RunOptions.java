@@ -1,0 +1,101 @@
+package dev.braid.cli.plan;
+
+import dev.braid.Rate;
+import dev.braid.cli.cluster.ClusterOptions;
+import dev.braid.cli.task.Template;
+import dev.braid.cli.text.Bytes;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The parsed command line of {@code braid run}.
+ *
+ * @param cluster runs the processes; empty for this machine
+ */
+public record RunOptions(
+        Pace pace,
+        HaltPolicy halt,
+        TimeLimits limits,
+        OutputOptions output,
+        Records records,
+        ViewOptions views,
+        boolean isDryRun,
+        Sources sources,
+        CommandOptions command,
+        Optional<ClusterOptions> cluster) {
+
+    /**
+     * Concurrency, retries and rate.
+     *
+     * @param jobs how many processes run at a time; 0 for as many as possible
+     * @param rate how often processes start
+     * @param room what the machine must have left for another process
+     */
+    public record Pace(int jobs, Retries retries, Optional<Rate> rate, MachineRoom room) {}
+
+    /**
+     * What runs for each line, and where.
+     *
+     * @param template the command with its placeholders
+     * @param folder empty for the working directory
+     * @param warning what may not be as the user thinks
+     */
+    public record CommandOptions(Template template, Optional<Template> folder, Optional<String> warning) {}
+
+    /**
+     * How failing lines are retried.
+     *
+     * @param attempts the maximum, including the first
+     * @param backoff the wait before the second attempt; it doubles before each further one
+     */
+    public record Retries(int attempts, Optional<Duration> backoff) {
+
+        public boolean isNone() {
+            return attempts == 1;
+        }
+
+        /** Returns the wait after this many failures. */
+        public Duration backoffAfter(int failures) {
+            double factor = Math.pow(2, failures - 1.0);
+            return backoff.map(first -> Duration.ofNanos((long) (first.toNanos() * factor))).orElse(Duration.ZERO); // the cast saturates
+        }
+    }
+
+    /**
+     * Time limits.
+     *
+     * @param run for the whole run
+     * @param task for each attempt at a line
+     * @param grace for processes to end after TERM, before they are killed
+     */
+    public record TimeLimits(Optional<Duration> run, Optional<Duration> task, Duration grace) {}
+
+    /** @param isVerbose whether each command is printed before it runs */
+    public record OutputOptions(Delivery delivery, Format format, ProgressMode progress, boolean isVerbose) {}
+
+    /**
+     * Files that record the run.
+     *
+     * @param log the job log, with an entry for each line that was run
+     * @param resumption which lines of an existing log are skipped
+     * @param results the folder for the outputs of processes
+     */
+    public record Records(Optional<Bytes> log, Resumption resumption, Optional<Bytes> results) {}
+
+    /**
+     * What shows the run to people, beside the terminal.
+     *
+     * @param report the file for a page
+     * @param trace the file for trace events
+     * @param port where browsers find the live page; 0 for any free port
+     */
+    public record ViewOptions(Optional<Bytes> report, Optional<Bytes> trace, OptionalInt port) {}
+
+    /** Which lines of an earlier run are skipped. */
+    public enum Resumption {
+        NONE,
+        ALL_DONE,
+        SUCCEEDED
+    }
+}

@@ -1,0 +1,174 @@
+package dev.braid.cli.plan;
+
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.input.CsvSyntax;
+import dev.braid.cli.input.LineFormat;
+import dev.braid.cli.input.Separator;
+import dev.braid.cli.option.CommandArguments;
+import dev.braid.cli.option.CommandArguments.GivenOption;
+import dev.braid.cli.option.RunOption;
+import dev.braid.cli.plan.Sources.Origin;
+import dev.braid.cli.plan.Sources.Part;
+import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.PosixPattern;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/** Parses the sources of lines: options, and GNU parallel's lists after the command. */
+final class SourceParser {
+
+    /** An argument that begins a list. */
+    private enum ListMarker {
+        LINES(":::"),
+        PAIRED_LINES(":::+"),
+        FILES("::::"),
+        PAIRED_FILES("::::+");
+
+        private final String symbol;
+
+        ListMarker(String symbol) {
+            this.symbol = symbol;
+        }
+
+        static Optional<ListMarker> of(Bytes argument) {
+            return Arrays.stream(values()).filter(marker -> marker.symbol.equals(argument.latin1())).findFirst();
+        }
+
+        boolean isPaired() {
+            return this == PAIRED_LINES || this == PAIRED_FILES;
+        }
+
+        List<Origin> origins(List<Bytes> list) throws UsageException {
+            if (this == LINES || this == PAIRED_LINES) {
+                return List.of(new Origin.Arguments(list));
+            }
+            if (list.isEmpty()) {
+                throw new UsageException("after " + symbol + " the name of a file is missing; to give the lines themselves, say :::");
+            }
+            return list.stream().map(SourceParser::file).toList();
+        }
+    }
+
+    /** Separates the columns of lines below a header if no option says otherwise, as in GNU parallel. */
+    private static final Pattern TAB = Pattern.compile("\t");
+
+    private SourceParser() {}
+
+    /** Returns the index of the first list marker, where the command ends; the number of arguments if there is none. */
+    static int firstListMarker(List<Bytes> args) {
+        int at = 0;
+        while (at < args.size() && ListMarker.of(args.get(at)).isEmpty()) {
+            at++;
+        }
+        return at;
+    }
+
+    /** @param jobs how many processes run at a time */
+    static Sources parse(CommandArguments args, List<Bytes> lists, int jobs) throws UsageException {
+        List<Part> parts = new ArrayList<>();
+        for (GivenOption given : args.options()) {
+            if (given.option() == RunOption.ARG_FILE) {
+                parts.add(new Part(file(new Bytes(given.value())), false));
+            }
+        }
+        for (int from = 0; from < lists.size(); ) {
+            ListMarker marker = ListMarker.of(lists.get(from)).orElseThrow();
+            int to = from + 1 + firstListMarker(lists.subList(from + 1, lists.size()));
+            if (marker.isPaired() && parts.isEmpty()) {
+                throw new UsageException(marker.symbol
+                        + " pairs its lines with those of an input before it, but there is none; say ::: or ::::");
+            }
+            marker.origins(lists.subList(from + 1, to)).forEach(origin -> parts.add(new Part(origin, marker.isPaired())));
+            from = to;
+        }
+        if (parts.isEmpty()) {
+            parts.add(new Part(new Origin.StandardInput(), false));
+        }
+        Sources sources = new Sources(parts, format(args), hasHeader(args), args.has(RunOption.LINK), Blocks.parse(args, parts, jobs));
+        validate(sources, args);
+        return sources;
+    }
+
+    private static Origin file(Bytes name) {
+        return name.latin1().equals("-") ? new Origin.StandardInput() : new Origin.File(name);
+    }
+
+    private static void validate(Sources sources, CommandArguments args) throws UsageException {
+        if (sources.parts().stream().filter(part -> part.origin() instanceof Origin.StandardInput).count() > 1) {
+            throw new UsageException("standard input is named twice, but can be read only once; leave one - out");
+        }
+        boolean hasEmptyList = sources.parts().stream().anyMatch(part -> part.origin() instanceof Origin.Arguments(var lines) && lines.isEmpty());
+        if (hasEmptyList && sources.parts().size() > 1) {
+            throw new UsageException("a list after ::: is empty, so the others cannot be combined with it; leave it out");
+        }
+        Optional<GivenOption> separator = args.last(RunOption.NULL).or(() -> args.last(RunOption.DELIMITER));
+        if (separator.isPresent() && sources.parts().stream().allMatch(part -> part.origin() instanceof Origin.Arguments)) {
+            String name = separator.get().name();
+            throw new UsageException(name + " has no effect on lines after :::, which are separate arguments; leave " + name + " out");
+        }
+    }
+
+    private static Separator separator(CommandArguments args) throws UsageException {
+        Optional<GivenOption> delimiter = args.last(RunOption.DELIMITER);
+        if (args.has(RunOption.NULL)) {
+            if (delimiter.isPresent()) {
+                throw new UsageException("-0 and " + delimiter.get().name()
+                        + ": both set the byte that ends a line; leave one of them out");
+            }
+            return Separator.NUL;
+        }
+        return delimiter.isEmpty() ? Separator.NEWLINE : separator(delimiter.get());
+    }
+
+    private static Separator separator(GivenOption delimiter) throws UsageException {
+        char character = character(delimiter, "must be the one byte that ends each line; say for example , or '\\t' or '\\0'");
+        return character == '\n' ? Separator.NEWLINE : new Separator((byte) character, false);
+    }
+
+    /** Parses a single byte or its escape sequence. */
+    private static char character(GivenOption given, String problem) throws UsageException {
+        String value = given.value().length() == 1 ? given.value() : Escapes.replace(given.value());
+        if (value.length() != 1) {
+            throw given.invalid(problem);
+        }
+        return value.charAt(0);
+    }
+
+    private static boolean hasHeader(CommandArguments args) throws UsageException {
+        Optional<GivenOption> header = args.last(RunOption.HEADER);
+        if (header.isPresent() && !header.get().value().equals(":")) {
+            throw header.get().invalid("must be : for the first line, which has the names of the columns");
+        }
+        return header.isPresent();
+    }
+
+    private static LineFormat format(CommandArguments args) throws UsageException {
+        Optional<GivenOption> column = args.last(RunOption.COLSEP);
+        if (args.has(RunOption.CSV)) {
+            Optional<CsvSyntax> syntax = column.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new CsvSyntax(character(column.get(), "with --csv it must be one character; say for example ';' or '\\t'")));
+            return new LineFormat.Table(syntax);
+        }
+        if (column.isPresent()) {
+            return new LineFormat.Columns(separator(args), columnPattern(column.get()));
+        }
+        return args.has(RunOption.HEADER) ? new LineFormat.Columns(separator(args), TAB) : new LineFormat.Whole(separator(args));
+    }
+
+    private static Pattern columnPattern(GivenOption given) throws UsageException {
+        try {
+            Pattern separator = PosixPattern.compile(given.value());
+            if (!separator.matcher("").matches()) {
+                return separator;
+            }
+        } catch (PatternSyntaxException e) {
+            throw given.invalid("not a regular expression: " + e.getDescription() + "; say for example , or '\\t'");
+        }
+        throw given.invalid("it must match at least one character; say for example , or '\\t' or '\\|'");
+    }
+}

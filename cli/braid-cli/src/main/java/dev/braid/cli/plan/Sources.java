@@ -1,0 +1,117 @@
+package dev.braid.cli.plan;
+
+import dev.braid.cli.console.Console;
+import dev.braid.cli.input.CrossProductSource;
+import dev.braid.cli.input.HeaderSource;
+import dev.braid.cli.input.InputException;
+import dev.braid.cli.input.LineFormat;
+import dev.braid.cli.input.LineSource;
+import dev.braid.cli.input.LinkedSource;
+import dev.braid.cli.input.PairedSource;
+import dev.braid.cli.os.FdInput;
+import dev.braid.cli.text.Bytes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The sources of a run's lines.
+ *
+ * @param parts each is combined with the ones before it
+ * @param hasHeader whether the first line of each part has the names of its columns
+ * @param isLinked whether the parts are taken side by side, and shorter ones begin again
+ * @param blocks is present if processes read pieces of the only part from their standard input
+ */
+public record Sources(List<Part> parts, LineFormat format, boolean hasHeader, boolean isLinked, Optional<Blocks> blocks) {
+
+    /** Standard input, a file, or arguments. */
+    sealed interface Origin {
+
+        /** Opens the origin and starts to read. */
+        LineSource open(Console console, LineFormat format);
+
+        record StandardInput() implements Origin {
+
+            @Override
+            public LineSource open(Console console, LineFormat format) {
+                return format.read(console.in(), warnings(console));
+            }
+        }
+
+        record File(Bytes name) implements Origin {
+
+            /** @throws InputException if the file cannot be read */
+            @Override
+            public LineSource open(Console console, LineFormat format) {
+                return format.read(read(), warnings(console));
+            }
+
+            InputStream read() {
+                try {
+                    return FdInput.open(name);
+                } catch (IOException e) {
+                    throw new InputException((name.latin1().isEmpty() ? "''" : name) + ": cannot be read: " + e.getMessage());
+                }
+            }
+        }
+
+        record Arguments(List<Bytes> lines) implements Origin {
+
+            @Override
+            public LineSource open(Console console, LineFormat format) {
+                return format.read(lines, warnings(console));
+            }
+        }
+
+        private static Consumer<String> warnings(Console console) {
+            return message -> console.printError("braid run: " + message);
+        }
+    }
+
+    /**
+     * An origin of lines. If {@code isPaired}, its lines are paired with those of the part before it, otherwise combined with each of them.
+     */
+    record Part(Origin origin, boolean isPaired) {}
+
+    /** Returns the maximum number of columns of a line. */
+    int columnsAtMost() {
+        return format instanceof LineFormat.Whole && blocks.isEmpty() ? parts.size() : Integer.MAX_VALUE;
+    }
+
+    /** Returns the names of the files that lines are read from. */
+    List<Bytes> files() {
+        return parts.stream()
+                .map(Part::origin)
+                .filter(Origin.File.class::isInstance)
+                .map(origin -> ((Origin.File) origin).name())
+                .toList();
+    }
+
+    public boolean hasStandardInput() {
+        return parts.stream().anyMatch(part -> part.origin() instanceof Origin.StandardInput);
+    }
+
+    /**
+     * Opens all parts as one source and starts to read.
+     *
+     * @throws InputException if a file cannot be read
+     */
+    public LineSource open(Console console) {
+        if (hasStandardInput() && console.terminals().in()) {
+            console.printError("braid run: reading lines from the terminal; Ctrl-D ends them (see braid run --help for -a and :::)");
+        }
+        if (blocks.isPresent()) {
+            return blocks.get().open(parts.getFirst().origin(), console);
+        }
+        List<LineSource> groups = new ArrayList<>();
+        for (Part part : parts) {
+            LineSource lines = part.origin().open(console, format);
+            LineSource source = hasHeader ? new HeaderSource(lines) : lines;
+            groups.add(part.isPaired() ? new PairedSource(groups.removeLast(), source) : source);
+        }
+        return isLinked && groups.size() > 1 ? new LinkedSource(groups) : groups.stream().reduce(CrossProductSource::new).orElseThrow();
+    }
+}

@@ -1,0 +1,92 @@
+package dev.braid.cli.replay;
+
+import dev.braid.cli.console.Console;
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.help.Help;
+import dev.braid.cli.option.OptionValues;
+import dev.braid.cli.os.FdFile;
+import dev.braid.cli.text.Bytes;
+import dev.braid.cli.view.ViewFile;
+import dev.braid.view.internal.file.ReportWriter;
+import java.io.IOException;
+import java.util.List;
+
+/** Implements {@code braid report}: writes the page of an earlier run, or one that compares two. */
+public final class ReportCommand {
+
+    private static final Bytes COMPARE = Bytes.of("--compare");
+
+    private ReportCommand() {}
+
+    /** Runs the command and returns its exit status. */
+    public static int run(List<Bytes> args, Console console) throws UsageException {
+        if (OptionValues.isHelp(args)) {
+            return console.print(Help.REPORT);
+        }
+        List<Bytes> files = args.stream().filter(arg -> !arg.equals(COMPARE)).toList();
+        for (Bytes file : files) {
+            if (file.latin1().startsWith("-")) {
+                throw new UsageException(file + ": there is no such option; say ./" + file + " for a file with this name");
+            }
+        }
+        return console.print((args.contains(COMPARE) ? compare(files, console) : show(files, console)) + "\n");
+    }
+
+    /** Returns the name of the page. */
+    private static Bytes show(List<Bytes> files, Console console) throws UsageException {
+        if (files.isEmpty() || files.size() > 2) {
+            throw new UsageException("say which file braid run --jsonl has written, and if you like the name of the page: braid report run.jsonl run.html");
+        }
+        try (var run = StoredFile.open(files.getFirst())) {
+            Bytes page = files.size() == 2 ? files.getLast() : defaultName(files, "braid report ", ".html");
+            requireOther(page, files.subList(0, 1));
+            run.writeTo(create(page, console), console);
+            return page;
+        }
+    }
+
+    private static Bytes compare(List<Bytes> files, Console console) throws UsageException {
+        if (files.size() < 2 || files.size() > 3) {
+            throw new UsageException("--compare: say the old run, the new one, and if you like the name of the page: "
+                    + "braid report --compare old.jsonl new.jsonl changes.html");
+        }
+        try (var before = StoredFile.open(files.get(0)); var after = StoredFile.open(files.get(1))) {
+            Bytes page = files.size() == 3 ? files.getLast() : defaultName(files, "braid report --compare ", "-compared.html");
+            requireOther(page, files.subList(0, 2));
+            ReportWriter writer = create(page, console);
+            writer.beginCompared(files.get(0).text());
+            before.writeTo(writer, console);
+            writer.beginCompared(files.get(1).text());
+            after.writeTo(writer, console);
+            return page;
+        }
+    }
+
+    /** Returns the name of the last source with another ending. */
+    private static Bytes defaultName(List<Bytes> sources, String command, String ending) throws UsageException {
+        String typed = command + Bytes.join(sources);
+        if (sources.getLast().latin1().startsWith("/dev/")) {
+            throw new UsageException("name the page, too: " + typed + " run" + ending);
+        }
+        Bytes page = new Bytes(sources.getLast().latin1().replaceFirst("\\.(jsonl?|html)$", "") + ending);
+        requireOther(page, sources);
+        if (FdFile.exists(page)) {
+            throw new UsageException(page + " exists already; to replace it, say " + typed + " " + page);
+        }
+        return page;
+    }
+
+    private static void requireOther(Bytes page, List<Bytes> sources) throws UsageException {
+        if (sources.stream().anyMatch(source -> FdFile.isSame(source, page))) {
+            throw new UsageException(page + " is the file to be read; name another one for the page");
+        }
+    }
+
+    private static ReportWriter create(Bytes page, Console console) throws UsageException {
+        try {
+            return new ReportWriter(new ViewFile(page), failure -> console.printError("braid report: " + page + " is incomplete: " + failure.getMessage()));
+        } catch (IOException e) {
+            throw new UsageException(page + ": cannot be written: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package dev.braid.cli.replay;
+
+import dev.braid.cli.console.Console;
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.input.TextStream;
+import dev.braid.cli.os.FdInput;
+import dev.braid.cli.text.Bytes;
+import dev.braid.cli.view.StoredRuns;
+import dev.braid.view.internal.file.ReportReader;
+import dev.braid.view.internal.log.LineSink;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+
+/** A file that {@code braid report} reads: JSON lines, or a report. */
+final class StoredFile implements AutoCloseable {
+
+    private static final String PAGE = "<!doctype html";
+
+    /** Reads the rest of the file. */
+    private interface Content {
+
+        void writeTo(LineSink sink, Console console) throws IOException;
+    }
+
+    private final Bytes name;
+    private final InputStream text;
+    private final Content content;
+
+    private StoredFile(Bytes name, InputStream text) throws IOException, UsageException {
+        this.name = name;
+        this.text = text;
+        this.content = isPage(text) ? ofReport() : ofLines();
+    }
+
+    /** Opens a file, and reads enough to know that it holds a run. */
+    static StoredFile open(Bytes name) throws UsageException {
+        try {
+            InputStream text = new BufferedInputStream(new TextStream(FdInput.open(name)));
+            try {
+                return new StoredFile(name, text);
+            } catch (IOException | UsageException e) {
+                text.close();
+                throw e;
+            }
+        } catch (IOException e) {
+            throw unreadable(name, e);
+        }
+    }
+
+    private static UsageException unreadable(Bytes name, IOException e) {
+        return new UsageException(name + ": cannot be read: " + e.getMessage());
+    }
+
+    private static boolean isPage(InputStream text) throws IOException {
+        text.mark(PAGE.length());
+        String beginning = new String(text.readNBytes(PAGE.length()), StandardCharsets.ISO_8859_1);
+        text.reset();
+        return beginning.equalsIgnoreCase(PAGE);
+    }
+
+    private Content ofReport() throws IOException {
+        var report = new ReportReader(text);
+        return (sink, _) -> report.writeTo(sink);
+    }
+
+    private Content ofLines() throws IOException, UsageException {
+        var runs = new StoredRuns(text);
+        if (runs.isEmpty() && !runs.isCutOff()) {
+            throw new UsageException(name + ": has no line; write it by braid run --jsonl … > " + name);
+        }
+        return (sink, console) -> {
+            runs.writeTo(sink);
+            reportLeftOut(runs, console);
+        };
+    }
+
+    private void reportLeftOut(StoredRuns runs, Console console) {
+        if (runs.leftOut() > 0) {
+            String lines = runs.leftOut() == 1 ? "a line cannot be read, and is" : runs.leftOut() + " lines cannot be read, and are";
+            console.printError("braid report: " + name + ": " + lines + " left out");
+        }
+        if (runs.isCutOff()) {
+            console.printError("braid report: " + name + ": the last line is cut off, and is left out");
+        }
+    }
+
+    /** Writes the log of its runs, and prints what it has left out. */
+    void writeTo(LineSink sink, Console console) throws UsageException {
+        try {
+            content.writeTo(sink, console);
+        } catch (IOException e) {
+            throw unreadable(name, e);
+        }
+    }
+
+    @Override
+    public void close() throws UsageException {
+        try {
+            text.close();
+        } catch (IOException e) {
+            throw unreadable(name, e);
+        }
+    }
+}
