@@ -24,6 +24,7 @@ public enum RunOption {
     REPLACE("-I {}", "I", "replace={}"),
     MAX_ARGS("-n 1", "max-args", "max-replace-args", "N", "max-lines=1", "L"),
     SHELL("--shell bash", "shell"),
+    QUOTE("", "q", "quote"),
     FOLDER("--wd build", "wd", "workdir"),
     KEEP_GOING("", "k", "keep-going"),
     HALT("--halt soon", "halt", "halt-on-error"),
@@ -57,7 +58,7 @@ public enum RunOption {
     DRY_RUN("", "n", "dry-run", "dryrun"),
     HELP("", "h", "help"),
     /** Accepted and ignored: Braid always behaves this way. */
-    IGNORED("", "r", "no-run-if-empty", "q", "quote", "bar", "eta", "group", "keep-order", "silent", "will-cite", "no-notice");
+    IGNORED("", "r", "no-run-if-empty", "bar", "eta", "group", "keep-order", "silent", "will-cite", "no-notice");
 
     private final String example;
 
