@@ -43,7 +43,21 @@ public final class BlockSource implements LineSource {
     /** What stands at the beginning of each block. */
     public enum Header {
         NONE,
-        FIRST_LINE
+        FIRST_LINE,
+        /** No header, and the first line is skipped. */
+        SKIPPED,
+        /** The first line is skipped, and the second is the header. */
+        SECOND_LINE;
+
+        /** Discards the first line if it is to be skipped, and returns the number of discarded bytes. */
+        long skip(InputStream in) throws IOException {
+            return this == SKIPPED || this == SECOND_LINE ? firstLine(in).length() : 0;
+        }
+
+        /** Reads the header, which may be empty. Must be called after {@link #skip}. */
+        String read(InputStream in) throws IOException {
+            return this == FIRST_LINE || this == SECOND_LINE ? firstLine(in) : "";
+        }
     }
 
     /** Returns the first line with its end. Reads no further. */
@@ -60,8 +74,9 @@ public final class BlockSource implements LineSource {
 
     private void read(InputStream in, Header first) {
         try (in) {
-            header = first == Header.FIRST_LINE ? firstLine(in) : "";
-            offset = header.length();
+            offset = first.skip(in);
+            header = first.read(in);
+            offset += header.length();
             String text = "";
             int start = 0; // of the text that is in no block yet
             long wanted = size;

@@ -39,10 +39,11 @@ public final class FilePartSource implements LineSource {
             if (!in.isRegular() || (fileSize == 0 && in.read() >= 0)) {
                 throw new IOException("it is no file that can be read in parts; say --pipe");
             }
-            this.header = header == BlockSource.Header.NONE ? Bytes.of("") : new Bytes(BlockSource.firstLine(in));
+            long skipped = header.skip(in);
+            this.header = new Bytes(header.read(in));
+            this.position = skipped + this.header.latin1().length();
         }
         this.partSize = parts.of(fileSize);
-        this.position = this.header.latin1().length();
     }
 
     /** Tells the size of a part by the size of the file. */

@@ -5,10 +5,20 @@ package dev.braid.cli.input;
  *
  * @param end with which a record ends; may be empty
  * @param start with which the next one begins; may be empty. If both are, any place is a boundary
+ * @param lines the number of lines per record; 1 unless records end with a newline
  */
-public record RecordBoundary(String end, String start) {
+public record RecordBoundary(String end, String start, int lines) {
 
     public static final RecordBoundary NEWLINE = new RecordBoundary("\n", "");
+
+    public RecordBoundary(String end, String start) {
+        this(end, start, 1);
+    }
+
+    /** Returns the boundary between records with a fixed number of lines. */
+    public static RecordBoundary afterLines(int lines) {
+        return new RecordBoundary("\n", "", lines);
+    }
 
     /**
      * Returns the place in the text at which a block from {@code start} on ends; {@code start} or less if there is none.
@@ -16,12 +26,29 @@ public record RecordBoundary(String end, String start) {
      * @param records how many records the block has; 0 for as many as there are
      */
     int endOfBlock(String text, int start, int records) {
+        if (lines > 1) {
+            return endOfLines(text, start, records);
+        }
         String boundary = end + start();
         int found = records == 0 ? text.lastIndexOf(boundary) : start - 1;
         for (int i = 0; i < records && (i == 0 || found >= start); i++) {
             found = text.indexOf(boundary, Math.max(found, start - end.length()) + 1);
         }
         return found < 0 ? found : found + end.length();
+    }
+
+    private int endOfLines(String text, int start, int records) {
+        int recordEnd = start;
+        int count = 0;
+        for (int at = text.indexOf('\n', start); at >= 0; at = text.indexOf('\n', at + 1)) {
+            if (++count % lines == 0) {
+                recordEnd = at + 1;
+                if (count / lines == records) {
+                    return recordEnd;
+                }
+            }
+        }
+        return records == 0 ? recordEnd : start;
     }
 
     /** Returns the first place in the text at which it may be cut; negative if there is none. */
