@@ -75,16 +75,33 @@ public final class FdOutput extends OutputStream {
      */
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment buffer = arena.allocate(Math.min(length, PIPE_CAPACITY));
+            for (int done = 0; done < length; done += PIPE_CAPACITY) {
+                int count = Math.min(PIPE_CAPACITY, length - done);
+                MemorySegment.copy(bytes, from + done, buffer, JAVA_BYTE, 0, count);
+                writeNative(buffer.asSlice(0, count));
+            }
+        }
+    }
+
+    /** Writes native memory to a stream, without copying it if the stream is a descriptor. */
+    static void transfer(MemorySegment bytes, OutputStream out) throws IOException {
+        if (out instanceof FdOutput descriptor) {
+            descriptor.writeNative(bytes);
+        } else {
+            out.write(bytes.toArray(JAVA_BYTE));
+        }
+    }
+
+    private void writeNative(MemorySegment bytes) throws IOException {
         boolean interrupted = Thread.interrupted();
         try (Arena arena = Arena.ofConfined()) {
             Libc libc = new Libc(arena);
             MemorySegment pollfd = arena.allocate(8, 4);
-            MemorySegment buffer = arena.allocate(Math.min(length, pieceBytes));
-            for (int done = 0; done < length; ) {
-                int count = Math.min(pieceBytes, length - done);
-                MemorySegment.copy(bytes, from + done, buffer, JAVA_BYTE, 0, count);
+            for (long done = 0; done < bytes.byteSize(); ) {
                 interrupted |= awaitReady(libc, pollfd);
-                done += writeSome(libc, buffer, count);
+                done += writeSome(libc, bytes.asSlice(done), (int) Math.min(pieceBytes, bytes.byteSize() - done));
             }
         } finally {
             if (interrupted) {

@@ -174,6 +174,24 @@ public final class Libc {
         return result == -1 ? -errno.get(JAVA_INT, 0) : result;
     }
 
+    int readAt(int fd, MemorySegment buffer, long position) {
+        return (int) call(function("pread"), fd, buffer.address(), buffer.byteSize(), position, 0, 0);
+    }
+
+    int writeAt(int fd, MemorySegment buffer, long position) {
+        return (int) call(function("pwrite"), fd, buffer.address(), buffer.byteSize(), position, 0, 0);
+    }
+
+    /** Reserves disk space for a range of a file. {@code posix_fallocate} returns its error instead of setting {@code errno}. */
+    int allocate(int fd, long position, long length) {
+        return -(int) invoke(function("posix_fallocate"), fd, position, length, 0, 0, 0);
+    }
+
+    /** Creates and opens a file that only this user may read. Replaces the XXXXXX at the end of the template to make the name unique. */
+    int makeFile(MemorySegment template) {
+        return (int) call(function("mkostemp"), template.address(), CLOEXEC, 0, 0, 0, 0);
+    }
+
     /** Sets the size of a file. */
     public int truncate(int fd, long size) {
         return (int) call(function("ftruncate"), fd, size, 0, 0, 0, 0);

@@ -14,6 +14,11 @@ public interface MachineStatus {
     /** Returns how many threads of other processes run, or wait for a processor or a disk. */
     long load();
 
+    /** Returns the memory limits of this process, which in a container are tighter than the machine's. */
+    default MemoryLimits memoryLimits() {
+        return MemoryLimits.ofLinux();
+    }
+
     /** Returns the status of this machine. */
     static MachineStatus ofLinux() {
         return new LinuxMachineStatus(Path.of("/proc"));
