@@ -7,14 +7,17 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts a stream into blocks of whole records, for the standard input of one process each. One block is read ahead. */
+/**
+ * Cuts a stream into blocks of whole records, for the standard input of one process each. One block is read ahead. Whoever takes a line
+ * must {@linkplain StandardInput#release release} its block.
+ */
 public final class BlockSource implements LineSource {
 
-    private static final int MAX_BYTES = Integer.MAX_VALUE - 16;
+    /** How much more is read while a complete block waits to be taken. */
+    private static final int EAGER_BYTES = 1 << 20;
 
-    private final int size;
-    private final int records;
-    private final RecordBoundary boundary;
+    private final BlockCutter cutter;
+    private final PagePool pool;
     private final ReadAhead<Line> ahead = new ReadAhead<>(0);
 
     /** Written by the reading thread. */
@@ -29,14 +32,11 @@ public final class BlockSource implements LineSource {
     /**
      * Starts to read.
      *
-     * @param size how many bytes a block has at most, unless its records are longer
-     * @param records how many records a block has; 0 for as many as fit
      * @param header whether each block begins with the first line of the stream
      */
-    public BlockSource(InputStream in, int size, int records, RecordBoundary boundary, Header header) {
-        this.size = Math.min(size, MAX_BYTES);
-        this.records = records;
-        this.boundary = boundary;
+    public BlockSource(InputStream in, BlockCutter cutter, Header header, PagePool pool) {
+        this.cutter = cutter;
+        this.pool = pool;
         ahead.start(() -> read(in, header));
     }
 
@@ -73,51 +73,44 @@ public final class BlockSource implements LineSource {
     }
 
     private void read(InputStream in, Header first) {
-        try (in) {
+        try (in; var buffer = new BlockBuffer(pool)) {
             offset = first.skip(in);
             header = first.read(in);
             offset += header.length();
-            String text = "";
-            int start = 0; // of the text that is in no block yet
-            long wanted = size;
-            for (boolean isEnd = false; !isEnd || start < text.length(); ) {
-                int missing = (int) Math.min(MAX_BYTES, wanted) - (text.length() - start);
-                if (missing > 0 && !isEnd) {
-                    byte[] more = in.readNBytes(missing);
-                    isEnd = more.length < missing;
-                    text = text.substring(start) + Bytes.of(more, 0, more.length).latin1();
-                    start = 0;
-                }
-                int end = isEnd && records == 0 ? text.length() : boundary.endOfBlock(text, start, records);
-                if (end <= start && !isEnd) { // a record that is longer than a block
-                    if (wanted >= MAX_BYTES) {
-                        throw new IOException("a record of more than 2 GB has no end");
-                    }
-                    wanted = 2 * Math.max(size, wanted);
-                    continue;
-                }
-                end = end <= start ? text.length() : end;
-                if (end > start && !add(text.substring(start, end))) {
-                    return;
-                }
-                start = end;
-                wanted = records == 0 ? size : 1;
-            }
-            isCountFinal = true;
+            readBlocks(in, buffer);
             ahead.finish(null);
         } catch (IOException e) {
             ahead.finish("the input could not be read after byte " + offset + ": " + e.getMessage());
         } catch (OutOfMemoryError e) {
-            ahead.finish("blocks of " + size + " bytes do not fit into memory; say a smaller --block, or --pipe-part -a FILE, which keeps none in memory");
+            ahead.finish("the input could not be read after byte " + offset + ": out of memory; "
+                    + (first != Header.NONE && header.isEmpty() ? "check that its first line ends" : "use a smaller --block or -j"));
         }
     }
 
-    private boolean add(String text) {
+    private void readBlocks(InputStream in, BlockBuffer buffer) throws IOException {
+        byte[] chunk = new byte[PagePool.PAGE_BYTES];
+        while (buffer.length() < EAGER_BYTES || ahead.awaitRoom()) {
+            int read = in.read(chunk, 0, Math.min(chunk.length, cutter.room()));
+            if (read < 0) {
+                isCountFinal = buffer.length() == 0 || add(buffer.remove(buffer.length()));
+                return;
+            }
+            buffer.append(chunk, read);
+            cutter.accept(chunk, read);
+            for (int length = cutter.nextBlockLength(); length > 0; length = cutter.nextBlockLength()) {
+                if (!add(buffer.remove(length))) {
+                    return;
+                }
+            }
+        }
+    }
+
+    private boolean add(Block block) {
         long from = offset;
-        offset += text.length();
+        offset += block.length();
         long number = count + 1;
         count = number;
-        return ahead.add(line(number, from, offset, StandardInput.of(new Bytes(header + text))), 1);
+        return ahead.add(line(number, from, offset, StandardInput.of(new Bytes(header), block)), 1);
     }
 
     /** Returns the line of a block, which has no argument. Its text tells the place of the block in the input. */
@@ -148,5 +141,6 @@ public final class BlockSource implements LineSource {
     @Override
     public void close() {
         ahead.close();
+        pool.cancel();
     }
 }

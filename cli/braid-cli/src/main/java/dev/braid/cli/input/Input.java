@@ -93,6 +93,7 @@ public final class Input implements Iterator<Line>, AutoCloseable {
     private @Nullable Line nextFromSource() {
         Line line = source.next();
         while (line != null && isDone.test(line)) {
+            line.standardInput().release();
             long count = doneLineCount;
             doneLineCount = count + 1;
             line = source.next();

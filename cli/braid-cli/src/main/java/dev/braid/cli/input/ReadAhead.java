@@ -46,12 +46,23 @@ final class ReadAhead<T> {
     boolean add(T content, long contentSize) {
         lock.lock();
         try {
-            while (size > maxSize && !isClosed) {
-                changed.awaitUninterruptibly();
-            }
+            awaitRoom();
             pieces.add(new Piece<>(content, contentSize));
             size += contentSize;
             changed.signalAll();
+            return !isClosed;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Waits until a piece can be added. Returns false if the input is closed. */
+    boolean awaitRoom() {
+        lock.lock();
+        try {
+            while (size > maxSize && !isClosed) {
+                changed.awaitUninterruptibly();
+            }
             return !isClosed;
         } finally {
             lock.unlock();

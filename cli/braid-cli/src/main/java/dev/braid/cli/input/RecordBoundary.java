@@ -20,37 +20,6 @@ public record RecordBoundary(String end, String start, int lines) {
         return new RecordBoundary("\n", "", lines);
     }
 
-    /**
-     * Returns the place in the text at which a block from {@code start} on ends; {@code start} or less if there is none.
-     *
-     * @param records how many records the block has; 0 for as many as there are
-     */
-    int endOfBlock(String text, int start, int records) {
-        if (lines > 1) {
-            return endOfLines(text, start, records);
-        }
-        String boundary = end + start();
-        int found = records == 0 ? text.lastIndexOf(boundary) : start - 1;
-        for (int i = 0; i < records && (i == 0 || found >= start); i++) {
-            found = text.indexOf(boundary, Math.max(found, start - end.length()) + 1);
-        }
-        return found < 0 ? found : found + end.length();
-    }
-
-    private int endOfLines(String text, int start, int records) {
-        int recordEnd = start;
-        int count = 0;
-        for (int at = text.indexOf('\n', start); at >= 0; at = text.indexOf('\n', at + 1)) {
-            if (++count % lines == 0) {
-                recordEnd = at + 1;
-                if (count / lines == records) {
-                    return recordEnd;
-                }
-            }
-        }
-        return records == 0 ? recordEnd : start;
-    }
-
     /** Returns the first place in the text at which it may be cut; negative if there is none. */
     int firstIn(String text) {
         int found = text.indexOf(end + start);

@@ -5,27 +5,44 @@ import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What a process reads from its standard input: a text, and then a part of a file.
+ * What a process reads from its standard input: a text, and then a block of a stream or a part of a file.
  *
  * @param file is not read if {@code from} equals {@code to}
  * @param from the offset of the part's first byte
  * @param to the offset after its last byte
  */
-public record StandardInput(Bytes text, Bytes file, long from, long to) {
+public record StandardInput(Bytes text, @Nullable Block block, Bytes file, long from, long to) {
 
-    public static final StandardInput EMPTY = of(Bytes.of(""));
+    public static final StandardInput EMPTY = new StandardInput(Bytes.of(""), Bytes.of(""), 0, 0);
 
     private static final int PIECE_BYTES = 65_536;
 
-    static StandardInput of(Bytes text) {
-        return new StandardInput(text, Bytes.of(""), 0, 0);
+    public StandardInput(Bytes text, Bytes file, long from, long to) {
+        this(text, null, file, from, to);
+    }
+
+    static StandardInput of(Bytes text, Block block) {
+        return new StandardInput(text, block, Bytes.of(""), 0, 0);
+    }
+
+    /** Returns a copy that stays readable until it is released itself. */
+    public StandardInput retain() {
+        return block == null ? this : of(text, block.retain());
+    }
+
+    /** Lets the storage of the block be reused; it cannot be read afterwards. Idempotent. */
+    public void release() {
+        if (block != null) {
+            block.release();
+        }
     }
 
     /** Returns the number of bytes. */
     public long size() {
-        return text.latin1().length() + to - from;
+        return text.latin1().length() + (block == null ? 0 : block.length()) + to - from;
     }
 
     /** Writes everything. */
@@ -33,6 +50,9 @@ public record StandardInput(Bytes text, Bytes file, long from, long to) {
         for (int at = 0; at < text.latin1().length(); at += PIECE_BYTES) {
             int end = Math.min(text.latin1().length(), at + PIECE_BYTES);
             out.write(new Bytes(text.latin1().substring(at, end)).toArray());
+        }
+        if (block != null) {
+            block.writeTo(out);
         }
         if (from == to) {
             return;

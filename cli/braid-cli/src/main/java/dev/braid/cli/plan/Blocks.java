@@ -2,11 +2,13 @@ package dev.braid.cli.plan;
 
 import dev.braid.cli.console.Console;
 import dev.braid.cli.console.UsageException;
+import dev.braid.cli.input.BlockCutter;
 import dev.braid.cli.input.BlockSource;
 import dev.braid.cli.input.BlockSource.Header;
 import dev.braid.cli.input.FilePartSource;
 import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.LineSource;
+import dev.braid.cli.input.PagePool;
 import dev.braid.cli.input.RecordBoundary;
 import dev.braid.cli.option.CommandArguments;
 import dev.braid.cli.option.CommandArguments.GivenOption;
@@ -107,7 +109,8 @@ record Blocks(long size, int records, RecordBoundary boundary, Header header, bo
     LineSource open(Origin origin, Console console) {
         if (!isInPlace) {
             InputStream in = origin instanceof Origin.File file ? file.read() : console.in();
-            return new BlockSource(in, (int) Math.min(Integer.MAX_VALUE, size), records, boundary, header);
+            var pool = new PagePool(console.machine().memoryLimits(), console.temporaryFolder());
+            return new BlockSource(in, new BlockCutter(size, records, boundary), header, pool);
         }
         Origin.File file = (Origin.File) origin;
         try {

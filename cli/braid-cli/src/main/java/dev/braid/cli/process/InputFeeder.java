@@ -23,7 +23,8 @@ final class InputFeeder implements AutoCloseable {
     /** @param pipe the writing end of the pipe, which is closed after the last byte */
     InputFeeder(StandardInput input, int pipe) {
         this.pipe = FdOutput.ofOwnPipe(pipe);
-        Thread.ofVirtual().name("braid-feed").start(() -> feed(input, pipe));
+        StandardInput retained = input.retain(); // the thread may outlive the job, and must not write pages that have been reused
+        Thread.ofVirtual().name("braid-feed").start(() -> feed(retained, pipe));
     }
 
     private void feed(StandardInput input, int fd) {
@@ -37,6 +38,7 @@ final class InputFeeder implements AutoCloseable {
                 problem = isClosed ? null : e;
             } finally {
                 libc.close(fd);
+                input.release();
             }
         }
     }

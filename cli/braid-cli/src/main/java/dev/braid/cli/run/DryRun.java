@@ -30,6 +30,7 @@ final class DryRun {
         try (input) {
             while (input.hasNext()) {
                 Line line = input.next();
+                line.standardInput().release();
                 if (line.problem().isEmpty()) {
                     screen.write((out, err) -> print(line, out));
                 } else {

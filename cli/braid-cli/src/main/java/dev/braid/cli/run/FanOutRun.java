@@ -6,6 +6,7 @@ import dev.braid.Retry;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.Line;
+import dev.braid.cli.input.StandardInput;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.plan.Delivery;
 import dev.braid.cli.plan.HaltPolicy.Event;
@@ -23,8 +24,10 @@ import dev.braid.cli.trace.Trace;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -65,6 +68,9 @@ final class FanOutRun {
 
     /** Lines taken from the input and not yet started, by number. */
     private final ConcurrentNavigableMap<Long, Line> claimed = new ConcurrentSkipListMap<>();
+
+    /** The standard inputs that another attempt may still read, by line number. */
+    private final Map<Long, StandardInput> inputs = new ConcurrentHashMap<>();
 
     private final ResultBuffer unprinted = new ResultBuffer();
 
@@ -135,7 +141,18 @@ final class FanOutRun {
     /** Returns whether a line runs again. Waits for room here, between two attempts, where no time-out of a process runs. */
     private boolean awaitRetry(TaskResult result) {
         boolean isStopped = attemptCounter.isToRetry(result) && !gate.awaitRoom();
-        return !isStopped && attemptCounter.shouldRetry(result);
+        boolean isRetried = !isStopped && attemptCounter.shouldRetry(result);
+        if (!isRetried) {
+            releaseInput(result.line());
+        }
+        return isRetried;
+    }
+
+    private void releaseInput(Line line) {
+        StandardInput unused = inputs.remove(line.number());
+        if (unused != null) {
+            unused.release();
+        }
     }
 
     /** Returns how many results may wait: in order, for a slow task before them; otherwise only for the reader of the output. */
@@ -188,6 +205,7 @@ final class FanOutRun {
                     queue.add(line.number());
                 }
                 claimed.put(line.number(), line);
+                inputs.put(line.number(), line.standardInput());
                 return line;
             }
         };
@@ -198,6 +216,7 @@ final class FanOutRun {
         Line line = lineWithInput.withoutInput(); // thousands of results may wait for an earlier line
         Optional<TaskResult> done = files.unprintedResult(line);
         if (done.isPresent()) {
+            releaseInput(line);
             claimed.remove(line.number());
             queue.add(line.number());
             unprinted.add(done.get());
@@ -217,7 +236,11 @@ final class FanOutRun {
         claimed.remove(line.number());
         unprinted.remove(line).ifPresent(last -> last.output().close());
         GatedResult ended = runTask(line, lineWithInput);
-        TaskResult result = attemptCounter.isToRetry(ended.result()) ? ended.result() : enqueue(ended.result());
+        TaskResult result = ended.result();
+        if (!attemptCounter.isToRetry(result)) {
+            releaseInput(line);
+            result = enqueue(result);
+        }
         unprinted.add(result);
         if (result.outcome() == LineOutcome.OK) {
             limit.recordEnd(line, Event.SUCCESS);

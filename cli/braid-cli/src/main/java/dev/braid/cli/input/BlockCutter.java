@@ -1,0 +1,97 @@
+package dev.braid.cli.input;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Finds the ends of blocks in a stream, of which it keeps only the latest chunk. For use by one thread.
+ *
+ * <p>Without a record count, a block ends at the last record boundary within its size, which doubles until there is one. The cuts must not
+ * depend on how the stream is divided into chunks, and must not change between versions: a resumed run skips blocks by their numbers.
+ */
+public final class BlockCutter {
+
+    private static final int MAX_BYTES = Integer.MAX_VALUE - 16;
+
+    private final int size;
+    private final int records;
+    private final RecordBoundary boundary;
+    private final String delimiter;
+
+    /** The latest chunk, preceded by the bytes in which a delimiter may have started. One character per byte. */
+    private String text = "";
+
+    // Offsets in the stream.
+    private long textStart;
+    private long searchStart;
+    private long blockStart;
+    private long lastRecordEnd;
+
+    private long maxLength;
+    private long delimiterCount;
+
+    /**
+     * @param size the maximum number of bytes in a block, unless a record is longer
+     * @param records the number of records in a block; 0 for as many as fit
+     */
+    public BlockCutter(long size, int records, RecordBoundary boundary) {
+        this.size = records == 0 ? (int) Math.min(size, MAX_BYTES) : MAX_BYTES;
+        this.records = records;
+        this.boundary = boundary;
+        this.delimiter = boundary.end() + boundary.start();
+        this.maxLength = this.size;
+    }
+
+    /** Returns the maximum length of the next chunk. */
+    int room() {
+        return (int) (blockStart + maxLength - textStart - text.length());
+    }
+
+    /** Takes the next chunk. Afterwards, {@link #nextBlockLength} must be called until it returns 0. */
+    void accept(byte[] chunk, int length) {
+        int dropped = Math.max(0, text.length() - boundary.overlap());
+        String added = new String(chunk, 0, length, StandardCharsets.ISO_8859_1);
+        text = dropped == text.length() ? added : text.substring(dropped).concat(added);
+        textStart += dropped;
+    }
+
+    /** Returns the length of the next complete block; 0 if more input is needed. */
+    int nextBlockLength() throws IOException {
+        for (int found = findDelimiter(); found >= 0; found = findDelimiter()) {
+            searchStart = textStart + found + 1;
+            long end = textStart + found + boundary.end().length();
+            if (end > blockStart && ++delimiterCount % boundary.lines() == 0) {
+                lastRecordEnd = end;
+                if (delimiterCount == (long) records * boundary.lines()) {
+                    return cut();
+                }
+            }
+        }
+        while (room() <= 0) {
+            if (records == 0 && lastRecordEnd > blockStart) {
+                return cut();
+            }
+            if (maxLength == MAX_BYTES) {
+                throw new IOException("a block has no end within 2 GB; check --recend and -N, or use --pipe-part -a FILE");
+            }
+            maxLength = Math.min(2 * maxLength, MAX_BYTES);
+        }
+        return 0;
+    }
+
+    /** Returns the index of the next delimiter in the text, or of the last one if none has to be counted; negative if there is none. */
+    private int findDelimiter() {
+        int from = (int) Math.max(0, searchStart - textStart);
+        int found = records == 0 && boundary.lines() == 1 ? text.lastIndexOf(delimiter) : text.indexOf(delimiter, from);
+        return found < from ? -1 : found;
+    }
+
+    private int cut() {
+        int length = (int) (lastRecordEnd - blockStart);
+        blockStart = lastRecordEnd;
+        searchStart = Math.max(searchStart, blockStart);
+        delimiterCount %= boundary.lines();
+        maxLength = size;
+        return length;
+    }
+}
