@@ -86,7 +86,7 @@ record Blocks(long size, int records, RecordBoundary boundary, Header header, bo
     }
 
     private static int records(CommandArguments args, boolean isInPlace) throws UsageException {
-        Optional<GivenOption> given = args.last(RunOption.MAX_ARGS);
+        Optional<GivenOption> given = args.last(RunOption.MAX_ARGS).or(() -> args.last(RunOption.MAX_LINES));
         if (given.isEmpty()) {
             return 0;
         }

@@ -52,7 +52,8 @@ final class CommandParser {
             return Template.ofScripts(chosen.latin1().isEmpty() ? new ScriptShell.Standard() : new ScriptShell.Chosen(chosen));
         }
         checkPlaceholders();
-        boolean isWithoutLine = args.last(RunOption.MAX_ARGS).filter(given -> given.value().equals("0")).isPresent();
+        boolean isWithoutLine = args.last(RunOption.MAX_ARGS).or(() -> args.last(RunOption.MAX_LINES))
+                .filter(given -> given.value().equals("0")).isPresent();
         return isWithoutLine ? Template.ofText(command, columns) : Template.of(command, columns);
     }
 

@@ -83,7 +83,8 @@ public final class OptionParser {
     private void checkMaxArgs() throws UsageException {
         boolean isPiped = args.has(RunOption.PIPE) || args.has(RunOption.PIPE_PART);
         for (GivenOption given : args.options()) {
-            if (given.option() == RunOption.MAX_ARGS && !isPiped && !List.of("0", "1").contains(given.value())) {
+            boolean isCount = given.option() == RunOption.MAX_ARGS || given.option() == RunOption.MAX_LINES;
+            if (isCount && !isPiped && !List.of("0", "1").contains(given.value())) {
                 throw given.invalid("Braid runs one process for each line; to pass several lines to one process, say xargs -P, or for {1} {2} "
                         + "paste - - FILE | braid run -C '\\t' …");
             }
