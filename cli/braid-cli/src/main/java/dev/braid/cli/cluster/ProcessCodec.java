@@ -29,23 +29,20 @@ final class ProcessCodec {
     private ProcessCodec() {}
 
     static byte[] write(ProcessRequest request) {
-        Output out = new Output().putInt(request.command().size());
-        request.command().forEach(out::putBytes);
+        Output out = new Output().putWords(request.command());
         out.putInt(request.variables().size());
         request.variables().forEach((name, value) -> out.putText(name).putText(value));
         return out.putDuration(request.grace())
                 .putDuration(request.timeout().orElse(Duration.ZERO))
                 .putInt(request.failures() == Failures.THROWN ? 1 : 0)
                 .putDuration(request.slotWait())
+                .putWords(request.fallback())
                 .toArray();
     }
 
     static ProcessRequest readRequest(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
-        List<Bytes> command = new ArrayList<>();
-        for (int left = in.getInt(); left > 0; left--) {
-            command.add(getBytes(in));
-        }
+        List<Bytes> command = getWords(in);
         Map<String, String> variables = new HashMap<>();
         for (int left = in.getInt(); left > 0; left--) {
             variables.put(getBytes(in).text(), getBytes(in).text());
@@ -56,7 +53,8 @@ final class ProcessCodec {
         }
         Optional<Duration> timeout = Optional.of(getDuration(in)).filter(Duration::isPositive);
         Failures failures = in.getInt() == 0 ? Failures.RETURNED : Failures.THROWN;
-        return new ProcessRequest(command, variables, grace, timeout, failures, getDuration(in));
+        return new ProcessRequest(
+                command, variables, grace, timeout, failures, getDuration(in), in.hasRemaining() ? getWords(in) : List.of());
     }
 
     static byte[] write(ProcessReply reply) {
@@ -105,6 +103,14 @@ final class ProcessCodec {
         return Duration.ofSeconds(in.getLong(), in.getInt());
     }
 
+    private static List<Bytes> getWords(ByteBuffer in) {
+        List<Bytes> words = new ArrayList<>();
+        for (int left = in.getInt(); left > 0; left--) {
+            words.add(getBytes(in));
+        }
+        return words;
+    }
+
     private static Bytes getBytes(ByteBuffer in) {
         byte[] bytes = new byte[in.getInt()];
         in.get(bytes);
@@ -132,6 +138,12 @@ final class ProcessCodec {
         Output putBytes(Bytes bytes) {
             putInt(bytes.latin1().length());
             out.writeBytes(bytes.toArray());
+            return this;
+        }
+
+        Output putWords(List<Bytes> words) {
+            putInt(words.size());
+            words.forEach(this::putBytes);
             return this;
         }
 

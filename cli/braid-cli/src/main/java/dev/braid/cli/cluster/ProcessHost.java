@@ -5,7 +5,6 @@ import dev.braid.cli.cluster.ProcessReply.StreamStart;
 import dev.braid.cli.os.Environment;
 import dev.braid.cli.output.ScratchSpace;
 import dev.braid.cli.output.Spool;
-import dev.braid.cli.process.ProcessSpec;
 import dev.braid.cli.process.Processes;
 import dev.braid.cli.process.ProgramFinder;
 import dev.braid.cli.process.SpawnException;
@@ -106,7 +105,7 @@ public final class ProcessHost implements AutoCloseable {
         try {
             StartedProcess started = new StartedProcess();
             ProcessRunner.ProcessEnd end =
-                    new LocalProcessRunner(processes, request.grace()).run(new ProcessSpec(request.command(), request.variables()), out, err, started);
+                    new LocalProcessRunner(processes, request.grace()).run(request.toSpec(), out, err, started);
             if (isKilled) {
                 new CountDownLatch(1).await(); // this process ends now, and the task runs elsewhere
             }

@@ -1,5 +1,7 @@
 package dev.braid.cli.cluster;
 
+import dev.braid.cli.input.StandardInput;
+import dev.braid.cli.process.ProcessSpec;
 import dev.braid.cli.text.Bytes;
 import java.time.Duration;
 import java.util.List;
@@ -14,12 +16,23 @@ import java.util.Optional;
  * @param timeout how long the process may run once it has a slot
  * @param failures how the caller wants to receive the reply for a failed job
  * @param slotWait how long the process waits for a slot before its caller looks for another member
+ * @param fallback the command to run instead if the member lacks the program; empty for none
  */
 record ProcessRequest(
         List<Bytes> command, Map<String, String> variables, Duration grace,
-        Optional<Duration> timeout, Failures failures, Duration slotWait) {
+        Optional<Duration> timeout, Failures failures, Duration slotWait, List<Bytes> fallback) {
 
     static final Duration MAX_SLOT_WAIT = Duration.ofMillis(500);
+
+    ProcessRequest(
+            List<Bytes> command, Map<String, String> variables, Duration grace,
+            Optional<Duration> timeout, Failures failures, Duration slotWait) {
+        this(command, variables, grace, timeout, failures, slotWait, List.of());
+    }
+
+    ProcessSpec toSpec() {
+        return new ProcessSpec(command, fallback, variables, Optional.empty(), StandardInput.EMPTY);
+    }
 
     enum Failures {
         /** For older callers, which lack {@link JobFailedException}. */

@@ -147,7 +147,8 @@ public final class RemoteProcessRunner implements ProcessRunner {
         try {
             for (long wait = FIRST_SLOT_WAIT_MILLIS; ; wait = Math.min(2 * wait, ProcessRequest.MAX_SLOT_WAIT.toMillis())) {
                 byte[] request = ProcessCodec.write(new ProcessRequest(
-                        process.command(), process.variables(), grace, timeout, Failures.THROWN, Duration.ofMillis(wait)));
+                        process.command(), process.variables(), grace, timeout, Failures.THROWN,
+                        Duration.ofMillis(wait), process.fallback()));
                 var observer = new CallObserver();
                 ProcessReply reply = call(request, observer);
                 if (!(reply instanceof ProcessReply.Busy)) {

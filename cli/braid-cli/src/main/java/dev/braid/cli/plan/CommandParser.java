@@ -1,13 +1,17 @@
 package dev.braid.cli.plan;
 
 import dev.braid.cli.console.UsageException;
+import dev.braid.cli.input.Line;
+import dev.braid.cli.input.StandardInput;
 import dev.braid.cli.option.CommandArguments;
 import dev.braid.cli.option.CommandArguments.GivenOption;
 import dev.braid.cli.option.RunOption;
-import dev.braid.cli.plan.RunOptions.CommandOptions;
+import dev.braid.cli.task.PlaceholderParser;
 import dev.braid.cli.task.ScriptShell;
 import dev.braid.cli.task.Template;
+import dev.braid.cli.task.TypedCommand;
 import dev.braid.cli.text.Bytes;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,18 +32,40 @@ final class CommandParser {
      * Parses the command.
      *
      * @param columns the maximum number of arguments of a line
-     * @param usualShell the user's shell for lines that are commands; empty for {@code sh}
+     * @param usualShell the user's shell; empty for the default
      */
-    static CommandOptions parse(CommandArguments args, int columns, Bytes usualShell) throws UsageException {
+    static TypedCommand parse(CommandArguments args, int columns, Bytes usualShell) throws UsageException {
         var parser = new CommandParser(args, columns);
-        return new CommandOptions(parser.template(usualShell), parser.folder(), OperatorWarning.of(args.operands()));
+        Optional<Bytes> shell = Optional.of(args.last(RunOption.SHELL).map(given -> new Bytes(given.value())).orElse(usualShell))
+                .filter(name -> !name.latin1().isEmpty());
+        Template template = parser.template(shell);
+        return new TypedCommand(
+                template, parser.folder(), parser.scriptShell(template, shell), OperatorWarning.of(args.operands()), parser.sample());
     }
 
-    private Template template(Bytes usualShell) throws UsageException {
-        Optional<GivenOption> shell = args.last(RunOption.SHELL);
-        if (shell.isPresent() && !command.isEmpty()) {
-            throw shell.get().invalid("has no effect on a command; say for example braid run " + shell.get().value() + " -c '… \"$1\"' _ {}");
+    private Optional<Bytes> scriptShell(Template template, Optional<Bytes> shell) throws UsageException {
+        if (command.isEmpty()) {
+            return Optional.empty();
         }
+        if (template.mayBeScript() && !args.has(RunOption.QUOTE)) {
+            return Optional.of(shell.orElse(Bytes.of("bash")));
+        }
+        Optional<GivenOption> given = args.last(RunOption.SHELL);
+        if (given.isPresent()) {
+            throw given.get().invalid("has no effect, because the command is not a script; quote it whole, as in 'wc -l < {}', without -q");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Line> sample() {
+        if (args.has(RunOption.PIPE) || args.has(RunOption.PIPE_PART)) {
+            return Optional.of(new Line(1, Bytes.of(""), List.of(), List.of(), Instant.EPOCH, "", StandardInput.EMPTY));
+        }
+        boolean mayHaveNames = args.has(RunOption.HEADER) && Bytes.join(command).latin1().contains("{");
+        return mayHaveNames ? Optional.empty() : Optional.of(Template.SAMPLE);
+    }
+
+    private Template template(Optional<Bytes> shell) throws UsageException {
         Optional<GivenOption> replaced = args.last(RunOption.REPLACE);
         if (replaced.isPresent()) {
             if (replaced.get().value().isEmpty() || command.isEmpty()) {
@@ -48,8 +74,7 @@ final class CommandParser {
             return Template.withPlaceholder(new Bytes(replaced.get().value()), command);
         }
         if (command.isEmpty()) {
-            Bytes chosen = shell.map(given -> new Bytes(given.value())).orElse(usualShell);
-            return Template.ofScripts(chosen.latin1().isEmpty() ? new ScriptShell.Standard() : new ScriptShell.Chosen(chosen));
+            return Template.ofScripts(shell.isEmpty() ? new ScriptShell.Standard() : new ScriptShell.Chosen(shell.get()));
         }
         checkPlaceholders();
         boolean isWithoutLine = args.last(RunOption.MAX_ARGS).or(() -> args.last(RunOption.MAX_LINES))
@@ -58,12 +83,13 @@ final class CommandParser {
     }
 
     private void checkPlaceholders() throws UsageException {
-        Optional<Bytes> foreign = Template.foreignPlaceholder(command);
+        Optional<Bytes> foreign = PlaceholderParser.foreignPlaceholder(command);
         if (foreign.isPresent()) {
             throw new UsageException(foreign.get() + ": Braid has no such placeholder; there are {} {.} {/} {//} {/.} {1} {1.} {#} {%}. "
-                    + "To change the line in another way, say sh -c '… \"$1\"' _ {}; to use other braces as text, say -I {}");
+                    + "To change the line in another way, use a script, as in 'f={}; echo \"${f%.gz}\"'; "
+                    + "to use other braces as text, add -I {}");
         }
-        Optional<Bytes> missing = Template.missingColumn(command, columns);
+        Optional<Bytes> missing = PlaceholderParser.missingColumn(command, columns);
         if (missing.isPresent()) {
             String inputs = columns == 1 ? "is only one input" : "are only " + columns + " inputs";
             throw new UsageException(missing.get() + ": there " + inputs
@@ -74,7 +100,7 @@ final class CommandParser {
     private Optional<Template> folder() throws UsageException {
         Optional<GivenOption> folder = args.last(RunOption.FOLDER);
         if (folder.isPresent() && args.has(RunOption.CLUSTER)) {
-            throw folder.get().invalid("with --cluster, a process runs in the folder of its member; say sh -c 'cd … && …' _ {}");
+            throw folder.get().invalid("with --cluster, a process runs in the folder of its member; use a script: 'cd … && …'");
         }
         if (folder.isPresent() && folder.get().value().isEmpty()) {
             throw folder.get().invalid("must be the name of a folder");

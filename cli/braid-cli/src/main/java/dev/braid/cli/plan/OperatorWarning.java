@@ -1,6 +1,7 @@
 package dev.braid.cli.plan;
 
 import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.ShellQuoter;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +15,10 @@ final class OperatorWarning {
 
     /** Matches a word to which the end of a command is attached, as in <code>sleep {}\; echo done</code>. */
     private static final Pattern COMMAND_END = Pattern.compile("\\S+;");
+
+    /** Matches the start of <code>> {}.out</code>, <code>>{}.out</code> or {@code |wc}, but no HTML tag or FASTA header. */
+    private static final Pattern WITH_OPERAND = Pattern.compile("\\s*(?:\\{[^{}\\s]*}\\S*\\s+)?"
+            + "(?:(?:[12&]?>>?|<|\\|[|&]?|&&|;)\\s+\\S|(?:[12&]>>?|>>|>&)[^>\\s]|[<>][^<>=\\s]*[./{][^<>]*$|(?:\\|\\|?|&&)[a-z][\\w-]*(?:\\s|$))");
 
     /** Programs that have operators of their own. */
     private static final Set<String> WITH_OPERATORS = Set.of("expr", "test", "[", "tr");
@@ -41,7 +46,7 @@ final class OperatorWarning {
         return IntStream.range(1, words.size())
                 .filter(i -> isOperator(words, i) && !takesSeparator(programs, words.get(i - 1)))
                 .mapToObj(i -> command.get(i) + " is passed to " + command.getFirst() + " as an argument, because no shell runs the command; "
-                        + "to let one run it, say sh -c '" + command.getFirst() + " \"$1\" " + (words.get(i).endsWith(";") ? ";" : words.get(i)) + " …' _ {}")
+                        + "to let one run it, quote the whole command: " + ShellQuoter.quote(Bytes.join(command)))
                 .findFirst();
     }
 
@@ -56,7 +61,9 @@ final class OperatorWarning {
         if (word.equals(";")) {
             return words.subList(0, at).stream().noneMatch(FIND_ACTIONS::contains);
         }
-        return OPERATORS.contains(word) || (at < words.size() - 1 && COMMAND_END.matcher(word).matches());
+        return OPERATORS.contains(word)
+                || WITH_OPERAND.matcher(word).lookingAt()
+                || (at < words.size() - 1 && COMMAND_END.matcher(word).matches());
     }
 
     private static boolean takesSeparator(List<String> programs, String option) {

@@ -16,7 +16,7 @@ import dev.braid.cli.plan.RunOptions.Resumption;
 import dev.braid.cli.plan.RunOptions.Retries;
 import dev.braid.cli.plan.RunOptions.TimeLimits;
 import dev.braid.cli.plan.RunOptions.ViewOptions;
-import dev.braid.cli.task.Template;
+import dev.braid.cli.task.PlaceholderParser;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.DurationText;
 import dev.braid.cli.text.SizeText;
@@ -329,7 +329,7 @@ public final class OptionParser {
 
     private Optional<Bytes> results() throws UsageException {
         Optional<GivenOption> folder = args.last(RunOption.RESULTS);
-        if (folder.isPresent() && Template.hasPlaceholder(new Bytes(folder.get().value()))) {
+        if (folder.isPresent() && PlaceholderParser.hasPlaceholder(new Bytes(folder.get().value()))) {
             throw folder.get().invalid(
                     "must be one folder, without placeholders; the output of line 57 is stored there, in 57/stdout and 57/stderr");
         }

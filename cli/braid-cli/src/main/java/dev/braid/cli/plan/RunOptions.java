@@ -2,7 +2,7 @@ package dev.braid.cli.plan;
 
 import dev.braid.Rate;
 import dev.braid.cli.cluster.ClusterOptions;
-import dev.braid.cli.task.Template;
+import dev.braid.cli.task.TypedCommand;
 import dev.braid.cli.text.Bytes;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public record RunOptions(
         ViewOptions views,
         boolean isDryRun,
         Sources sources,
-        CommandOptions command,
+        TypedCommand command,
         Optional<ClusterOptions> cluster) {
 
     /**
@@ -33,15 +33,6 @@ public record RunOptions(
      * @param room what the machine must have left for another process
      */
     public record Pace(int jobs, Retries retries, Optional<Rate> rate, MachineRoom room) {}
-
-    /**
-     * What runs for each line, and where.
-     *
-     * @param template the command with its placeholders
-     * @param folder empty for the working directory
-     * @param warning what may not be as the user thinks
-     */
-    public record CommandOptions(Template template, Optional<Template> folder, Optional<String> warning) {}
 
     /**
      * How failing lines are retried.

@@ -103,7 +103,8 @@ public final class Processes implements AutoCloseable {
      * @param processGrace how long this process may take to end
      */
     public ChildProcess start(ProcessSpec spec, Duration processGrace, Sink out, Sink err) throws SpawnException, InterruptedException {
-        Program program = new Program(programs.find(spec.command().getFirst(), spec.folder()), spec);
+        ProcessSpec resolved = spec.resolve(programs);
+        Program program = new Program(programs.find(resolved.command().getFirst(), resolved.folder()), resolved);
         for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
             try {
                 return new ChildProcess(this, program, processGrace, out, err);

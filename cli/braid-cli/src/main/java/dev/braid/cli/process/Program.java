@@ -16,6 +16,6 @@ record Program(Bytes file, ProcessSpec spec) {
     Program with(String variable, String value) {
         Map<String, String> all = new HashMap<>(spec.variables());
         all.put(variable, value);
-        return new Program(file, new ProcessSpec(spec.command(), all, spec.folder(), spec.input()));
+        return new Program(file, new ProcessSpec(spec.command(), spec.fallback(), all, spec.folder(), spec.input()));
     }
 }

@@ -31,7 +31,7 @@ public final class ProgramFinder {
      *
      * @param folder empty for the working directory of this process
      */
-    Bytes find(Bytes name, Optional<Bytes> folder) throws SpawnException {
+    public Bytes find(Bytes name, Optional<Bytes> folder) throws SpawnException {
         boolean isInFolder = folder.isPresent() && name.latin1().indexOf('/') > 0;
         if (isInFolder) {
             find(new Bytes(folder.get().latin1() + "/" + name.latin1()));
@@ -53,6 +53,16 @@ public final class ProgramFinder {
                 cache.put(name, file);
             }
             return file;
+        }
+    }
+
+    /** Returns whether {@link #find(Bytes, Optional)} would succeed. */
+    public boolean has(Bytes name, Optional<Bytes> folder) {
+        try {
+            find(name, folder);
+            return true;
+        } catch (SpawnException e) {
+            return false;
         }
     }
 

@@ -1,16 +1,13 @@
 package dev.braid.cli.process;
 
 import dev.braid.cli.text.Bytes;
-import java.util.Set;
+import dev.braid.cli.text.ShellBuiltins;
 
 /** A program could not be started. The message names the program and the reason. */
 public final class SpawnException extends Exception {
 
     private static final long serialVersionUID = 1;
     private static final String SHELL_CHARACTERS = " ;|&<>$";
-
-    /** Commands of shells that are no programs. */
-    private static final Set<String> BUILTINS = Set.of("alias", "cd", "command", "eval", "exec", "exit", "export", "set", "source", "type", "ulimit", "umask", "unset", "wait");
 
     private static final int NOT_FOUND = 127;
     private static final int NOT_STARTED = 126;
@@ -30,9 +27,10 @@ public final class SpawnException extends Exception {
 
     static SpawnException notFound(Bytes program) {
         String what = program.latin1().indexOf('/') >= 0 ? ": there is no such file" : ": there is no such command on the PATH";
-        boolean isScript = BUILTINS.contains(program.latin1()) || program.latin1().chars().anyMatch(c -> SHELL_CHARACTERS.indexOf(c) >= 0);
+        boolean isScript = ShellBuiltins.contains(program.latin1())
+                || program.latin1().chars().anyMatch(c -> SHELL_CHARACTERS.indexOf(c) >= 0);
         String name = program.latin1().isEmpty() ? "''" : program.toString();
-        String hint = isScript ? "; to let a shell run it, say sh -c '… \"$1\"' _ {}" : "";
+        String hint = isScript ? "; to let a shell run it, quote the whole command, as in 'cd {} && make', without -q" : "";
         return new SpawnException(NOT_FOUND, name + what + hint);
     }
 
@@ -56,6 +54,10 @@ public final class SpawnException extends Exception {
     /** Another machine could not start the program, for the reason that {@code message} tells. */
     public static SpawnException elsewhere(int exitStatus, String message) {
         return new SpawnException(exitStatus, message);
+    }
+
+    public boolean isNotFound() {
+        return exitStatus == NOT_FOUND;
     }
 
     /** Returns whether the start may succeed after other processes have ended. */

@@ -6,7 +6,7 @@ import dev.braid.cli.input.Separator;
 import dev.braid.cli.input.StreamSource;
 import dev.braid.cli.os.FdFile;
 import dev.braid.cli.os.FdInput;
-import dev.braid.cli.task.Template;
+import dev.braid.cli.task.CommandForm;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.util.BitSet;
@@ -73,8 +73,8 @@ public final class EarlierRun {
     }
 
     /** Compares a line that is done with the one that was run then, and warns if another had its number: the list has changed. */
-    public void compare(Line line, Template template, Consumer<String> warn) {
-        if (warnings < MAX_WARNINGS && !commands.isFor(line, template)) {
+    public void compare(Line line, CommandForm form, Consumer<String> warn) {
+        if (warnings < MAX_WARNINGS && !commands.isFor(line, form)) {
             warnings++;
             warn.accept(line + " is left out, but in the job log another line has its number. If the list has changed, begin a new log"
                     + (warnings == MAX_WARNINGS ? " (further lines like this are not shown)" : ""));

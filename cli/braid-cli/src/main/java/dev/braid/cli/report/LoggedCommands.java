@@ -1,6 +1,7 @@
 package dev.braid.cli.report;
 
 import dev.braid.cli.input.Line;
+import dev.braid.cli.task.CommandForm;
 import dev.braid.cli.task.Template;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.ShellQuoter;
@@ -21,13 +22,16 @@ final class LoggedCommands {
     /** The forms of a line that tell it from its neighbours, which its folder does not. */
     private static final Template FORMS = Template.ofText(Stream.of("{}", "{.}", "{/}", "{/.}").map(Bytes::of).toList(), Integer.MAX_VALUE);
 
-    /** An argument of which no form is a word of any command. */
-    private static final Bytes IMPOSSIBLE = Bytes.of("\0/\0");
+    /** An argument of which no form is a word of any real command. */
+    private static final Bytes IMPOSSIBLE = Bytes.of("k7Qz0xW3/k7Qz0xW3");
+
+    /** The same for a script that accepts only numbers. */
+    private static final Bytes IMPOSSIBLE_NUMBER = Bytes.of("7310468295730");
 
     private final BitSet filter = new BitSet();
 
     void add(int number, Bytes quotedCommand) {
-        List<Bytes> command = ShellQuoter.unquote(quotedCommand);
+        List<Bytes> command = words(quotedCommand);
         for (int i = 0; i < command.size(); i++) {
             filter.set(hash(number, command.get(i), place(command, i)));
             filter.set(hash(number, command.get(i), ANY_PLACE));
@@ -36,25 +40,44 @@ final class LoggedCommands {
     }
 
     /**
-     * Returns whether the command with the number of a line was run for this line. If its fixed words are those of the template, all others
+     * Returns whether the command with the number of a line was run for this line. If its fixed words are the current ones, all others
      * must be the same, but for the slot. Otherwise the user has mended the command, or GNU parallel ran it, and a trace of the line is enough.
      */
-    boolean isFor(Line line, Template template) {
+    boolean isFor(Line line, CommandForm form) {
         int number = (int) line.number();
-        List<Bytes> command = template.fill(line, 1);
-        List<Bytes> inOtherSlot = template.fill(line, 2);
+        List<Bytes> command = words(form, line, 1);
+        List<Bytes> inOtherSlot = words(form, line, 2);
         List<Integer> differing = IntStream.range(0, command.size())
-                .filter(i -> command.get(i).equals(inOtherSlot.get(i)) && !filter.get(hash(number, command.get(i), place(command, i))))
+                .filter(i -> isSameAt(i, command, inOtherSlot) && !filter.get(hash(number, command.get(i), place(command, i))))
                 .boxed()
                 .toList();
         if (differing.isEmpty()) {
             return true;
         }
-        List<Bytes> ofOtherLine = template.fill(line.replacing(IMPOSSIBLE), 1);
-        boolean isOtherCommand = differing.stream().anyMatch(i -> command.get(i).equals(ofOtherLine.get(i)));
+        Line other = line.replacing(IMPOSSIBLE);
+        List<Bytes> ofOtherLine = words(form, form.problem(other).isEmpty() ? other : line.replacing(IMPOSSIBLE_NUMBER), 1);
+        boolean isOtherCommand = differing.stream().anyMatch(i -> isSameAt(i, command, ofOtherLine));
         Stream<Bytes> ownWords = command.stream().filter(word -> !ofOtherLine.contains(word));
         Stream<Bytes> forms = Stream.concat(FORMS.fill(line, 1).stream(), Stream.of(Bytes.join(ShellQuoter.unquote(line.content()))));
         return isOtherCommand && Stream.concat(ownWords, forms).anyMatch(word -> filter.get(hash(number, word, ANY_PLACE)));
+    }
+
+    private static List<Bytes> words(CommandForm form, Line line, int slot) {
+        return form instanceof Template ? unwrap(form.fill(line, slot)) : words(Bytes.of(form.commandLine(line, slot)));
+    }
+
+    private static List<Bytes> words(Bytes commandLine) {
+        return unwrap(ShellQuoter.unquote(commandLine));
+    }
+
+    /** Returns the words of the script in {@code bash -c SCRIPT}, because a script is logged with or without its shell. */
+    private static List<Bytes> unwrap(List<Bytes> command) {
+        boolean isScript = command.size() == 3 && command.get(0).latin1().endsWith("sh") && command.get(1).latin1().equals("-c");
+        return isScript ? ShellQuoter.unquote(command.get(2)) : command;
+    }
+
+    private static boolean isSameAt(int index, List<Bytes> command, List<Bytes> other) {
+        return index < other.size() && command.get(index).equals(other.get(index));
     }
 
     /** Returns a number for the index of a word and the length of its command. */

@@ -6,8 +6,7 @@ import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.Line;
 import dev.braid.cli.output.OutputException;
 import dev.braid.cli.output.Screen;
-import dev.braid.cli.task.Template;
-import dev.braid.cli.text.ShellQuoter;
+import dev.braid.cli.task.JobCommand;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,12 +14,12 @@ import java.nio.charset.StandardCharsets;
 /** Prints the commands, quoted for a shell, without running them. */
 final class DryRun {
 
-    private final Template template;
+    private final JobCommand command;
     private final int jobs;
     private final Screen screen;
 
-    DryRun(Template template, int jobs, Screen screen) {
-        this.template = template;
+    DryRun(JobCommand command, int jobs, Screen screen) {
+        this.command = command;
         this.jobs = jobs;
         this.screen = screen;
     }
@@ -54,6 +53,6 @@ final class DryRun {
     /** Assigns slots as if all tasks took the same time. */
     private void print(Line line, OutputStream out) throws IOException {
         int slot = (int) ((line.number() - 1) % jobs) + 1;
-        out.write((ShellQuoter.quote(template.fill(line, slot)) + "\n").getBytes(StandardCharsets.UTF_8));
+        out.write((command.formFor(line, slot).commandLine(line, slot) + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

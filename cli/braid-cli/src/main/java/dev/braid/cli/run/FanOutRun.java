@@ -15,15 +15,13 @@ import dev.braid.cli.plan.RunOptions.Pace;
 import dev.braid.cli.report.Report;
 import dev.braid.cli.report.Tally;
 import dev.braid.cli.run.MachineGate.GatedResult;
+import dev.braid.cli.task.CommandForm;
 import dev.braid.cli.task.LineOutcome;
 import dev.braid.cli.task.LineRunner;
 import dev.braid.cli.task.TaskResult;
-import dev.braid.cli.text.Bytes;
-import dev.braid.cli.text.ShellQuoter;
 import dev.braid.cli.trace.Trace;
 import java.time.Duration;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -298,9 +296,9 @@ final class FanOutRun {
         }
 
         @Override
-        public void onStart(List<Bytes> command) {
+        public void onStart(CommandForm form, int slot) {
             if (options.output().isVerbose()) {
-                screen.printError(ShellQuoter.quote(command));
+                screen.printError(form.commandLine(line, slot));
             }
         }
 

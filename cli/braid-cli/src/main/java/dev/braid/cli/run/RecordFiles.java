@@ -10,9 +10,9 @@ import dev.braid.cli.report.JobLog;
 import dev.braid.cli.report.Report;
 import dev.braid.cli.report.StoringReport;
 import dev.braid.cli.report.WaitingOutputs;
+import dev.braid.cli.task.JobCommand;
 import dev.braid.cli.task.LineOutcome;
 import dev.braid.cli.task.TaskResult;
-import dev.braid.cli.task.Template;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.Optional;
 final class RecordFiles implements AutoCloseable {
 
     private final Records records;
-    private final Template template;
+    private final JobCommand command;
     private final Screen screen;
     private final EarlierRun earlier;
 
@@ -34,11 +34,11 @@ final class RecordFiles implements AutoCloseable {
     /**
      * Reads the job log of the earlier run if this one resumes it.
      *
-     * @param template creates the commands of this run
+     * @param command creates the commands of this run
      */
-    RecordFiles(Records records, Template template, Screen screen) throws UsageException {
+    RecordFiles(Records records, JobCommand command, Screen screen) throws UsageException {
         this.records = records;
-        this.template = template;
+        this.command = command;
         this.screen = screen;
         this.log = JobLog.none(screen);
         this.earlier = earlierRun(records);
@@ -61,7 +61,7 @@ final class RecordFiles implements AutoCloseable {
         if (!earlier.isDone(line.number())) {
             return false;
         }
-        earlier.compare(line, template, message -> screen.printError("braid run: " + message));
+        earlier.compare(line, command.formFor(line, 1), message -> screen.printError("braid run: " + message));
         return true;
     }
 
@@ -71,7 +71,8 @@ final class RecordFiles implements AutoCloseable {
             return Optional.empty();
         }
         LineOutcome outcome = earlier.hasFailed(line.number()) ? LineOutcome.FAILED : LineOutcome.OK;
-        return waiting.flatMap(outputs -> outputs.leftBy(line.number())).map(output -> TaskResult.ofEarlierRun(line, template, outcome, output));
+        return waiting.flatMap(outputs -> outputs.leftBy(line.number()))
+                .map(output -> TaskResult.ofEarlierRun(line, command.formFor(line, 1), outcome, output));
     }
 
     /** Opens the job log. Empties the file, and deletes outputs that wait beside it, unless this run resumes an earlier one. */

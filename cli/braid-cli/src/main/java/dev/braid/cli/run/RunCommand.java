@@ -32,10 +32,10 @@ import dev.braid.cli.report.Summary;
 import dev.braid.cli.report.Tags;
 import dev.braid.cli.report.Tally;
 import dev.braid.cli.report.TextReport;
+import dev.braid.cli.task.JobCommand;
 import dev.braid.cli.task.LineRunner;
 import dev.braid.cli.task.LocalProcessRunner;
 import dev.braid.cli.task.ProcessRunner;
-import dev.braid.cli.task.Template;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.trace.EndedRun;
 import dev.braid.cli.trace.Trace;
@@ -86,12 +86,11 @@ public final class RunCommand {
     }
 
     private int execute() throws UsageException {
-        options.command().warning().ifPresent(warning -> console.printError("braid run: " + warning));
         try {
-            Template template = template();
-            try (RecordFiles files = new RecordFiles(options.records(), template, screen);
-                    Input input = input(template, files)) {
-                return options.isDryRun() ? new DryRun(template, jobs(options.pace().jobs()), screen).run(input) : run(template, input, files);
+            JobCommand command = command();
+            try (RecordFiles files = new RecordFiles(options.records(), command, screen);
+                    Input input = input(command, files)) {
+                return options.isDryRun() ? new DryRun(command, jobs(options.pace().jobs()), screen).run(input) : run(command, input, files);
             }
         } catch (SpawnException e) {
             console.printError("braid run: " + e.getMessage());
@@ -102,43 +101,27 @@ public final class RunCommand {
         }
     }
 
-    private Input input(Template template, RecordFiles files) {
-        Optional<Template> folder = options.command().folder();
-        var lines = new MappedSource(
-                options.sources().open(console),
-                line -> line.withProblem(template.problem(line)).withProblem(folder.map(name -> name.problem(line)).orElse("")));
+    private Input input(JobCommand command, RecordFiles files) {
+        var lines = new MappedSource(options.sources().open(console), command::check);
         return new Input(lines, line -> files.isDone(line) && (options.isDryRun() || files.unprintedResult(line).isEmpty()));
     }
 
-    /**
-     * Returns the template of the command. Bash runs it if the program is one of its exported functions.
-     *
-     * @throws SpawnException if the program certainly cannot run; nothing was read
-     */
-    private Template template() throws SpawnException {
-        Template template = options.command().template();
-        Optional<Bytes> program = template.fixedProgram().filter(name -> options.cluster().isEmpty() && !isInFolder(name));
-        try {
-            if (program.isPresent()) {
-                programs.find(program.get());
-            }
-        } catch (SpawnException e) {
-            if (Environment.hasFunction(program.get())) {
-                return template.callingFunction();
-            }
-            if (!options.isDryRun()) {
-                throw e;
-            }
+    /** Returns the command, after the checks that need no input. */
+    private JobCommand command() throws UsageException, SpawnException {
+        JobCommand.Location location = options.cluster().isEmpty() ? JobCommand.Location.LOCAL : JobCommand.Location.CLUSTER;
+        var command = new JobCommand(options.command(), location, programs, warning -> screen.printError("braid run: " + warning));
+        Optional<String> refusal = command.refusal();
+        if (refusal.isPresent()) {
+            throw new UsageException(refusal.get());
         }
-        return template;
+        command.warnOfIgnoredFunction();
+        if (!options.isDryRun()) {
+            command.requireProgram();
+        }
+        return command;
     }
 
-    /** Returns whether the name of a program is relative to the folder of the processes, which may depend on the line. */
-    private boolean isInFolder(Bytes program) {
-        return options.command().folder().isPresent() && program.latin1().indexOf('/') > 0;
-    }
-
-    private int run(Template template, Input input, RecordFiles files) throws UsageException {
+    private int run(JobCommand command, Input input, RecordFiles files) throws UsageException {
         FileConflicts.check(options);
         options.pace().room().check(console.machine());
         try (ScratchSpace scratch = new ScratchSpace(console.temporaryFolder());
@@ -150,7 +133,7 @@ public final class RunCommand {
             progressForm().ifPresent(form -> views.addProgress(form, options.output().delivery(), console));
             views.open(options.views(), canceller);
             files.openJobLog(); // last, because this empties the file
-            return runLines(template, input, runner, report, files, canceller);
+            return runLines(command, input, runner, report, files, canceller);
         }
     }
 
@@ -163,10 +146,10 @@ public final class RunCommand {
                         message -> screen.printError("braid run: " + message), views::ranAt);
     }
 
-    private int runLines(Template template, Input input, ProcessRunner processRunner, Report report, RecordFiles files, RunCanceller canceller) {
+    private int runLines(JobCommand command, Input input, ProcessRunner processRunner, Report report, RecordFiles files, RunCanceller canceller) {
         Trace trace = views.record(
                 TraceLoader.load(name -> console.variable(name).text(), arguments.stream().map(Bytes::text).toList(), console::printError), input);
-        LineRunner runner = new LineRunner(template, options.command().folder(), processRunner, trace, report::open);
+        LineRunner runner = new LineRunner(command, processRunner, trace, report::open);
         Context context = options.limits().run().map(canceller.context()::withTimeout).orElse(canceller.context());
         JobLimit jobs = jobLimit(processRunner);
         MachineGate gate = new MachineGate(options.pace().room(), console.machine(), message -> screen.printError("braid run: " + message));

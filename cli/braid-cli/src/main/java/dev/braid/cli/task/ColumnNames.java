@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -13,7 +12,8 @@ import java.util.stream.Collectors;
 final class ColumnNames {
 
     /** Matches braces that may hold a name, but not curl's <code>%{http_code}</code>. */
-    private static final Pattern BRACES = Pattern.compile(Template.NOT_AFTER_OTHERS + "(?<!%)\\{([^{}]+?)(?:" + Template.FORM + ")?}");
+    private static final Pattern BRACES =
+            Pattern.compile(PlaceholderParser.NOT_AFTER_OTHERS + "(?<!%)\\{([^{}]+?)(?:" + PlaceholderParser.FORM + ")?}");
 
     /** Matches one word, in UTF-8. */
     private static final Pattern WORD = Pattern.compile("[a-zA-Z_\\x80-\\xff][\\w\\x80-\\xff-]*");
@@ -24,26 +24,35 @@ final class ColumnNames {
         this.names = names;
     }
 
-    /** Returns the command with numbers in place of names. */
-    List<Bytes> toNumbers(List<Bytes> command) {
+    /** Returns a pattern that matches the placeholders with these names too. */
+    Pattern addTo(Pattern others) {
+        if (names.isEmpty()) {
+            return others;
+        }
         String anyName = names.stream()
                 .map(Bytes::latin1)
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .map(name -> name.isEmpty() ? "(?!)" : Pattern.quote(name)) // {} is no column's name
                 .collect(Collectors.joining("|"));
-        Pattern placeholder = Pattern.compile(Template.NOT_AFTER_OTHERS + "\\{(" + anyName + ")(" + Template.FORM + ")?}");
-        return command.stream().map(argument -> new Bytes(placeholder.matcher(argument.latin1()).replaceAll(this::toNumber))).toList();
+        // Names count after an at sign too, except for numbers, which may belong to HEAD@{1}.
+        return Pattern.compile("(?:" + PlaceholderParser.NOT_AFTER_OTHERS + "|(?<=@)(?!\\{\\d+}))"
+                + "\\{(?<name>" + anyName + ")(?<nameForm>" + PlaceholderParser.FORM + "|)}|" + others.pattern());
     }
 
-    private String toNumber(MatchResult match) {
-        String form = match.group(2) == null ? "" : match.group(2);
-        return Matcher.quoteReplacement("{" + (names.indexOf(new Bytes(match.group(1))) + 1) + form + "}");
+    /** Returns the placeholder for a match of that pattern; empty if it has matched no name. */
+    Optional<Placeholder> placeholder(MatchResult match) {
+        return Optional.ofNullable(names.isEmpty() ? null : match.group("name"))
+                .map(name -> new Placeholder.One(names.indexOf(new Bytes(name)) + 1, PathForm.ofSymbol(match.group("nameForm"))));
     }
 
-    /** Returns what is wrong with a command in which numbers have replaced the names: the first name that no column has. */
-    Optional<String> problem(List<Bytes> command) {
+    /** Returns a message about the first name in a command that no column has. */
+    Optional<String> problem(List<Word> command) {
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
         return command.stream()
-                .flatMap(argument -> BRACES.matcher(argument.latin1()).results())
+                .flatMap(word -> word.texts().stream())
+                .flatMap(text -> BRACES.matcher(text).results())
                 .filter(braces -> isMeantAsName(braces.group(1)))
                 .findFirst()
                 .map(braces -> new Bytes(braces.group()) + ": no column has this name; there are "

@@ -29,14 +29,13 @@ public final class LineRunner {
     public interface Listener {
 
         /** Called before the process starts. */
-        void onStart(List<Bytes> command);
+        void onStart(CommandForm form, int slot);
 
         /** Called once, by any thread, as soon as the line has failed. Processes of the task may still be running. */
         void onFailure();
     }
 
-    private final Template template;
-    private final Optional<Template> folder;
+    private final JobCommand command;
     private final ProcessRunner processes;
     private final Trace trace;
     private final Function<Line, TaskOutput> outputs;
@@ -45,13 +44,11 @@ public final class LineRunner {
     /**
      * Creates a runner.
      *
-     * @param folder where processes run; empty for the working directory
      * @param trace receives the process of each task
      * @param outputs creates the destination of a task's output
      */
-    public LineRunner(Template template, Optional<Template> folder, ProcessRunner processes, Trace trace, Function<Line, TaskOutput> outputs) {
-        this.template = template;
-        this.folder = folder;
+    public LineRunner(JobCommand command, ProcessRunner processes, Trace trace, Function<Line, TaskOutput> outputs) {
+        this.command = command;
         this.processes = processes;
         this.trace = trace;
         this.outputs = outputs;
@@ -85,11 +82,13 @@ public final class LineRunner {
         private final TaskOutput output;
         private final Listener listener;
         private final TaskTrace taskTrace;
+        private final JobCommand.Launch launch;
 
         // Used by the task's thread only.
         private Instant start = Instant.now();
         private String member = "";
         private boolean hasTimedOutAtMember;
+        private CommandForm form;
 
         /** Set by the thread that reports the failure first. */
         private final AtomicBoolean isFailureReported = new AtomicBoolean();
@@ -104,16 +103,19 @@ public final class LineRunner {
             this.output = output;
             this.listener = listener;
             this.taskTrace = new TaskTrace(trace, output);
+            this.form = command.formFor(line, slot);
+            this.launch = command.launch(form, line, slot);
         }
 
         TaskResult run() {
-            if (!line.problem().isEmpty() || !output.problem().isEmpty()) {
-                return resultWithoutRun(LineOutcome.FAILED, null, line.problem().isEmpty() ? output.problem() : line.problem());
+            // The form is checked again, because files that have changed since the line was read may have selected another one.
+            String problem = line.withProblem(form.problem(line)).withProblem(output.problem()).problem();
+            if (!problem.isEmpty()) {
+                return resultWithoutRun(LineOutcome.FAILED, null, problem);
             }
-            List<Bytes> command = template.fill(line, slot);
-            listener.onStart(command);
+            listener.onStart(form, slot);
             try {
-                return run(command);
+                return runProcess();
             } catch (SpawnException e) {
                 return resultWithoutRun(LineOutcome.FAILED, new TerminationStatus(e.exitStatus(), 0), String.valueOf(e.getMessage()));
             } catch (InterruptedException e) {
@@ -127,14 +129,15 @@ public final class LineRunner {
             }
         }
 
-        private TaskResult run(List<Bytes> command) throws SpawnException, InterruptedException, IOException {
-            Optional<Bytes> processFolder = folder.map(name -> name.fillText(line, slot));
+        private TaskResult runProcess() throws SpawnException, InterruptedException, IOException {
+            Optional<Bytes> processFolder = command.folder(line, slot);
             Map<String, String> variables = variables();
             if (processFolder.isPresent()) {
                 Folder.createAll(processFolder.get());
                 variables.put("PWD", Folder.realName(processFolder.get()).filter(Bytes::isText).map(Bytes::text).orElse("")); // none rather than a wrong one
             }
-            ProcessSpec process = new ProcessSpec(command, variables, processFolder, line.standardInput());
+            List<Bytes> fallback = launch.fallback().map(other -> other.fill(line, slot)).orElse(List.of());
+            var process = new ProcessSpec(launch.preferred().fill(line, slot), fallback, variables, processFolder, line.standardInput());
             ProcessEnd end = processes.run(process, this::takeOutput, taskTrace.err(), this);
             output.finish();
             return result(outcome(end), end.termination(), end.leftBackgroundProcesses() ? describeBackgroundProcesses() : "");
@@ -142,6 +145,7 @@ public final class LineRunner {
 
         @Override
         public void onStart(Bytes file, int pid) {
+            form = launch.formOf(file, line, slot);
             taskTrace.onStart(file, pid);
         }
 
@@ -206,7 +210,7 @@ public final class LineRunner {
 
         private TaskResult result(LineOutcome outcome, @Nullable TerminationStatus termination, String problem) {
             TaskResult result = new TaskResult(
-                    line.withoutInput(), template, number, slot, member, start, Instant.now(),
+                    line.withoutInput(), form, number, slot, member, start, Instant.now(),
                     outcome, termination, problem, outputBytes, output);
             taskTrace.onEnd(result, this::commandForShell);
             if (outcome.isFailure()) {
@@ -220,8 +224,9 @@ public final class LineRunner {
             if (!line.problem().isEmpty()) {
                 return "";
             }
-            String command = ShellQuoter.quote(template.fill(line, slot));
-            return folder.map(name -> "(cd -- " + ShellQuoter.quote(name.fillText(line, slot)) + " && " + command + ")").orElse(command)
+            String text = form.commandLine(line, slot);
+            String separator = form instanceof Template ? " && " : " || exit; "; // && would guard only a script's first command
+            return command.folder(line, slot).map(name -> "(cd -- " + ShellQuoter.quote(name) + separator + text + ")").orElse(text)
                     + (line.standardInput().size() == 0 ? "" : " # with block " + line.number() + " as standard input");
         }
     }

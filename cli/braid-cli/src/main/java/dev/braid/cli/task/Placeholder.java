@@ -10,6 +10,11 @@ sealed interface Placeholder {
     /** Returns the values. They become separate arguments if the placeholder is a whole argument. */
     List<Bytes> values(Line line, int slot);
 
+    /** Returns whether the values come from the input, and can therefore be any text. */
+    default boolean isInput() {
+        return !(this instanceof LineNumber || this instanceof Slot);
+    }
+
     /** All arguments of the line. */
     record All(PathForm form) implements Placeholder {
 

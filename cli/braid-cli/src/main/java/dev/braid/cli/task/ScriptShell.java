@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
-/** The shell that runs lines which are commands themselves. */
+/** The shell that runs a quoted command, or lines that are commands themselves. */
 public sealed interface ScriptShell {
 
     /** Returns the beginning of the command; the script comes after it. */
@@ -49,16 +49,29 @@ public sealed interface ScriptShell {
         /** Shells after whose {@code -c} the options may end with {@code --}. Others would take that for the script. */
         private static final Set<String> WITH_DASHES = Set.of("sh", "bash", "dash", "ash", "ksh", "mksh", "yash", "zsh");
 
+        private static final Set<String> NOT_POSIX = Set.of("csh", "elvish", "es", "fish", "nu", "pwsh", "rc", "tcsh", "xonsh");
+
         @Override
         public List<Bytes> command() {
-            String name = program.latin1().substring(program.latin1().lastIndexOf('/') + 1);
             List<Bytes> usual = List.of(program, Bytes.of("-c"), Bytes.of("--"));
-            return WITH_DASHES.contains(name) ? usual : usual.subList(0, 2);
+            return WITH_DASHES.contains(name()) ? usual : usual.subList(0, 2);
         }
 
         @Override
         public String problem(Bytes script) {
             return "";
+        }
+
+        boolean isBash() {
+            return name().equals("bash");
+        }
+
+        boolean hasPosixSyntax() {
+            return !NOT_POSIX.contains(name());
+        }
+
+        private String name() {
+            return program.latin1().substring(program.latin1().lastIndexOf('/') + 1);
         }
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a line that was run. Holds little data, because thousands of results may wait for an earlier line.
  *
- * @param template creates the command from the line
+ * @param form creates the command from the line
  * @param attempt from 1
  * @param member the address of the cluster member that ran the attempt; empty if none did
  * @param termination null if the process was not started, or was ended because its output could not be stored
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TaskResult(
         Line line,
-        Template template,
+        CommandForm form,
         int attempt,
         int slot,
         String member,
@@ -36,25 +36,25 @@ public record TaskResult(
     private static final long OWN_BYTES = 1_000L;
 
     /** Returns the result of a line that an earlier run has done, and whose output is printed now. */
-    public static TaskResult ofEarlierRun(Line line, Template template, LineOutcome outcome, FinishedOutput output) {
+    public static TaskResult ofEarlierRun(Line line, CommandForm form, LineOutcome outcome, FinishedOutput output) {
         Instant now = Instant.now();
-        return new TaskResult(line, template, 1, 0, "", now, now, outcome, null, "", 0, output);
+        return new TaskResult(line, form, 1, 0, "", now, now, outcome, null, "", 0, output);
     }
 
     /** Returns a copy with the same output in another place. */
     public TaskResult withOutput(FinishedOutput other) {
-        return new TaskResult(line, template, attempt, slot, member, start, end, outcome, termination, problem, outputBytes, other);
+        return new TaskResult(line, form, attempt, slot, member, start, end, outcome, termination, problem, outputBytes, other);
     }
 
     /** Returns a copy for a line that was to run again when the run was stopped. */
     public TaskResult cancelled() {
         return new TaskResult(
-                line, template, attempt, slot, member, start, end, LineOutcome.CANCELLED, termination, problem, outputBytes, output);
+                line, form, attempt, slot, member, start, end, LineOutcome.CANCELLED, termination, problem, outputBytes, output);
     }
 
     /** Returns the command that was run. */
     public List<Bytes> command() {
-        return template.fill(line, slot);
+        return form.fill(line, slot);
     }
 
     public Duration duration() {

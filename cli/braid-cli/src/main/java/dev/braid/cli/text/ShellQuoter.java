@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 public final class ShellQuoter {
 
     private static final String PLAIN = "%+,-./:=@_^";
+    private static final String OPERATORS = ";&|<>()";
 
     private ShellQuoter() {}
 
@@ -32,13 +33,13 @@ public final class ShellQuoter {
         return "$'" + bytes.chars().mapToObj(ShellQuoter::escape).collect(Collectors.joining()) + "'";
     }
 
-    /** Returns the words of a command line without their quotes. Reads no other syntax of a shell. */
+    /** Returns the words of a command line without their quotes. Operators separate words like blanks; other shell syntax is not read. */
     public static List<Bytes> unquote(Bytes line) {
         List<Bytes> words = new ArrayList<>();
         var word = new StringBuilder();
         var isInWord = new AtomicBoolean();
         ShellScanner.scan(line.latin1() + " ", (c, kind) -> {
-            if (kind != ShellScanner.Kind.PLAIN || !Character.isWhitespace(c)) {
+            if (kind != ShellScanner.Kind.PLAIN || !(Character.isWhitespace(c) || OPERATORS.indexOf(c) >= 0)) {
                 isInWord.set(true);
                 word.append(kind == ShellScanner.Kind.QUOTE ? "" : String.valueOf(c));
             } else if (isInWord.getAndSet(false)) {

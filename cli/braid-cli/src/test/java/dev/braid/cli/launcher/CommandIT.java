@@ -129,7 +129,10 @@ class CommandIT {
 
         assertThat(shell.run(functions + "braid run hello '{#}' {} ::: 'a  b' '$c'")).isEqualTo(new Result(0, "hello a  b 1\nhello $c 2\n", ""));
         assertThat(shell.run(functions + "braid run -n hello ::: 'a b'").out()).isEqualTo("bash -c 'hello \"$@\"' hello 'a b'\n");
-        assertThat(shell.run(functions + "braid run true ::: a").out()).isEmpty();
+        Result shadowed = shell.run(functions + "braid run true ::: a b");
+        assertThat(shadowed.out()).isEmpty();
+        assertThat(shadowed.err()).hasLineCount(1).contains("true is both a program and an exported function", "'true {}'");
+        assertThat(shell.run(functions + "braid run 'true {}' ::: a")).isEqualTo(new Result(0, "not me\n", ""));
         assertThat(shell.run("hello() { :; }; braid run hello ::: a").status()).as("not exported").isEqualTo(127);
     }
 

@@ -378,7 +378,8 @@ class RunTest {
 
     @Test
     void a_command_line_in_one_argument_gets_a_hint_about_the_shell() throws UsageException {
-        assertThat(new Command().run("echo a; echo b", ":::", "x").err()).contains("echo a; echo b: there is no such command").contains("say sh -c '");
+        assertThat(new Command().run("-q", "echo a; echo b", ":::", "x").err())
+                .contains("echo a; echo b: there is no such command").contains("without -q");
     }
 
     @Test

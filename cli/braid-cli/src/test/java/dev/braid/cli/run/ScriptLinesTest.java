@@ -46,13 +46,34 @@ class ScriptLinesTest {
         Result result = new Command().run(("echo {} " + arguments + " ::: a b").split(" "));
 
         assertThat(result.out()).hasLineCount(2).startsWith("a " + arguments);
-        assertThat(result.err()).hasLineCount(1).contains(" is passed to echo as an argument, because no shell runs the command; to let one run it, say sh -c 'echo \"$1\" ");
+        assertThat(result.err()).hasLineCount(1).contains(" is passed to echo as an argument, because no shell runs the command; to let one run it, quote");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"> {}.out", ">{}.out", "| wc -c", "|wc", "2>/dev/null", ">>log", "&& rm {}", "< {}", "{} > {}.out"})
+    void an_operator_with_its_operand_causes_the_same_warning(String argument) throws UsageException {
+        assertThat(new Command().run("echo", "{}", argument, ":::", "a", "b").err())
+                .hasLineCount(1)
+                .contains(argument + " is passed to echo as an argument", "'echo {} " + argument + "'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"<b>{}</b>", "</b>", ">seq1", ">=1.2", "a|b", "$1 > 3", ".a | length"})
+    void text_that_only_resembles_an_operator_causes_none(String argument) throws UsageException {
+        assertThat(new Command().run("echo", argument, ":::", "a").err()).isEmpty();
+    }
+
+    @Test
+    void a_reflog_entry_that_could_be_a_placeholder_causes_one_warning() throws UsageException {
+        assertThat(new Command().run("echo", "root@{1}", ":::", "a", "b").err()).hasLineCount(1).contains("@{1} is left as text");
+        assertThat(new Command().run("echo root@\"{1}\"", ":::", "a")).as("the remedy").isEqualTo(new Result(0, "root@a\n", ""));
     }
 
     @Test
     void a_command_that_is_part_of_a_shell_gets_a_hint() throws UsageException {
         assertThat(new Command().run("exit", ":::", "0")).isEqualTo(
-                new Result(127, "", "braid run: exit: there is no such command on the PATH; to let a shell run it, say sh -c '… \"$1\"' _ {}\n"));
+                new Result(127, "", "braid run: exit: there is no such command on the PATH; to let a shell run it, "
+                        + "quote the whole command, as in 'cd {} && make', without -q\n"));
     }
 
     @Test

@@ -89,7 +89,7 @@ class UsageTest {
             --block 10M wc                | --block has no effect without --pipe or --pipe-part; add one of them
             --csv --colsep ab echo        | --colsep ab: with --csv it must be one character; say for example ';' or '\\t'
             --header 2 echo               | --header 2: must be : for the first line, which has the names of the columns
-            --shell bash echo             | --shell bash: has no effect on a command; say for example braid run bash -c
+            --shell bash echo             | --shell bash: has no effect, because the command is not a script
             --memfree much echo           | --memfree much: not a size; say for example 500M or 2G
             --load high echo              | --load high: not a load; say for example 4, or 100% for one running process for each processor
             --cluster a:1 --load 4 echo   | --load 4: with --cluster, processes run at members, not on this machine; leave --load out
@@ -110,7 +110,7 @@ class UsageTest {
             mv {1} {2} ::: a              | {2}: there is only one input; say --colsep to split lines into columns, or add another list after ::: or :::+
             echo {3} {1} ::: a ::: b      | {3}: there are only 2 inputs; say --colsep
             mv {} {%.jpg}.png             | {%.jpg}: Braid has no such placeholder
-            echo {=s/a/b/=}               | {=s/a/b/=}: Braid has no such placeholder; there are {} {.} {/} {//} {/.} {1} {1.} {#} {%}. To change the line in another way, say sh -c
+            echo {=s/a/b/=}               | {=s/a/b/=}: Braid has no such placeholder; there are {} {.} {/} {//} {/.} {1} {1.} {#} {%}. To change the line in another way, use a script
             mv {} {..}                    | {..}: Braid has no such placeholder
             echo {+/}                     | {+/}: Braid has no such placeholder
             echo {= $_=Q($_) =}           | {=: Braid has no such placeholder

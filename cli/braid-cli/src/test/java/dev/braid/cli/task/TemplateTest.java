@@ -75,7 +75,7 @@ class TemplateTest {
     @ParameterizedTest
     @CsvSource({"mv {1} {2}, {2}", "mv {} {2}, {2}", "mv {1} x{-2/}, {-2/}", "grep -E x{2} {}, ''", "echo HEAD@{2} {1}, ''", "echo {1}, ''"})
     void a_column_that_no_line_has_is_reported_unless_it_looks_like_text(String command, String missing) {
-        assertThat(Template.missingColumn(bytes(command.split(" ")), 1).map(Bytes::latin1).orElse("")).isEqualTo(missing);
+        assertThat(PlaceholderParser.missingColumn(bytes(command.split(" ")), 1).map(Bytes::latin1).orElse("")).isEqualTo(missing);
     }
 
     @Test
@@ -89,6 +89,33 @@ class TemplateTest {
         assertThat(Template.of(bytes("x", "{nme}"), 3).problem(line(names, "a", "b", "c")))
                 .isEqualTo("{nme}: no column has this name; there are {name}, {unit price}, {a.b}. If the braces are text, as for awk, put a blank after the first");
         assertThat(Template.of(bytes("x"), 3).fill(line(names, "a", "b", "c"), 1)).hasSize(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            {user}@{host},    bob@h.org,       0
+            root@{host.},     root@h,          0
+            {1}@{2},          bob@h.org,       0
+            {user}@{2},       bob@h.org,       0
+            {1} {2}@{1},      bob h.org@bob,   0
+            {1} root@{2}:,    bob root@h.org:, 0
+            {1}@{1},          bob@{1},         0
+            {1}@{3},          bob@{3},         0
+            {}@{1},           bob h.org@{1},   0
+            {2} HEAD@{1},     h.org HEAD@{1},  0
+            stash@{1},        stash@{1},       0
+            {1}@{upstream},   bob@{upstream},  0
+            root@{1},         root@{1},        1
+            {1} main@{1},     bob main@{1},    1
+            file=@{/},        file=@{/},       1
+            """)
+    void after_an_at_sign_a_column_is_replaced_unless_it_may_be_a_reflog_entry(String command, String filled, int warnings) {
+        Template template = Template.ofText(bytes(command.split(" ", -1)), Integer.MAX_VALUE);
+        Line line = line(bytes("user", "host"), "bob", "h.org");
+
+        assertThat(template.fillText(line, 1).text()).isEqualTo(filled);
+        assertThat(template.problem(line)).isEmpty();
+        assertThat(template.warnings(line)).hasSize(warnings);
     }
 
     @Test

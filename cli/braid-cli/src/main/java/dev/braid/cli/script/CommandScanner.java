@@ -1,0 +1,207 @@
+package dev.braid.cli.script;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Splits a script into simple commands. Follows as much of bash's grammar as that takes, and leaves syntax errors to the shell. */
+final class CommandScanner {
+
+    private static final Pattern BLANKS = Pattern.compile("(?:[ \\t]++|\\\\\\n)*+");
+    private static final Pattern REDIRECTION = Pattern.compile("&>>?|(?:\\d+|\\{\\w+})?(?:<<<|<<-?|<[&>]|>[>&|]|[<>](?!\\())");
+    private static final Pattern OPERATOR = Pattern.compile(";;&?|;&|&&|\\|[|&]?|[;&()\\n]");
+    private static final Pattern TEST_OPERATOR = Pattern.compile("[;&|()\\n]|[<>](?!\\()");
+
+    /** Matches a reserved word that a command follows. */
+    private static final Pattern OPENING_WORD = Pattern.compile(
+            "(?:if|then|elif|else|while|until|do|coproc(?: +\\w+ +\\{)?|time(?: +-p)?|function\\s+[^\\s(]+|for\\s+\\w+\\s+do|[{!])(?=[\\s(;]|$)");
+
+    private static final Pattern CLOSING_WORD = Pattern.compile("(?:fi|done|esac|})(?=[\\s;&|<>)]|$)");
+    private static final Pattern ASSIGNMENT = Pattern.compile("(?s)[A-Za-z_]\\w*(?:\\[.*])?\\+?=.*");
+    private static final Pattern EXPANSION = Pattern.compile("[$`*?\\[{]");
+
+    /** Matches syntax of which an unquoted value could become a part. */
+    private static final Pattern ABSORBING = Pattern.compile("\\$\\w*" + Markers.ANY + "|~(?!/)|(?<!\\$)\\{|[\\[\\\\]");
+
+    /** The place for one more argument of the last command, and the text that has to precede that argument. */
+    record ArgumentPosition(int offset, String separator) {}
+
+    private final Cursor cursor;
+    private final Findings findings;
+    private final List<HereDocument> pendingDocuments = new ArrayList<>();
+    private SimpleCommand command = new SimpleCommand();
+    private Optional<ArgumentPosition> nextArgument = Optional.empty();
+    private int openSubshells;
+    private boolean isInCasePattern;
+
+    CommandScanner(Cursor cursor, Findings findings) {
+        this.cursor = cursor;
+        this.findings = findings;
+    }
+
+    /** Scans to the end. Returns where an argument can be appended; empty unless the script ends with a simple command. */
+    Optional<ArgumentPosition> scanScript() throws ScriptException {
+        while (hasToken()) {
+            scanToken();
+        }
+        finishCommand();
+        findings.isUnbalanced |= openSubshells != 0;
+        return nextArgument.filter(_ -> !findings.commands.getLast().wouldRunNextWord());
+    }
+
+    /** Scans past the parenthesis that closes a command substitution. */
+    void scanSubstitution() throws ScriptException {
+        while (hasToken() && !(cursor.isAt(")") && openSubshells == 0 && !isInCasePattern)) {
+            scanToken();
+        }
+        finishCommand();
+        findings.isUnbalanced |= !cursor.takeIf(")") || !pendingDocuments.isEmpty();
+    }
+
+    private boolean hasToken() {
+        cursor.take(BLANKS);
+        return cursor.hasMore();
+    }
+
+    private void scanToken() throws ScriptException {
+        if (cursor.isAt("#")) {
+            word().scanComment();
+        } else if (scanReservedWord() || word().scanDoubleParentheses()) {
+            finishCommand();
+            nextArgument = Optional.empty();
+        } else if (!cursor.lookingAt(REDIRECTION).isEmpty()) {
+            scanRedirection(cursor.take(REDIRECTION));
+        } else if (!cursor.lookingAt(OPERATOR).isEmpty()) {
+            applyOperator(cursor.take(OPERATOR));
+        } else if (isInCasePattern) {
+            word().scanWord();
+        } else {
+            scanCommandWord();
+        }
+    }
+
+    private boolean scanReservedWord() {
+        if (!command.words().isEmpty() || !command.assignments().isEmpty()) {
+            return false;
+        }
+        String closing = cursor.take(CLOSING_WORD);
+        isInCasePattern &= !closing.equals("esac");
+        return !closing.isEmpty() || !cursor.take(OPENING_WORD).isEmpty();
+    }
+
+    private void scanRedirection(String operator) throws ScriptException {
+        int operatorEnd = cursor.copy().length();
+        cursor.take(BLANKS);
+        int start = cursor.position();
+        int offset = cursor.copy().length();
+        String target = word().scanWord();
+        String source = cursor.since(start);
+        if (operator.endsWith("<<<")) {
+            command.input().add(target);
+        } else if (operator.contains("<<")) {
+            if (Markers.occurIn(source)) {
+                throw new ScriptException("a placeholder cannot be the delimiter of a here-document; use <<EOF, or <<< {} for a string");
+            }
+            pendingDocuments.add(new HereDocument(operator, source, offset, command));
+        } else if (operator.matches("1?>&") && Markers.occurIn(source)) {
+            // Bash expands the file name after >& twice, which would run a command substitution in the value.
+            cursor.copy().append(" 2>&1").setCharAt(operatorEnd - 1, ' ');
+        }
+        notePlainWord(source, target);
+        boolean canAppend = !command.words().isEmpty() && (!source.isEmpty() || operator.equals("<") || operator.equals("<<<"));
+        if (!canAppend) {
+            nextArgument = Optional.empty();
+        } else if (source.isEmpty() || !mayVanish()) {
+            nextArgument = Optional.of(new ArgumentPosition(cursor.position(), " "));
+        }
+    }
+
+    private void applyOperator(String operator) throws ScriptException {
+        SimpleCommand previous = command;
+        finishCommand();
+        switch (operator) {
+            case "\n" -> scanDocuments();
+            case "(" -> openSubshells += isInCasePattern ? 0 : 1;
+            case ")" -> {
+                openSubshells -= isInCasePattern ? 0 : 1;
+                isInCasePattern = false;
+            }
+            case ";;", ";&", ";;&" -> isInCasePattern = true;
+            case "|" -> command.input().addAll(previous.name().matches("echo|printf") ? previous.arguments() : List.of());
+            default -> {}
+        }
+        if (!operator.matches("[;&\n]")) {
+            nextArgument = Optional.empty();
+        }
+    }
+
+    private void scanDocuments() throws ScriptException {
+        for (HereDocument document : pendingDocuments) {
+            document.scanBody(cursor, findings);
+        }
+        pendingDocuments.clear();
+    }
+
+    private void scanCommandWord() throws ScriptException {
+        int start = cursor.position();
+        boolean isLeading = command.words().isEmpty();
+        String text = isLeading ? word().scanLeadingWord() : word().scanWord();
+        String source = cursor.since(start);
+        nextArgument = Optional.empty();
+        if (isLeading && source.equals("[[")) {
+            scanConditional();
+        } else if (isLeading && source.equals("case")) {
+            isInCasePattern = true; // the subject and "in" are skipped like patterns
+        } else if (isLeading && ASSIGNMENT.matcher(source).matches()) {
+            command.assignments().add(text);
+            notePlainWord(source, text);
+        } else {
+            command.words().add(text);
+            if (source.length() == 1) {
+                Markers.indexesIn(source).forEach(findings.wholeWords::add);
+            }
+            if (!isLeading) {
+                notePlainWord(source, text);
+            }
+            nextArgument = Optional.of(new ArgumentPosition(cursor.position(), mayVanish() ? "'' " : " "));
+        }
+    }
+
+    /** If {@code $CMD} expanded to nothing, an appended argument would become the command. Empty quotes after it prevent that. */
+    private boolean mayVanish() {
+        return command.words().stream().allMatch(word -> EXPANSION.matcher(word).find());
+    }
+
+    /** Scans the rest of {@code [[…]]}, in which operators separate no commands. */
+    private void scanConditional() throws ScriptException {
+        command.words().add("[[");
+        for (String source = ""; !source.equals("]]") && hasToken(); ) {
+            int start = cursor.position();
+            if (cursor.isAt("#") && Character.isWhitespace(cursor.peek(-1))) {
+                word().scanComment();
+            } else if (cursor.take(TEST_OPERATOR).isEmpty()) {
+                command.words().add(word().scanWord());
+            }
+            source = cursor.since(start);
+        }
+        finishCommand();
+    }
+
+    private void notePlainWord(String source, String text) {
+        if (!ABSORBING.matcher(source).find() && !cursor.isAtAny("<>")) { // digits before these would be a file descriptor
+            Markers.indexesIn(text).forEach(findings.inPlainWords::add);
+        }
+    }
+
+    private void finishCommand() {
+        if (!command.words().isEmpty() || !command.assignments().isEmpty()) {
+            findings.commands.add(command);
+            command = new SimpleCommand();
+        }
+    }
+
+    private WordScanner word() {
+        return new WordScanner(cursor, findings);
+    }
+}

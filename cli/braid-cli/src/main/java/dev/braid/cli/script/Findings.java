@@ -1,0 +1,58 @@
+package dev.braid.cli.script;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** What the scanners have found in a script. Placeholders are identified by their index. */
+final class Findings {
+
+    /** Bounds the recursion, and the lookahead for {@code ((}, which doubles the work at each level. */
+    private static final int MAX_DEPTH = 16;
+
+    /** The text between the brackets after an array's name. */
+    record Subscript(String array, String text) {}
+
+    final Map<Integer, Quoting> quoting = new HashMap<>();
+
+    /** Placeholders that are a whole word of a command, and can therefore expand to any number of words. */
+    final Set<Integer> wholeWords = new HashSet<>();
+
+    /** Placeholders whose surroundings give no meaning to letters and digits, so that a plain value can be displayed without quotes. */
+    final Set<Integer> inPlainWords = new HashSet<>();
+
+    /** Placeholders in a range such as <code>{1..9}</code>, which the shell expands before it expands variables. */
+    final Set<Integer> inRanges = new HashSet<>();
+
+    final List<SimpleCommand> commands = new ArrayList<>();
+    final List<String> arithmetic = new ArrayList<>();
+    final List<Subscript> subscripts = new ArrayList<>();
+
+    /** Whether a quote or a bracket has no partner. The shell will report that. */
+    boolean isUnbalanced;
+
+    /** Whether a placeholder is in a here-document or a parameter expansion, where no quoting is safe in all shells. */
+    boolean needsVariables;
+
+    private int depth;
+
+    void enter() throws ScriptException {
+        if (++depth > MAX_DEPTH) {
+            throw new ScriptException("the script nests expansions more than " + MAX_DEPTH + " deep; move it to a file, and pass {} to it");
+        }
+    }
+
+    void leave() {
+        depth--;
+    }
+
+    /** Returns empty findings for a lookahead from the current nesting depth. */
+    Findings fork() {
+        var fork = new Findings();
+        fork.depth = depth;
+        return fork;
+    }
+}

@@ -1,0 +1,36 @@
+package dev.braid.cli.script;
+
+/** The lexical context of a placeholder, which determines how a value has to be written there. */
+enum Quoting {
+    BARE("", ""),
+    SINGLE("'", "'"),
+    DOUBLE("\"", "\""),
+
+    /** Within {@code $'…'}. */
+    ANSI_C("'", "$'"),
+
+    /** Variables are expanded without word splitting, and quotes may be ordinary text, as in a here-document or in arithmetic. */
+    UNSPLIT("", ""),
+
+    COMMENT("", "");
+
+    private final String close;
+    private final String reopen;
+
+    Quoting(String close, String reopen) {
+        this.close = close;
+        this.reopen = reopen;
+    }
+
+    /** Returns shell code that expands to exactly the value of a variable. */
+    String reference(String variable) {
+        String expansion = "${" + variable + "}";
+        return this == DOUBLE || this == UNSPLIT ? expansion : close + '"' + expansion + '"' + reopen;
+    }
+
+    /** Returns shell code for a constant value. Not possible in the contexts that have no quotes. */
+    String literal(String value) {
+        String escaped = value.replace("'", "'\\''");
+        return this == SINGLE ? escaped : close + "'" + escaped + "'" + reopen;
+    }
+}

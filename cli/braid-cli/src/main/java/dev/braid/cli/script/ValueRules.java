@@ -1,0 +1,163 @@
+package dev.braid.cli.script;
+
+import dev.braid.cli.text.Bytes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Restricts the values of placeholders that quoting cannot protect. Bash evaluates the operands of arithmetic, and the subscripts in
+ * variable names, after it has expanded them, so it would run the command in a value such as {@code a[$(reboot)]}.
+ */
+final class ValueRules {
+
+    private static final Pattern COMPARISON = Pattern.compile("-(?:eq|ne|lt|le|gt|ge)");
+    private static final Set<String> BUILTIN_INTEGERS = Set.of("HISTCMD", "OPTIND", "RANDOM", "SECONDS", "SRANDOM");
+
+    /** From the strictest to the most lenient. */
+    private enum Rule {
+        NUMBER("[-+]?(?:\\d+|0[xX]\\p{XDigit}+)", "is not a whole number, but the script uses it in arithmetic or a numeric test"),
+        NAME("(?!-)[^\\[($`]*", "is not safe where the script expects a variable name or an array"),
+        OPERAND("(?s)(?!-v).*", "would be read as the option -v of printf or test");
+
+        private final Pattern allowed;
+        private final String violation;
+
+        Rule(String allowed, String violation) {
+            this.allowed = Pattern.compile(allowed);
+            this.violation = violation;
+        }
+    }
+
+    private final Map<Integer, Rule> rules = new HashMap<>();
+    private final List<String> arithmetic = new ArrayList<>();
+    private final Set<String> integers = new HashSet<>(BUILTIN_INTEGERS);
+    private final Set<String> arrays = new HashSet<>();
+    private final Set<String> associativeArrays = new HashSet<>();
+
+    ValueRules(Findings findings) {
+        arithmetic.addAll(findings.arithmetic);
+        findings.subscripts.forEach(subscript -> arrays.add(subscript.array()));
+        for (SimpleCommand command : findings.commands) {
+            addCommand(command);
+            command.allAssignments().forEach(this::addAssignment);
+        }
+        for (Findings.Subscript subscript : findings.subscripts) {
+            if (associativeArrays.contains(subscript.array())) {
+                require(Rule.NAME, subscript.text());
+            } else {
+                arithmetic.add(subscript.text());
+            }
+        }
+        arithmetic.forEach(text -> require(Rule.NUMBER, text));
+        findings.inRanges.forEach(index -> rules.put(index, Rule.NUMBER));
+    }
+
+    static boolean isNumber(String value) {
+        return Rule.NUMBER.allowed.matcher(value).matches();
+    }
+
+    boolean requiresNumber(int index) {
+        return rules.get(index) == Rule.NUMBER;
+    }
+
+    /** Returns why a placeholder cannot have this value; empty if it can. */
+    Optional<String> violation(int index, Bytes value) {
+        return Optional.ofNullable(rules.get(index))
+                .filter(rule -> !rule.allowed.matcher(value.latin1()).matches())
+                .map(rule -> "\"" + value + "\" " + rule.violation + "; correct the input, or move the placeholder");
+    }
+
+    /** Returns all text that the shell evaluates as arithmetic. */
+    List<String> arithmetic() {
+        return arithmetic;
+    }
+
+    private void addCommand(SimpleCommand command) {
+        List<String> arguments = command.arguments();
+        switch (command.name()) {
+            case "let" -> arithmetic.addAll(arguments);
+            case "exit", "return", "shift" -> arguments.forEach(word -> require(Rule.NUMBER, word)); // arithmetic in zsh and ksh
+            case "[[" -> arithmetic.addAll(addTest(arguments));
+            case "[", "test" -> addTest(arguments).forEach(word -> require(Rule.NUMBER, word));
+            case "printf" -> addPrintf(arguments);
+            case "getopts" -> arguments.stream().skip(1).limit(1).forEach(this::addName);
+            case "mapfile", "read", "readarray", "unset", "wait" -> arguments.forEach(this::addName);
+            case String name when SimpleCommand.DECLARATIONS.contains(name) -> addDeclaration(arguments);
+            default -> {}
+        }
+    }
+
+    /** Returns the operands of the numeric comparisons. */
+    private List<String> addTest(List<String> words) {
+        List<String> operands = new ArrayList<>();
+        for (int i = 0; i + 1 < words.size(); i++) {
+            String word = words.get(i);
+            String next = words.get(i + 1);
+            if (i > 0 && COMPARISON.matcher(word).matches()) {
+                operands.addAll(List.of(words.get(i - 1), next));
+            } else if (word.equals("-v")) {
+                addName(next);
+            } else if (Markers.occurIn(word) && Markers.occurIn(next)) {
+                require(Rule.OPERAND, word);
+            }
+        }
+        return operands;
+    }
+
+    private void addPrintf(List<String> words) {
+        String first = words.isEmpty() ? "" : words.getFirst();
+        if (first.startsWith("-v")) {
+            addName(first.equals("-v") && words.size() > 1 ? words.get(1) : first);
+        } else if (!first.isEmpty()) {
+            require(Rule.OPERAND, first.substring(0, 1));
+        }
+    }
+
+    private void addDeclaration(List<String> words) {
+        String flags = words.stream().takeWhile(word -> word.startsWith("-")).collect(Collectors.joining());
+        for (String word : words) {
+            String variable = SimpleCommand.variableOf(word);
+            if (flags.contains("i")) {
+                integers.add(variable);
+            }
+            if (flags.contains("A")) {
+                associativeArrays.add(variable);
+            }
+            if (flags.contains("a") || flags.contains("A")) {
+                arrays.add(variable);
+            }
+            // A declaration parses a string that is assigned to an array as a list of elements.
+            boolean isValueParsed = flags.contains("n") || (arrays.contains(variable) && !isElementList(word));
+            addName(isValueParsed || !word.contains("=") ? word : word.substring(0, word.indexOf('=')));
+        }
+    }
+
+    private void addAssignment(String assignment) {
+        String variable = SimpleCommand.variableOf(assignment);
+        if (isElementList(assignment)) {
+            arrays.add(variable);
+        }
+        if (integers.contains(variable)) {
+            arithmetic.add(assignment.substring(variable.length()));
+        }
+    }
+
+    private static boolean isElementList(String assignment) {
+        return assignment.contains("=" + SimpleCommand.ELEMENTS);
+    }
+
+    private void addName(String word) {
+        require(Rule.NAME, word);
+    }
+
+    private void require(Rule rule, String text) {
+        Markers.indexesIn(text).forEach(index -> rules.merge(index, rule, (one, other) -> one.compareTo(other) < 0 ? one : other));
+    }
+}

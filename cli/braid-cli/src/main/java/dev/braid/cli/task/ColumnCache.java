@@ -1,0 +1,31 @@
+package dev.braid.cli.task;
+
+import dev.braid.cli.input.Line;
+import dev.braid.cli.text.Bytes;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Caches a value that depends only on the names and the number of a line's columns, which rarely change within a run. */
+final class ColumnCache<T> {
+
+    private record Entry<T>(List<Bytes> names, int count, T value) {}
+
+    private final Function<Line, T> compute;
+
+    /** Written by any thread that computes a value; a race only repeats the work. */
+    private volatile @Nullable Entry<T> latest;
+
+    ColumnCache(Function<Line, T> compute) {
+        this.compute = compute;
+    }
+
+    T get(Line line) {
+        Entry<T> entry = latest;
+        if (entry == null || entry.count() != line.arguments().size() || !entry.names().equals(line.columnNames())) {
+            entry = new Entry<>(line.columnNames(), line.arguments().size(), compute.apply(line));
+            latest = entry;
+        }
+        return entry.value();
+    }
+}

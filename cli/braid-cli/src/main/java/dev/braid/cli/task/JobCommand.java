@@ -1,0 +1,187 @@
+package dev.braid.cli.task;
+
+import dev.braid.cli.input.Line;
+import dev.braid.cli.os.Environment;
+import dev.braid.cli.process.ProgramFinder;
+import dev.braid.cli.process.SpawnException;
+import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.ShellBuiltins;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Decides for each job whether the command is a program, an exported function or a shell script. Safe for use by many threads.
+ *
+ * <p>A first word with shell syntax is ambiguous: <code>./my tools/{}.sh</code> may be a file. The file wins, so the answer depends on the
+ * line, the job's directory and the machine. A cluster member therefore receives both forms, and makes the final choice.
+ */
+public final class JobCommand {
+
+    private static final Pattern LEADING_NAME = Pattern.compile("^\\s*(?:([^\\s|&;<>()=]+)[\\s|&;<>(]|\\w+=|[({$\"])");
+
+    /** Where the jobs run. */
+    public enum Location {
+        LOCAL,
+        CLUSTER
+    }
+
+    /**
+     * What to start for a job.
+     *
+     * @param fallback runs if the machine does not have the program of {@code preferred}
+     */
+    record Launch(CommandForm preferred, Optional<CommandForm> fallback) {
+
+        /** Returns the form that has run, given the file that was executed. */
+        CommandForm formOf(Bytes file, Line line, int slot) {
+            return fallback.filter(_ -> !file.latin1().endsWith(preferred.fill(line, slot).getFirst().latin1())).orElse(preferred);
+        }
+    }
+
+    private final TypedCommand typed;
+    private final Location location;
+    private final ProgramFinder programs;
+    private final Consumer<String> printWarning;
+    private final Template program;
+    private final Optional<ScriptTemplate> script;
+    private final ColumnCache<Boolean> hasShellSyntax = new ColumnCache<>(line -> ScriptTemplate.hasShellSyntax(firstWord(line)));
+    private final Set<String> printedWarnings = ConcurrentHashMap.newKeySet();
+
+    public JobCommand(TypedCommand typed, Location location, ProgramFinder programs, Consumer<String> printWarning) {
+        this.typed = typed;
+        this.location = location;
+        this.programs = programs;
+        this.printWarning = printWarning;
+        Template template = typed.template();
+        boolean isFunction = location == Location.LOCAL
+                && template.fixedProgram().filter(name -> Environment.hasFunction(name) && !programs.has(name, Optional.empty())).isPresent();
+        this.program = isFunction ? template.callingFunction() : template;
+        this.script = typed.shell().map(shell -> new ScriptTemplate(template, new ScriptShell.Chosen(shell)));
+    }
+
+    /** Returns why no job can run, as far as that is known before any input is read. */
+    public Optional<String> refusal() {
+        return typed.sample().flatMap(sample -> certainScript(sample).flatMap(certain -> certain.refusal(sample)));
+    }
+
+    /** Throws if the program or the shell is certainly missing. */
+    public void requireProgram() throws SpawnException {
+        Optional<Bytes> name = possibleScript(Template.SAMPLE).isEmpty()
+                ? program.fixedProgram()
+                : typed.sample().flatMap(this::certainScript).map(ScriptTemplate::shell);
+        if (name.isPresent() && canLookUpNow(name.get())) {
+            programs.find(name.get());
+        }
+    }
+
+    /** Warns if the command is the name of an exported function that will not be called. */
+    public void warnOfIgnoredFunction() {
+        typed.template().fixedProgram().filter(Environment::hasFunction).ifPresent(name -> {
+            if (location == Location.CLUSTER) {
+                warn("the exported function " + name + " is not available at cluster members; define it in a quoted command, "
+                        + "as in \"$(declare -f " + name + "); " + name + " {}\"");
+            } else if (programs.has(name, Optional.empty())) {
+                warn(name + " is both a program and an exported function, and the program is run; to call the function, "
+                        + "quote the command, as in '" + name + " {}'");
+            }
+        });
+    }
+
+    /** Returns the line, with a problem if the command cannot run for it. Prints each warning about the command once. */
+    public Line check(Line line) {
+        if (!line.problem().isEmpty()) {
+            return line;
+        }
+        CommandForm form = formFor(line, 1);
+        form.warnings(line).forEach(this::warn);
+        typed.programWarning().filter(_ -> form instanceof Template).ifPresent(this::warn);
+        typed.folder().ifPresent(folder -> folder.warnings(line).forEach(this::warn));
+        return line.withProblem(form.problem(line)).withProblem(typed.folder().map(folder -> folder.problem(line)).orElse(""));
+    }
+
+    /** Returns the form that runs a line. For a cluster, this is a prediction from the files of this machine. */
+    public CommandForm formFor(Line line, int slot) {
+        Optional<ScriptTemplate> possible = possibleScript(line);
+        if (possible.isEmpty()) {
+            return program;
+        }
+        boolean isProgram = programName(line, slot).filter(name -> isProgram(name, line, slot)).isPresent()
+                || (location == Location.CLUSTER && possible.get().refusal(line).isPresent() && !startsWithCommand(line));
+        return isProgram ? program : possible.get();
+    }
+
+    /** Returns what to start for a line. */
+    Launch launch(CommandForm predicted, Line line, int slot) {
+        if (location == Location.LOCAL || possibleScript(line).isEmpty() || programName(line, slot).isEmpty()) {
+            return new Launch(predicted, Optional.empty());
+        }
+        return new Launch(program, script.filter(form -> form.problem(line).isEmpty()).map(form -> form));
+    }
+
+    Optional<Bytes> folder(Line line, int slot) {
+        return typed.folder().map(folder -> folder.fillText(line, slot));
+    }
+
+    private Optional<ScriptTemplate> possibleScript(Line line) {
+        return hasShellSyntax.get(line) ? script : Optional.empty();
+    }
+
+    private Optional<ScriptTemplate> certainScript(Line sample) {
+        boolean isKnownNow = program.fixedProgram().filter(this::canLookUpNow).isPresent();
+        return possibleScript(sample).filter(_ -> (isKnownNow || startsWithCommand(sample)) && formFor(sample, 1) instanceof ScriptTemplate);
+    }
+
+    private boolean canLookUpNow(Bytes name) {
+        return location == Location.LOCAL && (typed.folder().isEmpty() || name.latin1().indexOf('/') <= 0);
+    }
+
+    /**
+     * Returns the first word after substitution, unless the input has made a path of a script. Otherwise, <code>'wc {}'</code> with the
+     * input {@code ./x} would execute a file that someone has planted in a directory named "wc .".
+     */
+    private Optional<Bytes> programName(Line line, int slot) {
+        Word first = firstWord(line);
+        boolean inputHasSlash = first.placeholders().stream().anyMatch(value -> Bytes.join(value.values(line, slot)).latin1().contains("/"));
+        return inputHasSlash && !first.texts().getFirst().matches("(?s).*\\s.*/.*") && startsWithCommand(line)
+                ? Optional.empty()
+                : Optional.of(Bytes.join(first.fill(line, slot)));
+    }
+
+    /** A file that lacks the execute permission counts too, for the better error message, unless the word makes sense as a script. */
+    private boolean isProgram(Bytes name, Line line, int slot) {
+        try {
+            programs.find(name, folder(line, slot));
+            return true;
+        } catch (SpawnException e) {
+            return !e.isNotFound() && !startsWithCommand(line);
+        }
+    }
+
+    /** Returns whether the first word starts as a working script does: with an assignment, a group, or the name of a command. */
+    private boolean startsWithCommand(Line line) {
+        Matcher leading = LEADING_NAME.matcher(firstWord(line).texts().getFirst());
+        if (!leading.find()) {
+            return false;
+        }
+        String name = leading.group(1);
+        return name == null
+                || "{$\"".indexOf(name.charAt(0)) >= 0
+                || ShellBuiltins.contains(name)
+                || programs.has(new Bytes(name), folder(line, 1))
+                || Environment.hasFunction(new Bytes(name));
+    }
+
+    private Word firstWord(Line line) {
+        return typed.template().words(line).getFirst();
+    }
+
+    private void warn(String warning) {
+        if (printedWarnings.add(warning)) {
+            printWarning.accept(warning);
+        }
+    }
+}

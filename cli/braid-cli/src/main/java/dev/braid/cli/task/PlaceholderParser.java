@@ -1,0 +1,158 @@
+package dev.braid.cli.task;
+
+import dev.braid.cli.input.Line;
+import dev.braid.cli.text.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Tells the placeholders in a command from braces that mean something else. */
+public final class PlaceholderParser {
+
+    /** After these characters, braces have another meaning, as in <code>${1}</code>, <code>HEAD@{1}</code> and <code>[0-9]{2}</code>. */
+    static final String NOT_AFTER_OTHERS = "(?<![${@\\])])";
+
+    /** Matches the symbol of a {@link PathForm}. */
+    static final String FORM = "\\.|/\\.?|//";
+
+    /** Matches the line, its number and slot (but not the shell's <code>${#}</code>), and parts of the line. */
+    private static final Pattern PLACEHOLDER = Pattern.compile(
+            "\\{}|(?<!\\$)\\{[#%]}|" + NOT_AFTER_OTHERS + "\\{(?<position>-?[1-9]\\d{0,8})?(?<form>" + FORM + ")?}");
+
+    /** Matches placeholders that only GNU parallel has: Perl expressions and those of its option {@code --plus}. */
+    private static final Pattern FOREIGN = Pattern.compile(
+            NOT_AFTER_OTHERS + "\\{(?:=.*?=|\\+/|\\+\\.{1,3}|/?\\.{2,3}|0[#%]|##|%%?\\.[^}\\s]*)}", Pattern.DOTALL);
+
+    /** Matches placeholders, and what would be one if it did not follow an at sign. */
+    private static final Pattern CANDIDATE = Pattern.compile(PLACEHOLDER.pattern().replace("@", ""));
+
+    /** Matches the Git references whose reflog people commonly address. */
+    private static final Pattern GIT_REFERENCE = Pattern.compile("(?:HEAD|\\bstash|\\{})@\\z");
+
+    private final int maxColumns;
+    private final int columns;
+    private final ColumnNames names;
+    private final List<Integer> earlierColumns = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    /** Where the last placeholder for a column ends in the current word; negative if there is none. */
+    private int lastColumnEnd;
+
+    private PlaceholderParser(int maxColumns, Line line) {
+        this.maxColumns = maxColumns;
+        this.columns = Math.max(line.arguments().size(), line.columnNames().size());
+        this.names = new ColumnNames(line.columnNames());
+    }
+
+    /**
+     * Parses a command for lines that have the same columns as this one.
+     *
+     * @param maxColumns braces with a higher number are text
+     */
+    static ParsedWords parse(List<Bytes> command, int maxColumns, Line line) {
+        var parser = new PlaceholderParser(maxColumns, line);
+        Pattern pattern = parser.names.addTo(CANDIDATE);
+        List<Word> words = new ArrayList<>();
+        for (Bytes word : command) {
+            parser.lastColumnEnd = Integer.MIN_VALUE;
+            words.add(Word.parse(word, pattern, match -> parser.resolve(word.latin1(), match)));
+        }
+        return new ParsedWords(words, parser.names.problem(words).orElse(""), parser.warnings.stream().limit(1).toList());
+    }
+
+    private Optional<Placeholder> resolve(String word, MatchResult match) {
+        Optional<Placeholder> placeholder = names.placeholder(match)
+                .or(() -> unnamed(match).filter(_ -> !word.startsWith("@", match.start() - 1) || isReplacedAfterAt(word, match)));
+        if (placeholder.orElse(null) instanceof Placeholder.One column) {
+            earlierColumns.add(column.position());
+            lastColumnEnd = match.end();
+        }
+        return placeholder;
+    }
+
+    /** Tells an address, <code>{1}@{2}</code>, from an entry in Git's reflog, <code>{1}@{1}</code>. Warns if it could be either. */
+    private boolean isReplacedAfterAt(String word, MatchResult match) {
+        String position = match.group("position");
+        if (position == null && match.group("form") == null) {
+            return true;
+        }
+        if (GIT_REFERENCE.matcher(word).region(0, match.start()).find() || (position != null && columnNumber(match) > columns)) {
+            return false;
+        }
+        if (position != null && !earlierColumns.isEmpty()) {
+            int number = Integer.parseInt(position);
+            if (lastColumnEnd == match.start() - 1) {
+                return earlierColumns.getLast() != number;
+            }
+            if (number > 0 && !earlierColumns.contains(number)) {
+                return true;
+            }
+        }
+        warnings.add("@" + match.group() + " is left as text, as in Git's HEAD@{1}; to insert the input there, use @{}, "
+                + "or @\"" + match.group() + "\" in a quoted command");
+        return false;
+    }
+
+    private Optional<Placeholder> unnamed(MatchResult match) {
+        return switch (match.group()) {
+            case "{#}" -> Optional.of(new Placeholder.LineNumber());
+            case "{%}" -> Optional.of(new Placeholder.Slot());
+            default -> {
+                PathForm form = PathForm.ofSymbol(Objects.requireNonNullElse(match.group("form"), ""));
+                String position = match.group("position");
+                if (position == null) {
+                    yield Optional.of(new Placeholder.All(form));
+                }
+                yield columnNumber(match) > maxColumns
+                        ? Optional.empty()
+                        : Optional.of(new Placeholder.One(Integer.parseInt(position), form));
+            }
+        };
+    }
+
+    /** Returns whether a text contains a placeholder. */
+    public static boolean hasPlaceholder(Bytes text) {
+        return PLACEHOLDER.matcher(text.latin1()).find();
+    }
+
+    /** Returns the first placeholder that only GNU parallel supports; empty if there is none. */
+    public static Optional<Bytes> foreignPlaceholder(List<Bytes> command) {
+        return matches(FOREIGN, command).findFirst().map(PlaceholderParser::text).or(() -> perlExpression(command));
+    }
+
+    /** Returns a Perl expression that consists of several words; empty if there is none. */
+    private static Optional<Bytes> perlExpression(List<Bytes> command) {
+        boolean isEnded = command.stream().anyMatch(word -> word.latin1().endsWith("=}"));
+        return command.stream().filter(word -> isEnded && word.latin1().startsWith("{=")).findFirst();
+    }
+
+    /**
+     * Returns a placeholder for a column that no line has, like {@code {2}} with a single input; empty if there is none. Within a longer
+     * argument it is taken for text, such as a regular expression, unless the command also has placeholders for existing columns.
+     */
+    public static Optional<Bytes> missingColumn(List<Bytes> command, int columns) {
+        List<MatchResult> numbered = matches(PLACEHOLDER, command).filter(match -> match.group("position") != null).toList();
+        boolean areOthersKnown = numbered.stream().anyMatch(match -> columnNumber(match) <= columns);
+        return numbered.stream()
+                .filter(match -> columnNumber(match) > columns && (areOthersKnown || command.contains(text(match))))
+                .findFirst()
+                .map(PlaceholderParser::text);
+    }
+
+    /** Returns the number of the column, counted from its end of the line. */
+    private static int columnNumber(MatchResult match) {
+        return Math.abs(Integer.parseInt(match.group("position")));
+    }
+
+    private static Bytes text(MatchResult match) {
+        return new Bytes(match.group());
+    }
+
+    private static Stream<MatchResult> matches(Pattern pattern, List<Bytes> command) {
+        return command.stream().flatMap(argument -> pattern.matcher(argument.latin1()).results());
+    }
+}

@@ -1,0 +1,109 @@
+package dev.braid.cli.task;
+
+import dev.braid.cli.input.Line;
+import dev.braid.cli.script.ScriptException;
+import dev.braid.cli.script.ShellScript;
+import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.ShellQuoter;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Runs a command as a shell script, which consists of its words joined with spaces. */
+final class ScriptTemplate implements CommandForm {
+
+    /** Matches blanks, operators, quotes, expansions and a leading assignment. */
+    private static final Pattern SHELL_SYNTAX = Pattern.compile("[ \\t\\n|&;<>()$`\\\\\"'*?\\[{]|^[~!#]|^[A-Za-z_]\\w*\\+?=");
+
+    private sealed interface Analysis {}
+
+    private record Refused(String reason) implements Analysis {}
+
+    private record Accepted(ShellScript script, List<Placeholder> placeholders, List<String> warnings) implements Analysis {
+
+        List<List<Bytes>> values(Line line, int slot) {
+            return placeholders.stream().map(placeholder -> placeholder.values(line, slot)).toList();
+        }
+    }
+
+    private final Template template;
+    private final ScriptShell.Chosen shell;
+    private final ColumnCache<Analysis> analyses = new ColumnCache<>(this::analyze);
+
+    ScriptTemplate(Template template, ScriptShell.Chosen shell) {
+        this.template = template;
+        this.shell = shell;
+    }
+
+    /** Returns whether a word has shell syntax outside of its placeholders. */
+    static boolean hasShellSyntax(Word word) {
+        return SHELL_SYNTAX.matcher(String.join("/", word.texts())).find();
+    }
+
+    Bytes shell() {
+        return shell.program();
+    }
+
+    /** Returns why the script cannot run with any values in these columns. */
+    Optional<String> refusal(Line line) {
+        return analyses.get(line) instanceof Refused refused ? Optional.of(refused.reason()) : Optional.empty();
+    }
+
+    @Override
+    public List<Bytes> fill(Line line, int slot) {
+        if (!(analyses.get(line) instanceof Accepted accepted)) {
+            return template.fill(line, slot);
+        }
+        List<Bytes> arguments = accepted.script().arguments(shell.program(), accepted.values(line, slot));
+        return Stream.concat(shell.command().stream(), arguments.stream()).toList();
+    }
+
+    @Override
+    public String commandLine(Line line, int slot) {
+        if (!(analyses.get(line) instanceof Accepted accepted) || !problem(line).isEmpty()) {
+            return "# " + template.commandLine(line, slot); // pasting it must not run what Braid has refused to run
+        }
+        Optional<Bytes> readable = accepted.script().withLiterals(accepted.values(line, slot));
+        if (readable.isEmpty()) {
+            return ShellQuoter.quote(fill(line, slot));
+        }
+        Bytes script = readable.get();
+        boolean isPrintable = script.isText() && script.printable().equals(script);
+        return isPrintable && shell.isBash() && accepted.script().isSelfContained()
+                ? script.text()
+                : ShellQuoter.quote(List.of(shell.program(), Bytes.of("-c"), script));
+    }
+
+    @Override
+    public String problem(Line line) {
+        String problem = template.problem(line);
+        if (!problem.isEmpty()) {
+            return problem;
+        }
+        return analyses.get(line) instanceof Accepted accepted
+                ? accepted.script().problem(accepted.values(line, 1)).orElse("")
+                : refusal(line).orElseThrow();
+    }
+
+    @Override
+    public List<String> warnings(Line line) {
+        return analyses.get(line) instanceof Accepted accepted ? accepted.warnings() : List.of();
+    }
+
+    private Analysis analyze(Line line) {
+        Word code = Word.join(template.words(line));
+        boolean appends = template.appends(line) && !line.arguments().isEmpty();
+        List<Placeholder> placeholders = appends ? List.of(new Placeholder.All(PathForm.WHOLE)) : code.placeholders();
+        if (!placeholders.isEmpty() && !shell.hasPosixSyntax()) {
+            return new Refused(shell.program() + " is not a POSIX shell, so the input cannot be passed to the script; use --shell bash");
+        }
+        try {
+            ShellScript script = appends ? ShellScript.parseAndAppend(code.texts().getFirst()) : ShellScript.parse(code.texts());
+            Optional<String> warning = script.warning(index -> placeholders.get(index).isInput());
+            return new Accepted(script, placeholders, Stream.concat(template.warnings(line).stream(), warning.stream()).toList());
+        } catch (ScriptException e) {
+            return new Refused(String.valueOf(e.getMessage()));
+        }
+    }
+}

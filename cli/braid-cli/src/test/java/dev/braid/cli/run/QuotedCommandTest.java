@@ -1,0 +1,245 @@
+package dev.braid.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.run.Command.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Commands that are shell scripts. In the tables, ¶ stands for a newline. */
+class QuotedCommandTest {
+
+    private static final String HOSTILE = "a[$(touch hit)]";
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '´', textBlock = """
+            echo {} > {/}.out; cat *.out                       → d/a  b.c
+            echo {.} {/} {//} {/.} {#} {%}                     → d/a  b a  b.c d a  b 1 1
+            ¶  echo one¶  echo {}¶                             → one¶d/a  b.c
+            echo $# $LINENO {a,b} # {}                         → 0 1 a b
+            cat <(echo {}) - <<< {/}                → d/a  b.c¶a  b.c
+            x={}.gz; echo "${x#{.}}" "${x/gz/{/}}"             → .c.gz d/a  b.c.a  b.c
+            a=(x {} y); echo "${a[1]}"                         → d/a  b.c
+            declare -A m; m[{}]=1; echo "${!m[@]}"             → d/a  b.c
+            [[ {} =~ ^(d|e)/ && {} > a ]] && echo {}           → d/a  b.c
+            echo $(( $(printf %s {} | wc -c) + 1 ))            → 9
+            ((echo {}); echo)                                  → d/a  b.c¶
+            f() { echo {}; }; export -f f; bash -c f           → d/a  b.c
+            (BRAID_VALUE_1=x) 2>&- || echo {}                  → d/a  b.c
+            cat <<"A"; cat <<\\B¶$1{}¶A¶`{/}¶B                 → $1d/a  b.c¶`a  b.c
+            """)
+    void a_first_word_with_shell_syntax_is_a_bash_script(String script, String output) throws Exception {
+        assertThat(run(script, ":::", "d/a  b.c")).isEqualTo(printed(output));
+    }
+
+    @Test
+    void further_words_are_joined_to_a_script_and_a_leading_assignment_starts_one() throws Exception {
+        assertThat(run("echo a;", "echo", "{}", "|", "wc -c", ":::", "x  y")).isEqualTo(printed("a¶5"));
+        assertThat(run("NAME={}", "printenv", "NAME", ":::", "x  y")).isEqualTo(printed("x  y"));
+    }
+
+    @Test
+    void several_inputs_are_separate_words_only_where_the_placeholder_is_a_whole_word() throws Exception {
+        assertThat(run("printf '<%s>' {} \"{}\" x{} {2}; echo", ":::", "a", ":::", "b")).isEqualTo(printed("<a><b><a b><xa b><b>"));
+        assertThat(run("printf '%s\\n'", ":::", "a", ":::", "b")).isEqualTo(printed("a¶b"));
+    }
+
+    @Test
+    void named_and_custom_placeholders_work_in_a_script() throws Exception {
+        assertThat(run("--header", ":", "if true; then echo '{it's}'; fi", ":::", "it's", "$x")).isEqualTo(printed("$x"));
+        assertThat(run("-I", "%", "echo % {}", ":::", "$x")).isEqualTo(printed("$x {}"));
+    }
+
+    @Test
+    void the_option_selects_the_shell_before_the_variable() throws Exception {
+        assertThat(new Command().with("PARALLEL_SHELL", "sh").run("echo $0", ":::", "a")).isEqualTo(printed("sh a"));
+        assertThat(new Command().with("PARALLEL_SHELL", "sh").run("--shell", "bash", "echo $0", ":::", "a")).isEqualTo(printed("bash a"));
+        assertThat(run("--shell", "no-such-shell", "echo {}", ":::", "a").status()).isEqualTo(127);
+        assertThatThrownBy(() -> run("--shell", "fish", "echo {}", ":::", "a")).hasMessageContaining("fish is not a POSIX shell");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '´', textBlock = """
+            {}                  → ./prog          → prog
+            {}                  → ./my tools/a.sh → my tools/a.sh
+            ./my tools/{}.sh    → a               → my tools/a.sh
+            test tools/{}.sh    → a/b             → test tools/a/b.sh
+            my {}               → tools/a.sh      → my tools/a.sh
+            ./bob's tool (v2)   → a               → bob's tool (v2)
+            a=b/{}              → c               → a=b/c
+            """)
+    void a_first_word_that_names_a_program_in_the_jobs_directory_is_that_program(String word, String input, String file) throws Exception {
+        createProgram(file);
+
+        assertThat(run(word, "$HOME  *", ":::", input)).isEqualTo(printed("program $HOME  *"));
+    }
+
+    @Test
+    void an_input_cannot_turn_a_script_into_the_path_of_a_planted_program() throws Exception {
+        createProgram("echo ./x");
+
+        assertThat(run("echo {}", ":::", "./x")).isEqualTo(printed("./x"));
+    }
+
+    @Test
+    void neither_a_command_after_q_nor_an_input_is_a_script() throws Exception {
+        assertThat(run("-q", "touch hit", ":::", "a").status()).isEqualTo(127);
+        assertThat(run("{}", ":::", "touch hit").err()).contains("there is no such command");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "echo a", "echo a;", "echo a ;¶¶", "echo a # comment", "echo a¶# comment¶", "echo a &", "echo a \\¶", "true && echo a 2>&1",
+        "echo a <<END¶text¶END¶", "e=echo; $e a", "e='echo a'; $e", "time echo a"
+    })
+    void without_a_placeholder_the_input_is_an_argument_of_the_last_command(String script) throws Exception {
+        assertThat(run(script, ":::", "pwd").out()).isEqualTo("a pwd\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$none", "true; \"$@\"", "$(true) 2>&1", "A=1 $none `true`"})
+    void the_input_does_not_replace_a_command_that_expands_to_nothing(String script) throws Exception {
+        createProgram("prog");
+
+        assertThat(run(script, ":::", "./prog").out()).doesNotContain("program");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "echo a |", "echo a &&¶", "A=1", "echo a; A=1", "echo a; > f", "echo a >", "echo a; time", "echo a; !", "(echo a)", "{ echo a; }",
+        "for i in 1; do echo; done", "# comment", "echo a; exec", "echo a; exec 2>&1", "echo a; eval", "echo a; command", "echo a; env"
+    })
+    void a_script_that_has_no_place_for_the_input_is_refused_before_any_job(String script) {
+        assertThatThrownBy(() -> run(script, ":::", "pwd")).isInstanceOf(UsageException.class).hasMessageContaining("put {} where");
+    }
+
+    @Test
+    void nothing_is_appended_with_pipe_or_n0() throws Exception {
+        assertThat(Command.reading("a\nb\n").run("--pipe", "while read x; do echo $x$x; done")).isEqualTo(printed("aa¶bb"));
+        assertThat(Command.reading("a\nb\n").run("--pipe", "echo {#}; cat | wc -l")).isEqualTo(printed("1¶2"));
+        assertThat(run("-n0", "(echo a)", ":::", "x")).isEqualTo(printed("a"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '´', textBlock = """
+            cat <<'A B'¶{}¶A B → use <<'EOF'
+            cat <<{}           → cannot be the delimiter
+            echo ${{}%.gz}     → assign it first
+            echo "a            → unmatched quote
+            """)
+    void a_placeholder_that_cannot_be_rewritten_is_refused(String script, String message) {
+        assertThatThrownBy(() -> run(script, ":::", "a")).isInstanceOf(UsageException.class).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "echo $(({} + 1))", "echo \"$(( (\"{}\") + 1 ))\"", "echo $[{}+1]", "(( x = {} + 1 )); echo $x", "let 'x = {} + 1'; echo $x",
+        "for ((i = {}; i < 3; i++)); do echo 3; done", "[[ {} -eq 2 ]] && echo 3", "if [[ a && ( 1 -lt '{}' ) ]]; then echo 3; fi",
+        "[ {} -gt 1 ] && echo 3", "test 1 -ne {} && echo 3", "a=(1 2 3); echo ${a[{}]}", "a[{} + 1]=x; echo ${!a[@]}",
+        "a=([{}]=3); echo ${a[2]}", "s=123; echo ${s:{}}", "declare -i n; n={}+1; echo $n", "RANDOM={}; echo 3", "echo $((${x:-{}} + 1))",
+        "echo `echo $(({} + 1))`", "cat <<END¶$(({} + 1))¶END", "echo {0..{}} | wc -w", "echo $(( $(echo ')' | wc -l) + {} ))"
+    })
+    void a_placeholder_in_arithmetic_must_be_a_number(String script) throws Exception {
+        assertThat(run(script, ":::", "2")).isEqualTo(printed("3"));
+        assertThat(paste(run("--dry-run", script, ":::", "2").out())).isEqualTo(printed("3"));
+
+        assertThat(run(script, ":::", HOSTILE).err()).contains("is not a whole number");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "[[ -v {} ]]", "test -v {}", "printf -v {} x", "printf {} x", "read {} <<< x", "a=(1); unset {}", "declare {}=1",
+        "declare -a x={}", "declare -a x=\"({})\"", "declare -n r={}; : $r", "echo >& {}", "echo 1>&{}.log", "echo 2>&{}"
+    })
+    void builtins_and_redirections_do_not_evaluate_the_input(String script) throws Exception {
+        run("-k", script, ":::", HOSTILE, "-v" + HOSTILE, "($(touch hit))");
+
+        assertThat(directory.resolve("hit")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "eval echo {}", "eval echo", "sh -c 'echo {}'", "sudo -u me /bin/bash -ec \"ls {}\"", "ssh -p 22 host ls {}", "echo ls {} | sh",
+        "awk -F , '/{}/' f", "ssh host <<END¶ls {}¶END", "n={}; echo $((n + 1))", "f={}; eval \"ls $f\"", "python3 -c 'open(\"{}\")'"
+    })
+    void input_that_is_visibly_evaluated_causes_one_warning(String script) throws Exception {
+        assertThat(run("--dry-run", script, ":::", "a", "b").err()).hasLineCount(1).contains("a hostile input can run commands");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "ssh -p 22 {} uptime", "sh -c 'echo \"$1\"' _ {}", "bash run.sh -c {}", "awk -v x={} '{ print x }' {}", "echo eval {}",
+        "eval echo {#}", "n=$(({})); echo $((n))", "f={}; eval 'ls \"$f\"'", "ssh host ls \"$(printf %q {})\""
+    })
+    void input_that_is_passed_as_data_causes_no_warning(String script) throws Exception {
+        assertThat(run("--dry-run", script, ":::", "1").err()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '´', textBlock = """
+            gzip -c {} > {}.gz → a.log → gzip -c a.log > a.log.gz
+            gzip -c {} > {}.gz → a b   → gzip -c 'a b' > 'a b'.gz
+            wc -l <            → a     → wc -l < a
+            echo {}>f          → 2     → echo '2'>f
+            cd {} && make      → a     → bash -c 'cd a && make'
+            ls {}¶ls           → a     → bash -c $'ls a\\nls'
+            """)
+    void a_dry_run_shows_the_script_with_its_values(String script, String input, String shown) throws Exception {
+        assertThat(run("--dry-run", script, ":::", input)).isEqualTo(printed(shown));
+    }
+
+    @Test
+    void the_job_log_has_commands_that_can_be_pasted_and_disables_a_refused_one() throws Exception {
+        Path log = directory.resolve("log");
+        run("-k", "-j1", "--joblog", log.toString(), "echo a¶\techo $(({}))", ":::", "7", HOSTILE);
+
+        String commands = Files.readAllLines(log).stream().skip(1).map(entry -> entry.split("\t", -1)[8]).collect(Collectors.joining("\n"));
+
+        assertThat(paste(commands)).isEqualTo(printed("a¶7"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"echo {}|cat", "cd .¶echo {} {%}", "echo $(({}))", "cat <<END¶{}¶END"})
+    void a_resumed_script_warns_of_a_changed_list_but_not_of_a_changed_script(String script) throws Exception {
+        String log = directory.resolve("log").toString();
+        run("--joblog", log, script, ":::", "11", "12");
+
+        assertThat(run("--joblog", log, "--resume", script, ":::", "11", "12")).isEqualTo(new Result(0, "", ""));
+        assertThat(run("--joblog", log, "--resume", "set -e; " + script, ":::", "11", "12")).isEqualTo(new Result(0, "", ""));
+        assertThat(run("--joblog", log, "--resume", script, ":::", "11", "13").err()).hasLineCount(1).contains("another line has its");
+    }
+
+    private Result run(String... arguments) throws UsageException {
+        Stream<String> typed = Stream.of(arguments).map(argument -> argument.replace('¶', '\n'));
+        return new Command().run(Stream.concat(Stream.of("--wd", directory.toString()), typed).toArray(String[]::new));
+    }
+
+    private Result paste(String commands) throws UsageException {
+        return Command.reading(commands).run("--wd", directory.toString(), "--shell", "bash");
+    }
+
+    private static Result printed(String output) {
+        return new Result(0, output.replace('¶', '\n') + "\n", "");
+    }
+
+    private void createProgram(String name) throws IOException {
+        Path file = directory.resolve(name);
+        Files.createDirectories(file.getParent());
+        assertThat(Files.writeString(file, "#!/bin/sh\necho program \"$1\"\n").toFile().setExecutable(true)).isTrue();
+    }
+}
