@@ -72,6 +72,34 @@ class ClusterIT {
         assertThat(result.out().lines()).hasSizeGreaterThan(10);
     }
 
+    @Test void a_quoted_command_is_a_script_unless_the_member_has_a_program_of_that_name() throws Exception {
+        Result result = run("""
+                mkdir -p 'echo at' 'caller/echo at'
+                echo 'echo program' | tee 'echo at/member' >'caller/echo at/caller'
+                chmod +x 'echo at/member' 'caller/echo at/caller'
+                cd caller
+                braid run -j1 --cluster $member --joblog log 'echo at/{}' ::: member caller '$(id)'
+                cut -f 9 log""");
+
+        assertThat(result).isEqualTo(new Result(0, """
+                program
+                at/caller
+                at/$(id)
+                Command
+                'echo at/member'
+                echo at/caller
+                echo at/'$(id)'
+                """, ""));
+    }
+
+    @Test void an_exported_function_causes_a_warning_whose_remedy_works() throws Exception {
+        String function = "greet() { echo hello $1; }; export -f greet; braid run --cluster $member ";
+        String remedy = "\"$(declare -f greet); greet {}\"";
+
+        assertThat(run(function + "greet ::: a").err()).contains("greet is not available at cluster members", remedy);
+        assertThat(run(function + remedy + " ::: a")).isEqualTo(new Result(0, "hello a\n", ""));
+    }
+
     @Test void the_first_failure_stops_the_rest() throws Exception {
         Result result = run("seq 50 | braid run --cluster $member sh -c '[ $1 = 2 ] && echo no >&2 && exit 7; [ $1 = 1 ] || exec sleep 8640$0' 7 {}");
 
