@@ -3,7 +3,6 @@ package dev.braid.cli.report;
 import dev.braid.cli.task.LineOutcome;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.cli.text.DurationText;
-import dev.braid.cli.text.ShellQuoter;
 import dev.braid.view.internal.terminal.Style;
 import java.util.List;
 
@@ -28,7 +27,7 @@ final class FailureText {
         if (!result.outcome().isFailure()) {
             return "braid run: " + result.line() + ": " + result.problem();
         }
-        String details = result.problem().isEmpty() ? truncate(ShellQuoter.quote(result.command())) : result.problem();
+        String details = result.problem().isEmpty() ? truncate(result.commandLine()) : result.problem();
         var text = new StringBuilder(style.failure("braid run: " + result.line() + ": " + describe(result))).append(style.faint(": " + details));
         lastLines.forEach(line -> text.append('\n').append(style.faint("  | ")).append(line));
         return text.toString();

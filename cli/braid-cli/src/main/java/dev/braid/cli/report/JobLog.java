@@ -6,7 +6,6 @@ import dev.braid.cli.process.TerminationStatus;
 import dev.braid.cli.task.LineOutcome;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.cli.text.Bytes;
-import dev.braid.cli.text.ShellQuoter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -100,7 +99,7 @@ public final class JobLog implements AutoCloseable {
                 result.outputBytes(),
                 result.outcome() == LineOutcome.TIMEOUT ? NO_STATUS : exit.exitStatus(),
                 exit.signal(),
-                Bytes.of(ShellQuoter.quote(result.command())).latin1());
+                Bytes.of(result.commandLine()).latin1());
     }
 
     private static double seconds(Duration duration) {

@@ -57,6 +57,11 @@ public record TaskResult(
         return form.fill(line, slot);
     }
 
+    /** Returns the command as one line that can be pasted into a shell. */
+    public String commandLine() {
+        return form.commandLine(line, slot);
+    }
+
     public Duration duration() {
         return Duration.between(start, end);
     }
