@@ -40,38 +40,6 @@ public final class BlockSource implements LineSource {
         ahead.start(() -> read(in, header));
     }
 
-    /** What stands at the beginning of each block. */
-    public enum Header {
-        NONE,
-        FIRST_LINE,
-        /** No header, and the first line is skipped. */
-        SKIPPED,
-        /** The first line is skipped, and the second is the header. */
-        SECOND_LINE;
-
-        /** Discards the first line if it is to be skipped, and returns the number of discarded bytes. */
-        long skip(InputStream in) throws IOException {
-            return this == SKIPPED || this == SECOND_LINE ? firstLine(in).length() : 0;
-        }
-
-        /** Reads the header, which may be empty. Must be called after {@link #skip}. */
-        String read(InputStream in) throws IOException {
-            return this == FIRST_LINE || this == SECOND_LINE ? firstLine(in) : "";
-        }
-    }
-
-    /** Returns the first line with its end. Reads no further. */
-    static String firstLine(InputStream in) throws IOException {
-        var line = new StringBuilder();
-        for (int b = in.read(); b >= 0; b = in.read()) {
-            line.append((char) b);
-            if (b == '\n') {
-                break;
-            }
-        }
-        return line.toString();
-    }
-
     private void read(InputStream in, Header first) {
         try (in; var buffer = new BlockBuffer(pool)) {
             offset = first.skip(in);

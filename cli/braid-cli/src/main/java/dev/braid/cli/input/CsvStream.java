@@ -16,6 +16,7 @@ final class CsvStream extends ChunkStream {
     static final Separator RECORD_END = Separator.NUL;
 
     private final InputStream text;
+    private final Header header;
     private final byte[] buffer = new byte[65_536];
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
 
@@ -32,8 +33,9 @@ final class CsvStream extends ChunkStream {
     private CsvSyntax.@Nullable Scanner scanner;
 
     /** @param syntax empty to find it out from the beginning of the text */
-    CsvStream(InputStream text, Optional<CsvSyntax> syntax) {
+    CsvStream(InputStream text, Optional<CsvSyntax> syntax, Header header) {
         this.text = text;
+        this.header = header;
         this.syntax = syntax;
     }
 
@@ -45,37 +47,72 @@ final class CsvStream extends ChunkStream {
     @Override
     void readChunk() throws IOException {
         kept.reset();
+        CsvSyntax.Scanner current = scanner == null ? start() : scanner;
+        scanner = current;
         while (kept.size() == 0) {
             int count = text.read(buffer);
             if (count < 0) {
-                if (scanner != null && scanner.isInQuotes()) {
-                    throw new IOException("the quote in line " + quoteLineNumber + " has no end, as tables of a spreadsheet have");
-                }
+                requireClosedQuotes(current);
                 break;
             }
-            endRecords(count);
+            endRecords(current, buffer, count);
         }
         setChunk(kept.toByteArray(), kept.size());
     }
 
-    private void endRecords(int count) throws IOException {
-        int from = 0;
-        if (scanner == null) {
-            String beginning = Bytes.of(buffer, 0, count).latin1();
-            from = CsvSyntax.named(beginning).isPresent() ? beginning.indexOf('\n') : 0;
-            scanner = scanner(beginning);
+    /** Reads as much as is needed to know the syntax, and returns the scanner for the rest. */
+    private CsvSyntax.Scanner start() throws IOException {
+        if (header.skipsFirstLine()) {
+            skipRecord();
         }
-        for (int i = from; i < count; i++) {
-            byte b = buffer[i];
-            if (b == RECORD_END.character()) {
-                throw new IOException("line " + lineNumber + " has a NUL byte, which no table has; is this UTF-16 without a byte order mark?");
+        var detector = new CsvDetector(header);
+        for (int c = text.read(); c >= 0; c = text.read()) {
+            // Even with a given syntax, the first line may be one that names the separator.
+            if (!detector.add((char) c) || (syntax.isPresent() && CsvSyntax.isLineEnd((char) c))) {
+                break;
             }
-            boolean wasInQuotes = scanner.isInQuotes();
-            CsvSyntax.Kind kind = scanner.next((char) (b & 0xff));
-            quoteLineNumber = wasInQuotes ? quoteLineNumber : lineNumber;
-            lineNumber += b == '\n' ? 1 : 0;
-            keep(b, kind);
         }
+        CsvSyntax found = syntax.or(detector::finish).orElseThrow(() -> new IOException(
+                "it is not clear which character separates the columns; say for example --colsep ';', or omit --csv for a plain list"));
+        syntax = Optional.of(found);
+        CsvSyntax.Scanner started = found.new Scanner();
+        byte[] sample = new Bytes(detector.sampledRows()).toArray();
+        endRecords(started, sample, sample.length);
+        return started;
+    }
+
+    /** Discards the first record. It may be a title, so it has no part in the detection, and any usual separator may end its fields. */
+    private void skipRecord() throws IOException {
+        CsvSyntax.Scanner skipping = syntax.orElse(CsvSyntax.COMMA).new Scanner();
+        for (int c = text.read(); c >= 0; c = text.read()) {
+            boolean isSeparator = syntax.isEmpty() && CsvSyntax.USUAL.contains(new CsvSyntax((char) c));
+            if (scan(skipping, isSeparator ? (byte) ',' : (byte) c) == CsvSyntax.Kind.RECORD_END) {
+                return;
+            }
+        }
+        requireClosedQuotes(skipping);
+    }
+
+    private void requireClosedQuotes(CsvSyntax.Scanner current) throws IOException {
+        if (current.isInQuotes()) {
+            throw new IOException("the quote in line " + quoteLineNumber + " has no end, as tables of a spreadsheet have");
+        }
+    }
+
+    private void endRecords(CsvSyntax.Scanner current, byte[] bytes, int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            keep(bytes[i], scan(current, bytes[i]));
+        }
+    }
+
+    private CsvSyntax.Kind scan(CsvSyntax.Scanner current, byte b) throws IOException {
+        if (b == RECORD_END.character()) {
+            throw new IOException("line " + lineNumber + " has a NUL byte, which no table has; is this UTF-16 without a byte order mark?");
+        }
+        char c = (char) (b & 0xff);
+        quoteLineNumber = current.isInQuotes() ? quoteLineNumber : lineNumber;
+        lineNumber += CsvSyntax.isLineEnd(c) ? 1 : 0;
+        return current.next(c);
     }
 
     private void keep(byte b, CsvSyntax.Kind kind) throws IOException {
@@ -89,13 +126,6 @@ final class CsvStream extends ChunkStream {
             isEmptyRecord = true;
             undecided.reset();
         }
-    }
-
-    private CsvSyntax.Scanner scanner(String beginning) throws IOException {
-        CsvSyntax found = syntax.or(() -> CsvSyntax.guess(beginning)).orElseThrow(() -> new IOException(
-                "it is not clear which character separates the columns; say for example --colsep ';'"));
-        syntax = Optional.of(found);
-        return found.new Scanner();
     }
 
     @Override

@@ -2,10 +2,7 @@ package dev.braid.cli.input;
 
 import dev.braid.cli.text.Bytes;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * How a spreadsheet writes tables: fields may be in quotes, and then contain separators, line breaks and doubled quotes (RFC 4180).
@@ -14,10 +11,12 @@ import java.util.stream.Stream;
  */
 public record CsvSyntax(char separator) {
 
-    private static final List<CsvSyntax> USUAL = Stream.of(',', ';', '\t', '|').map(CsvSyntax::new).toList();
+    static final CsvSyntax COMMA = new CsvSyntax(',');
 
-    /** A first line with which a file names its separator to Excel. */
-    private static final String SEPARATOR_LINE = "sep=";
+    /** Separates nothing, because no table contains a NUL. */
+    static final CsvSyntax ONE_COLUMN = new CsvSyntax('\0');
+
+    static final List<CsvSyntax> USUAL = List.of(COMMA, new CsvSyntax(';'), new CsvSyntax('\t'), new CsvSyntax('|'));
 
     /** Returns the fields of a record, without their quotes. */
     List<Bytes> fields(String record) {
@@ -41,58 +40,8 @@ public record CsvSyntax(char separator) {
         return fields;
     }
 
-    /** Returns the syntax with which the beginning of a file is a table; empty if that is not clear. */
-    static Optional<CsvSyntax> guess(String beginning) {
-        Optional<CsvSyntax> named = named(beginning);
-        if (named.isPresent()) {
-            return named;
-        }
-        List<CsvSyntax> tables = USUAL.stream().filter(syntax -> syntax.isTable(beginning)).toList();
-        List<CsvSyntax> candidates = tables.isEmpty() ? USUAL.stream().filter(syntax -> Collections.max(syntax.widths(beginning)) > 1).toList() : tables;
-        return candidates.size() > 1 ? Optional.empty() : Optional.of(candidates.isEmpty() ? USUAL.getFirst() : candidates.getFirst());
-    }
-
-    /** Returns the separator that the first line names. */
-    static Optional<CsvSyntax> named(String beginning) {
-        int end = SEPARATOR_LINE.length() + 1;
-        boolean isNamed = beginning.startsWith(SEPARATOR_LINE) && beginning.length() > end && beginning.charAt(end) == '\n';
-        return isNamed ? Optional.of(new CsvSyntax(beginning.charAt(end - 1))) : Optional.empty();
-    }
-
-    /** Returns whether all records have the same number of fields, and more than one, and all quotes stand around whole fields. */
-    private boolean isTable(String beginning) {
-        List<Integer> widths = widths(beginning);
-        return widths.getFirst() > 1 && widths.stream().distinct().count() == 1 && !hasStrayQuote(beginning);
-    }
-
-    private boolean hasStrayQuote(String text) {
-        var scanner = new Scanner();
-        boolean wasQuoteEnd = false;
-        for (int i = 0; i < text.length(); i++) {
-            boolean isText = scanner.next(text.charAt(i)) == Kind.TEXT && !scanner.isInQuotes;
-            if (isText && (wasQuoteEnd || text.charAt(i) == '"')) {
-                return true;
-            }
-            wasQuoteEnd = scanner.wasQuoteEnd;
-        }
-        return false;
-    }
-
-    /** Returns the numbers of fields of the records that end within the text, or of the only one. */
-    private List<Integer> widths(String text) {
-        List<Integer> widths = new ArrayList<>();
-        var scanner = new Scanner();
-        int width = 1;
-        boolean isEmpty = true;
-        for (int i = 0; i < text.length(); i++) {
-            Kind kind = scanner.next(text.charAt(i));
-            if (kind == Kind.RECORD_END && !isEmpty) {
-                widths.add(width);
-            }
-            width = kind == Kind.RECORD_END ? 1 : kind == Kind.FIELD_END ? width + 1 : width;
-            isEmpty = kind == Kind.RECORD_END || (isEmpty && !kind.isContent(text.charAt(i)));
-        }
-        return widths.isEmpty() ? List.of(width) : widths;
+    static boolean isLineEnd(char c) {
+        return c == '\n' || c == '\r'; // older Macs write the latter alone
     }
 
     /** What a character is. */
@@ -132,7 +81,7 @@ public record CsvSyntax(char separator) {
             if (isInQuotes) {
                 return Kind.TEXT;
             }
-            boolean isRecordEnd = c == '\n' || c == '\r'; // older Macs write the latter alone
+            boolean isRecordEnd = isLineEnd(c);
             isAtFieldStart = c == separator || isRecordEnd || (isAtFieldStart && c == ' ');
             return c == separator ? Kind.FIELD_END : isRecordEnd ? Kind.RECORD_END : Kind.TEXT;
         }

@@ -31,7 +31,7 @@ public final class FilePartSource implements LineSource {
      * @param parts how large a part is
      * @throws IOException if the file cannot be read
      */
-    public FilePartSource(Bytes file, PartSize parts, RecordBoundary boundary, BlockSource.Header header) throws IOException {
+    public FilePartSource(Bytes file, PartSize parts, RecordBoundary boundary, Header header) throws IOException {
         this.file = file;
         this.boundary = boundary;
         try (FdInput in = FdInput.open(file)) {

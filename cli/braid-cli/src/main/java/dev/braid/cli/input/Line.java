@@ -31,6 +31,11 @@ public record Line(
         this(number, content, List.of(content), List.of(), readAt, problem, StandardInput.EMPTY);
     }
 
+    /** Returns whether the job reads a block of the input instead of getting arguments. */
+    public boolean isBlock() {
+        return arguments.isEmpty();
+    }
+
     /** Returns a copy with other arguments. */
     Line withArguments(List<Bytes> others) {
         return new Line(number, content, others, columnNames, readAt, problem, standardInput);

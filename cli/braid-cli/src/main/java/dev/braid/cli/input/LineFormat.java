@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** How an input is split into lines, and a line into arguments. */
@@ -14,23 +15,24 @@ public sealed interface LineFormat {
     /**
      * Returns the lines of a stream and starts to read.
      *
+     * @param header whether the first line is skipped, and whether the first line returned is a header
      * @param warn receives a message if this format seems to be the wrong one
      */
-    LineSource read(InputStream in, Consumer<String> warn);
+    LineSource read(InputStream in, Header header, Consumer<String> warn);
 
-    /** Returns the lines that are known already. */
-    LineSource read(List<Bytes> lines, Consumer<String> warn);
+    /** Returns the lines that are known already, all of them. */
+    LineSource read(List<Bytes> lines, Header header, Consumer<String> warn);
 
     /** Each line is one argument. */
     record Whole(Separator separator) implements LineFormat {
 
         @Override
-        public LineSource read(InputStream in, Consumer<String> warn) {
-            return new StreamSource(in, separator);
+        public LineSource read(InputStream in, Header header, Consumer<String> warn) {
+            return new StreamSource(in, separator, header);
         }
 
         @Override
-        public LineSource read(List<Bytes> lines, Consumer<String> warn) {
+        public LineSource read(List<Bytes> lines, Header header, Consumer<String> warn) {
             return ListSource.of(lines);
         }
     }
@@ -43,12 +45,12 @@ public sealed interface LineFormat {
     record Columns(Separator separator, Pattern column) implements LineFormat {
 
         @Override
-        public LineSource read(InputStream in, Consumer<String> warn) {
-            return new MappedSource(new StreamSource(in, separator), new Splitter(column, warn)::split);
+        public LineSource read(InputStream in, Header header, Consumer<String> warn) {
+            return new MappedSource(new StreamSource(in, separator, header), new Splitter(column, warn)::split);
         }
 
         @Override
-        public LineSource read(List<Bytes> lines, Consumer<String> warn) {
+        public LineSource read(List<Bytes> lines, Header header, Consumer<String> warn) {
             return new MappedSource(ListSource.of(lines), new Splitter(column, warn)::split);
         }
     }
@@ -61,19 +63,18 @@ public sealed interface LineFormat {
     record Table(Optional<CsvSyntax> syntax) implements LineFormat {
 
         @Override
-        public LineSource read(InputStream in, Consumer<String> warn) {
-            var records = new CsvStream(new TextStream(in), syntax);
-            return new MappedSource(new StreamSource(records, CsvStream.RECORD_END), line -> split(line, records.syntax()));
+        public LineSource read(InputStream in, Header header, Consumer<String> warn) {
+            var records = new CsvStream(new TextStream(in), syntax, header);
+            var splitter = new CsvSplitter(header, warn);
+            return new MappedSource(new StreamSource(records, CsvStream.RECORD_END), line -> splitter.split(line, records.syntax()));
         }
 
         @Override
-        public LineSource read(List<Bytes> lines, Consumer<String> warn) {
-            CsvSyntax found = syntax.or(() -> lines.stream().findFirst().flatMap(first -> CsvSyntax.guess(first.latin1()))).orElse(new CsvSyntax(','));
-            return new MappedSource(ListSource.of(lines), line -> split(line, found));
-        }
-
-        private static Line split(Line line, CsvSyntax syntax) {
-            return line.withArguments(syntax.fields(line.content().latin1()));
+        public LineSource read(List<Bytes> lines, Header header, Consumer<String> warn) {
+            String text = lines.stream().map(Bytes::latin1).collect(Collectors.joining("\n"));
+            CsvSyntax found = syntax.or(() -> CsvDetector.detect(text, header)).orElse(CsvSyntax.COMMA);
+            var splitter = new CsvSplitter(header, warn);
+            return new MappedSource(ListSource.of(lines), line -> splitter.split(line, found));
         }
     }
 

@@ -1,13 +1,23 @@
 package dev.braid.cli.input;
 
-/**
- * The byte that ends a line.
- *
- * @param isText whether the input is a text file: byte-order marks, carriage returns before newlines and empty lines are then dropped.
- *     Otherwise every byte counts
- */
-public record Separator(byte character, boolean isText) {
+/** The byte that ends a line, and how the other bytes are treated. */
+public record Separator(byte character, Mode mode) {
 
-    public static final Separator NEWLINE = new Separator((byte) '\n', true);
-    public static final Separator NUL = new Separator((byte) '\0', false);
+    public static final Separator NEWLINE = new Separator((byte) '\n', Mode.TEXT);
+    public static final Separator NEWLINE_OR_CR = new Separator((byte) '\n', Mode.TEXT_WITH_CR_FALLBACK);
+    public static final Separator NUL = new Separator((byte) '\0', Mode.BINARY);
+
+    /** How the input is normalized before it is split. */
+    public enum Mode {
+        /** Every byte counts. */
+        BINARY,
+        /** Byte-order marks, carriage returns before newlines and empty lines are dropped. */
+        TEXT,
+        /** Like {@link #TEXT}, but carriage returns end the lines if the input has no newline. */
+        TEXT_WITH_CR_FALLBACK
+    }
+
+    boolean isText() {
+        return mode != Mode.BINARY;
+    }
 }

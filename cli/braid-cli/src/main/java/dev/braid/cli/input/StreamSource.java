@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class StreamSource implements LineSource {
 
     /** The maximum length of an argument on any system. */
-    private static final int MAX_LINE_BYTES = 2 << 20;
+    static final int MAX_LINE_BYTES = 2 << 20;
 
     /** How much of a longer line is kept for messages. */
     private static final int SHOWN_BYTES = 1_000;
@@ -58,18 +58,24 @@ public final class StreamSource implements LineSource {
      * @param separator ends each line; optional after the last one
      */
     public StreamSource(InputStream in, Separator separator) {
+        this(in, separator, Header.NONE);
+    }
+
+    /** Starts to read. A skipped first line is neither counted nor numbered; the header itself is an ordinary line here. */
+    StreamSource(InputStream in, Separator separator, Header header) {
         this.separator = separator;
-        InputStream lines = separator.isText() ? new TextStream(in) : in;
-        ahead.start(() -> read(lines));
+        InputStream lines = separator.isText() ? new TextStream(in, separator.mode()) : in;
+        ahead.start(() -> read(lines, header));
     }
 
     // Reading thread
 
-    private void read(InputStream in) {
+    private void read(InputStream in, Header header) {
         byte[] buffer = new byte[CHUNK_BYTES];
         boolean isAtLineStart = true;
         try (in) {
-            for (int count; (count = in.read(buffer)) >= 0; ) {
+            boolean hasMore = !header.skipsFirstLine() || skipLine(in);
+            for (int count; hasMore && (count = in.read(buffer)) >= 0; ) {
                 if (count > 0) {
                     isAtLineStart = countLines(buffer, count, isAtLineStart);
                     Chunk read = new Chunk(Bytes.of(buffer, 0, count).latin1(), Instant.now());
@@ -84,6 +90,15 @@ public final class StreamSource implements LineSource {
             long lines = lineCount + emptyLineCount;
             ahead.finish("the input could not be read" + (lines == 0 ? "" : " after line " + lines) + ": " + e.getMessage());
         }
+    }
+
+    /** Discards a line, even an empty one. Returns false if the input has ended. */
+    private boolean skipLine(InputStream in) throws IOException {
+        int b;
+        do {
+            b = in.read();
+        } while (b >= 0 && (byte) b != separator.character());
+        return b >= 0;
     }
 
     /** Counts lines at their beginning. Returns whether the next byte begins a line. */

@@ -15,6 +15,7 @@ public final class TextStream extends ChunkStream {
     private static final byte[] BOM = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
     private final InputStream original;
+    private final Separator.Mode mode;
 
     /** The original in UTF-8; null before the first read. */
     private @Nullable InputStream utf8;
@@ -28,7 +29,12 @@ public final class TextStream extends ChunkStream {
     private boolean isAtLineStart = true;
 
     public TextStream(InputStream original) {
+        this(original, Separator.Mode.TEXT);
+    }
+
+    TextStream(InputStream original, Separator.Mode mode) {
         this.original = original;
+        this.mode = mode;
     }
 
     @Override
@@ -48,7 +54,8 @@ public final class TextStream extends ChunkStream {
 
     private InputStream utf8() throws IOException {
         if (utf8 == null) {
-            utf8 = Utf16Stream.toUtf8(original);
+            InputStream decoded = Utf16Stream.toUtf8(original);
+            utf8 = mode == Separator.Mode.TEXT_WITH_CR_FALLBACK ? new CarriageReturnStream(decoded) : decoded;
         }
         return utf8;
     }

@@ -4,8 +4,8 @@ import dev.braid.cli.console.Console;
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.input.BlockCutter;
 import dev.braid.cli.input.BlockSource;
-import dev.braid.cli.input.BlockSource.Header;
 import dev.braid.cli.input.FilePartSource;
+import dev.braid.cli.input.Header;
 import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.LineSource;
 import dev.braid.cli.input.PagePool;
@@ -39,7 +39,7 @@ record Blocks(long size, int records, RecordBoundary boundary, Header header, bo
             RunOption.COLSEP, RunOption.CSV, RunOption.NULL, RunOption.DELIMITER, RunOption.LINK, RunOption.REPLACE);
 
     /** Returns what the options say; empty if processes get lines. */
-    static Optional<Blocks> parse(CommandArguments args, List<Part> parts, int jobs) throws UsageException {
+    static Optional<Blocks> parse(CommandArguments args, List<Part> parts, Header header, int jobs) throws UsageException {
         Optional<GivenOption> pipe = args.last(RunOption.PIPE_PART).or(() -> args.last(RunOption.PIPE));
         for (RunOption option : List.of(RunOption.BLOCK, RunOption.RECORD_START, RunOption.RECORD_END)) {
             if (pipe.isEmpty() && args.has(option)) {
@@ -68,8 +68,10 @@ record Blocks(long size, int records, RecordBoundary boundary, Header header, bo
         if (args.operands().isEmpty()) {
             throw new UsageException(name + ": a command is missing that reads its standard input; say for example braid run " + name + " wc -l");
         }
-        Header header = args.has(RunOption.HEADER) ? Header.FIRST_LINE : Header.NONE;
-        return Optional.of(new Blocks(size(args, isInPlace), records(args, isInPlace), boundary(args), header, isInPlace, Math.max(1, jobs)));
+        int lines = linesPerRecord(args);
+        int records = (int) Math.min(Integer.MAX_VALUE, (long) lines * records(args, isInPlace));
+        RecordBoundary boundary = lines > 1 && records == 0 ? boundaryAfterLines(args, lines) : boundary(args);
+        return Optional.of(new Blocks(size(args, isInPlace), records, boundary, header, isInPlace, Math.max(1, jobs)));
     }
 
     private static long size(CommandArguments args, boolean isInPlace) throws UsageException {
@@ -85,18 +87,37 @@ record Blocks(long size, int records, RecordBoundary boundary, Header header, bo
         return isNumber ? -size.getAsLong() : size.getAsLong();
     }
 
+    private static int linesPerRecord(CommandArguments args) throws UsageException {
+        Optional<GivenOption> given = args.last(RunOption.MAX_LINES);
+        if (given.isEmpty()) {
+            return 1;
+        }
+        if (args.has(RunOption.PIPE_PART)) {
+            throw given.get().invalid("--pipe-part does not count lines; use --pipe, or mark the records with --recstart");
+        }
+        if (!given.get().value().matches("\\d{1,9}")) {
+            throw given.get().invalid("must be the number of lines in a record; for example, use -L 4 for FASTQ");
+        }
+        return Math.max(1, Integer.parseInt(given.get().value()));
+    }
+
     private static int records(CommandArguments args, boolean isInPlace) throws UsageException {
-        Optional<GivenOption> given = args.last(RunOption.MAX_ARGS).or(() -> args.last(RunOption.MAX_LINES));
+        Optional<GivenOption> given = args.last(RunOption.MAX_ARGS);
         if (given.isEmpty()) {
             return 0;
-        }
-        if (given.get().name().equals("-L") || given.get().name().equals("--max-lines")) {
-            throw given.get().invalid("blocks have whole lines anyway; for so many lines in each, say -N " + given.get().value());
         }
         if (isInPlace || !given.get().value().matches("[1-9]\\d{0,8}")) {
             throw given.get().invalid("must be the number of records in a block, and needs --pipe, as a file that is read in place is not counted");
         }
         return Integer.parseInt(given.get().value());
+    }
+
+    private static RecordBoundary boundaryAfterLines(CommandArguments args, int lines) throws UsageException {
+        if (!boundary(args).equals(RecordBoundary.NEWLINE)) {
+            throw args.last(RunOption.MAX_LINES).orElseThrow()
+                    .invalid("--recstart and --recend also define what a record is; omit them, or use -N for the records per block");
+        }
+        return RecordBoundary.afterLines(lines);
     }
 
     private static RecordBoundary boundary(CommandArguments args) {

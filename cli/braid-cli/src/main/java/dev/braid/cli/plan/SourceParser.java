@@ -2,6 +2,7 @@ package dev.braid.cli.plan;
 
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.input.CsvSyntax;
+import dev.braid.cli.input.Header;
 import dev.braid.cli.input.LineFormat;
 import dev.braid.cli.input.Separator;
 import dev.braid.cli.option.CommandArguments;
@@ -88,7 +89,8 @@ final class SourceParser {
         if (parts.isEmpty()) {
             parts.add(new Part(new Origin.StandardInput(), false));
         }
-        Sources sources = new Sources(parts, format(args), hasHeader(args), args.has(RunOption.LINK), Blocks.parse(args, parts, jobs));
+        Header header = header(args);
+        Sources sources = new Sources(parts, format(args), header, args.has(RunOption.LINK), Blocks.parse(args, parts, header, jobs));
         validate(sources, args);
         return sources;
     }
@@ -105,7 +107,7 @@ final class SourceParser {
         if (hasEmptyList && sources.parts().size() > 1) {
             throw new UsageException("a list after ::: is empty, so the others cannot be combined with it; leave it out");
         }
-        Optional<GivenOption> separator = args.last(RunOption.NULL).or(() -> args.last(RunOption.DELIMITER));
+        Optional<GivenOption> separator = args.last(RunOption.DELIMITER);
         if (separator.isPresent() && sources.parts().stream().allMatch(part -> part.origin() instanceof Origin.Arguments)) {
             String name = separator.get().name();
             throw new UsageException(name + " has no effect on lines after :::, which are separate arguments; leave " + name + " out");
@@ -121,12 +123,12 @@ final class SourceParser {
             }
             return Separator.NUL;
         }
-        return delimiter.isEmpty() ? Separator.NEWLINE : separator(delimiter.get());
+        return delimiter.isEmpty() ? Separator.NEWLINE_OR_CR : separator(delimiter.get());
     }
 
     private static Separator separator(GivenOption delimiter) throws UsageException {
         char character = character(delimiter, "must be the one byte that ends each line; say for example , or '\\t' or '\\0'");
-        return character == '\n' ? Separator.NEWLINE : new Separator((byte) character, false);
+        return character == '\n' ? Separator.NEWLINE : new Separator((byte) character, Separator.Mode.BINARY);
     }
 
     /** Parses a single byte or its escape sequence. */
@@ -138,12 +140,15 @@ final class SourceParser {
         return value.charAt(0);
     }
 
-    private static boolean hasHeader(CommandArguments args) throws UsageException {
+    private static Header header(CommandArguments args) throws UsageException {
         Optional<GivenOption> header = args.last(RunOption.HEADER);
         if (header.isPresent() && !header.get().value().equals(":")) {
             throw header.get().invalid("must be : for the first line, which has the names of the columns");
         }
-        return header.isPresent();
+        if (args.has(RunOption.SKIP_FIRST_LINE)) {
+            return header.isPresent() ? Header.SECOND_LINE : Header.SKIPPED;
+        }
+        return header.isPresent() ? Header.FIRST_LINE : Header.NONE;
     }
 
     private static LineFormat format(CommandArguments args) throws UsageException {

@@ -2,6 +2,7 @@ package dev.braid.cli.plan;
 
 import dev.braid.cli.console.Console;
 import dev.braid.cli.input.CrossProductSource;
+import dev.braid.cli.input.Header;
 import dev.braid.cli.input.HeaderSource;
 import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.LineFormat;
@@ -21,23 +22,23 @@ import java.util.function.Consumer;
  * The sources of a run's lines.
  *
  * @param parts each is combined with the ones before it
- * @param hasHeader whether the first line of each part has the names of its columns
+ * @param header whether each part begins with the names of its columns. As in GNU parallel, a line is skipped in the first part only
  * @param isLinked whether the parts are taken side by side, and shorter ones begin again
  * @param blocks is present if processes read pieces of the only part from their standard input
  */
-public record Sources(List<Part> parts, LineFormat format, boolean hasHeader, boolean isLinked, Optional<Blocks> blocks) {
+public record Sources(List<Part> parts, LineFormat format, Header header, boolean isLinked, Optional<Blocks> blocks) {
 
     /** Standard input, a file, or arguments. */
     sealed interface Origin {
 
         /** Opens the origin and starts to read. */
-        LineSource open(Console console, LineFormat format);
+        LineSource open(Console console, LineFormat format, Header header);
 
         record StandardInput() implements Origin {
 
             @Override
-            public LineSource open(Console console, LineFormat format) {
-                return format.read(console.in(), warnings(console));
+            public LineSource open(Console console, LineFormat format, Header header) {
+                return format.read(console.in(), header, warnings(console));
             }
         }
 
@@ -45,8 +46,8 @@ public record Sources(List<Part> parts, LineFormat format, boolean hasHeader, bo
 
             /** @throws InputException if the file cannot be read */
             @Override
-            public LineSource open(Console console, LineFormat format) {
-                return format.read(read(), warnings(console));
+            public LineSource open(Console console, LineFormat format, Header header) {
+                return format.read(read(), header, warnings(console));
             }
 
             InputStream read() {
@@ -61,8 +62,9 @@ public record Sources(List<Part> parts, LineFormat format, boolean hasHeader, bo
         record Arguments(List<Bytes> lines) implements Origin {
 
             @Override
-            public LineSource open(Console console, LineFormat format) {
-                return format.read(lines, warnings(console));
+            public LineSource open(Console console, LineFormat format, Header header) {
+                int skipped = header.skipsFirstLine() && !lines.isEmpty() ? 1 : 0;
+                return format.read(lines.subList(skipped, lines.size()), header, warnings(console));
             }
         }
 
@@ -108,8 +110,8 @@ public record Sources(List<Part> parts, LineFormat format, boolean hasHeader, bo
         }
         List<LineSource> groups = new ArrayList<>();
         for (Part part : parts) {
-            LineSource lines = part.origin().open(console, format);
-            LineSource source = hasHeader ? new HeaderSource(lines) : lines;
+            LineSource lines = part.origin().open(console, format, groups.isEmpty() ? header : header.withoutSkipping());
+            LineSource source = header.isPresent() ? new HeaderSource(lines) : lines;
             groups.add(part.isPaired() ? new PairedSource(groups.removeLast(), source) : source);
         }
         return isLinked && groups.size() > 1 ? new LinkedSource(groups) : groups.stream().reduce(CrossProductSource::new).orElseThrow();

@@ -266,6 +266,7 @@ public final class RunCommand {
         String stop = result.reason() + result.detail();
         if (result.exitStatus() != ExitStatus.OK && !stop.isEmpty()) {
             screen.printError(summary.stopped(stop, duration));
+            result.hint().ifPresent(screen::printError);
         } else if (result.exitStatus() != ExitStatus.OK || isSummaryWanted()) {
             screen.printError(stop.isEmpty() ? summary.complete(duration) : summary.satisfied(stop, duration));
         }

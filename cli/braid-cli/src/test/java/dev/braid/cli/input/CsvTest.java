@@ -49,16 +49,16 @@ class CsvTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '~', quoteCharacter = '$', value = {
-        "a,b          ~ ,", "a;b          ~ ;", "a|b          ~ |", "a            ~ ,", "$1,5;x\n2,5;y,z\n$ ~ ;", "\"a;b\",c    ~ ,", "$a;b;c\n1,5;2;3\n$ ~ ;",
+        "a,b          ~ ,", "a;b          ~ ;", "a|b          ~ |", "$1,5;x\n2,5;y,z\n$ ~ ;", "\"a;b\",c    ~ ,", "$a;b;c\n1,5;2;3\n$ ~ ;",
         "$a;b,c\n1;2\n$ ~ ;"
     })
     void the_separator_is_found_out_where_it_is_clear(String text, char separator) {
-        assertThat(CsvSyntax.guess(text)).contains(new CsvSyntax(separator));
+        assertThat(CsvDetector.detect(text, Header.NONE)).contains(new CsvSyntax(separator));
     }
 
     @Test
     void an_unclear_separator_is_an_error_before_any_line_runs() {
-        assertThat(CsvSyntax.guess("Liste, Stand 2020\nname;price\nx;1,5\n")).isEmpty();
+        assertThat(CsvDetector.detect("Liste, Stand 2020\nname;price\nx;1,5\n", Header.NONE)).isEmpty();
         assertThatThrownBy(() -> read("1,5;2,5\n3,5;4,5\n".getBytes(StandardCharsets.UTF_8), Optional.empty()))
                 .isInstanceOf(InputException.class).hasMessageContaining("it is not clear which character separates the columns; say for example --colsep ';'");
     }
@@ -96,10 +96,11 @@ class CsvTest {
         InputStream slow = new ByteArrayInputStream(file) {
             @Override
             public synchronized int read(byte[] bytes, int from, int length) {
-                return super.read(bytes, from, available() == file.length ? length : Math.min(length, 3)); // records are cut anywhere
+                return super.read(bytes, from, Math.min(length, 3)); // records are cut anywhere
             }
         };
-        new Input(new LineFormat.Table(syntax).read(slow, _ -> {})).forEachRemaining(line -> records.add(line.arguments().stream().map(Bytes::text).toList()));
+        new Input(new LineFormat.Table(syntax).read(slow, Header.NONE, _ -> {}))
+                .forEachRemaining(line -> records.add(line.arguments().stream().map(Bytes::text).toList()));
         return records;
     }
 }

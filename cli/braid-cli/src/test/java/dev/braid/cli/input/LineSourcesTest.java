@@ -63,7 +63,7 @@ class LineSourcesTest {
 
     @Test
     void the_first_line_can_have_the_names_of_the_columns() {
-        List<Line> lines = all(new HeaderSource(new LineFormat.Columns(Separator.NEWLINE, Pattern.compile(",")).read(stream("name,price\na,1\nb,2\n"), warnings::add)));
+        List<Line> lines = all(new HeaderSource(new LineFormat.Columns(Separator.NEWLINE, Pattern.compile(",")).read(stream("name,price\na,1\nb,2\n"), Header.NONE, warnings::add)));
 
         assertThat(lines).extracting(Line::number).containsExactly(1L, 2L);
         assertThat(lines).extracting(Line::columnNames).containsOnly(List.of(Bytes.of("name"), Bytes.of("price")));
@@ -109,7 +109,7 @@ class LineSourcesTest {
     }
 
     private List<List<String>> columns(LineFormat format, String text) {
-        return all(format.read(stream(text), warnings::add)).stream().map(line -> line.arguments().stream().map(Bytes::latin1).toList()).toList();
+        return all(format.read(stream(text), Header.NONE, warnings::add)).stream().map(line -> line.arguments().stream().map(Bytes::latin1).toList()).toList();
     }
 
     private static List<Line> all(LineSource source) {

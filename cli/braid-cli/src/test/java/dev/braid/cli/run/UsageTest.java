@@ -69,7 +69,6 @@ class UsageTest {
             --keep-going=yes echo         | --keep-going=yes: --keep-going takes no value
             -n 2 echo                     | -n 2: Braid runs one process for each line; to pass several lines to one process, say xargs -P, or for {1} {2} paste
             -n3 echo                      | -n 3: Braid runs one process for each line
-            --pipe -L75 wc                | -L 75: blocks have whole lines anyway; for so many lines in each, say -N 75
             --pipe -N0 wc                 | -N 0: must be the number of records in a block
             --pipe-part -a /tmp -N9 wc    | -N 9: must be the number of records in a block, and needs --pipe
             --version                     | --version: Braid has no such option; say braid --version
@@ -103,7 +102,7 @@ class UsageTest {
             --colsep x* echo              | "--colsep x*: it must match at least one character; say for example , or '\\t' or '\\|'"
             -I {}                         | -I {}: needs a text that stands for the line, and a command; say for example -I {} mv {} {}.old
             -a - -a - echo                | standard input is named twice, but can be read only once; leave one - out
-            -0 echo ::: y                 | -0 has no effect on lines after :::, which are separate arguments; leave -0 out
+            -d , echo ::: y               | -d has no effect on lines after :::, which are separate arguments; leave -d out
             echo :::+ x                   | :::+ pairs its lines with those of an input before it, but there is none; say ::: or ::::
             echo ::::                     | after :::: the name of a file is missing; to give the lines themselves, say :::
             echo ::: a ::: b :::          | a list after ::: is empty, so the others cannot be combined with it; leave it out

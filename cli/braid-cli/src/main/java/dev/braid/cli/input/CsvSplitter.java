@@ -1,0 +1,28 @@
+package dev.braid.cli.input;
+
+import java.util.function.Consumer;
+
+/** Splits rows into fields, and warns once if a table that is read as one column may have more. For use by one thread at a time. */
+final class CsvSplitter {
+
+    private final Consumer<String> warn;
+    private boolean mayWarn;
+
+    CsvSplitter(Header header, Consumer<String> warn) {
+        this.warn = warn;
+        this.mayWarn = !header.isPresent(); // a header leaves no doubt about the number of columns
+    }
+
+    Line split(Line line, CsvSyntax syntax) {
+        String row = line.content().latin1();
+        if (mayWarn && syntax.separator() == CsvSyntax.ONE_COLUMN.separator()) {
+            CsvSyntax.USUAL.stream().filter(other -> other.fields(row).size() > 1).findFirst().ifPresent(other -> {
+                mayWarn = false;
+                String shown = other.separator() == '\t' ? "'\\t'" : "'" + other.separator() + "'";
+                warn.accept(line + " is read as one column, because not every row contains " + shown
+                        + "; to split it, use --colsep " + shown);
+            });
+        }
+        return line.withArguments(syntax.fields(row));
+    }
+}

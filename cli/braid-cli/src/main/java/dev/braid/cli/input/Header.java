@@ -1,0 +1,48 @@
+package dev.braid.cli.input;
+
+import java.io.IOException;
+import java.io.InputStream;
+
+/** Which lines at the beginning of an input are not data. */
+public enum Header {
+    NONE,
+    FIRST_LINE,
+    /** No header, and the first line is skipped. */
+    SKIPPED,
+    /** The first line is skipped, and the second is the header. */
+    SECOND_LINE;
+
+    public boolean isPresent() {
+        return this == FIRST_LINE || this == SECOND_LINE;
+    }
+
+    public boolean skipsFirstLine() {
+        return this == SKIPPED || this == SECOND_LINE;
+    }
+
+    public Header withoutSkipping() {
+        return isPresent() ? FIRST_LINE : NONE;
+    }
+
+    /** Discards the first line of raw input if it is to be skipped, and returns the number of discarded bytes. */
+    long skip(InputStream in) throws IOException {
+        return skipsFirstLine() ? readLine(in).length() : 0;
+    }
+
+    /** Reads the header of raw input, which may be empty. Must be called after {@link #skip}. */
+    String read(InputStream in) throws IOException {
+        return isPresent() ? readLine(in) : "";
+    }
+
+    /** Returns a line with its end. Reads no further. */
+    private static String readLine(InputStream in) throws IOException {
+        var line = new StringBuilder();
+        for (int b = in.read(); b >= 0; b = in.read()) {
+            line.append((char) b);
+            if (b == '\n') {
+                break;
+            }
+        }
+        return line.toString();
+    }
+}
