@@ -45,18 +45,15 @@ find_jdk() {
     "  export BRAID_JAVA_HOME=/path/to/a/jdk-$least"
 }
 
-is_traced() {
-  [ -n "${OTEL_TRACES_EXPORTER:-}${OTEL_EXPORTER_OTLP_ENDPOINT:-}${OTEL_EXPORTER_OTLP_TRACES_ENDPOINT:-}" ]
-}
-
-# Returns whether this command may connect to a cluster.
-is_clustered() {
-  [[ ${arguments[0]:-} == member* || " ${arguments[*]}" == *\ --cluster* ]]
+# Returns whether the Maven build that ran --prepare is still running. It tests the command before it builds the other modules.
+is_being_built() {
+  local maven
+  read -r maven <"$built" && [ -d "/proc/$maven" ]
 }
 
 # Returns whether the command has been built from these sources. The same process finds the size of the start-up cache, to start sooner.
 is_built() {
-  [ -e "$built" ] && { [ -d "$trace" ] || ! is_traced; } && { [ -d "$cluster" ] || ! is_clustered; } || return
+  [ -e "$built" ] && { [[ -d $trace && -d $cluster ]] || is_being_built; } || return
   local files=("$home/pom.xml" "$home"/{braid-{core,view,opentelemetry,hazelcast},cli/braid-cli{,-otlp,-cluster}}/{pom.xml,src/main}) found
   [ ! -e "$cache" ] || files=("$cache" "${files[@]}")
   found=$(find "${files[@]}" -name '*.aot' -printf '%s ' -o -newer "$built" -printf changed -quit)
@@ -85,11 +82,10 @@ build() {
   fi
   rm -rf "${cache%/*}"
   cache_size=
-  touch "$built"
+  : >"$built"
   exec {lock}>&-
 }
 
-arguments=("$@")
 find_jdk
 [[ $jdk = /* ]] || jdk=$PWD/$jdk
 # For other scripts of this repository: only prints where the JDK is.
@@ -104,7 +100,7 @@ cluster_cache=${cache%/*}/cluster/${cache##*/}
 
 if [ "${1:-}" = --prepare ]; then # for Maven, once the jars are there: makes the cache
   rm -rf "${cache%/*}"
-  touch "$built"
+  echo "$PPID" >"$built"
   set -- --version
 fi
 

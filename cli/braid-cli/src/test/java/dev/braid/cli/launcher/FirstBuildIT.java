@@ -29,4 +29,20 @@ class FirstBuildIT {
         assertThat(result.status()).isEqualTo(125);
         assertThat(result.err()).containsPattern("JAVA_HOME=\\S+/jdk & co mvn .* --toolchains cli/braid-cli/src/launcher/toolchains.xml\n");
     }
+
+    @Test
+    void missing_modules_are_built_whatever_the_arguments_are_unless_Maven_is_still_running() throws Exception {
+        String script = """
+                real=$(dirname "$(type -P braid)")
+                mkdir -p tools jdk/bin cli/braid-cli/{src,target}
+                cp "$real/braid" . && cp -r "$real/cli/braid-cli/src/launcher" cli/braid-cli/src
+                printf '#!/bin/sh\\necho java\\n' >jdk/bin/java; echo JAVA_VERSION=25 >jdk/release
+                printf '#!/bin/sh\\necho mvn >&3\\n' >tools/mvn; chmod +x tools/mvn jdk/bin/java
+                export PATH=$PWD/tools:$PATH BRAID_JAVA_HOME=$PWD/jdk; exec 3>&1
+                sh -c './braid --prepare; ./braid run prog --cluster x; echo finished'
+                ./braid --version
+                """;
+
+        assertThat(new Shell(folder).run(script).out().lines()).containsExactly("java", "java", "finished", "mvn", "java");
+    }
 }
