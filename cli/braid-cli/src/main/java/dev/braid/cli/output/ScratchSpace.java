@@ -2,6 +2,7 @@ package dev.braid.cli.output;
 
 import dev.braid.cli.os.FdFile;
 import dev.braid.cli.os.Folder;
+import dev.braid.cli.os.MemoryLimits;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.util.Set;
@@ -18,6 +19,7 @@ public final class ScratchSpace implements AutoCloseable {
     private static final long MAX_MEMORY_BYTES = 16L << 20;
 
     private final Bytes parent;
+    private final TmpfsGuard guard;
     private final AtomicLong freeMemory = new AtomicLong(MAX_MEMORY_BYTES);
     private final AtomicLong fileCount = new AtomicLong();
     private final Set<Bytes> files = ConcurrentHashMap.newKeySet();
@@ -28,7 +30,12 @@ public final class ScratchSpace implements AutoCloseable {
 
     /** @param parent where the temporary folder is created */
     public ScratchSpace(Bytes parent) {
+        this(parent, MemoryLimits.ofLinux());
+    }
+
+    ScratchSpace(Bytes parent, MemoryLimits limits) {
         this.parent = parent;
+        this.guard = new TmpfsGuard(parent, limits);
     }
 
     /** Reserves memory. Returns false if not enough is left. */
@@ -38,6 +45,11 @@ public final class ScratchSpace implements AutoCloseable {
         }
         freeMemory.addAndGet(bytes);
         return false;
+    }
+
+    /** Throws if writing this many bytes to a file could exceed the container's memory limit. */
+    void requireFileSpace(long bytes) throws IOException {
+        guard.beforeWrite(bytes);
     }
 
     /** Returns the name for a new file. */

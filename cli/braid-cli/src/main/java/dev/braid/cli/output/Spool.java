@@ -20,6 +20,9 @@ public final class Spool implements Sink, AutoCloseable {
     private static final int MAX_MEMORY_BYTES = 65_536;
     private static final int INITIAL_CAPACITY = 256;
 
+    /** Even the shortest file occupies a page. */
+    private static final int FILE_OVERHEAD_BYTES = 4096;
+
     private final ScratchSpace scratch;
     private byte[] memory = {};
     private long size;
@@ -67,6 +70,7 @@ public final class Spool implements Sink, AutoCloseable {
     private void write(byte[] bytes, int length) throws IOException {
         Bytes name = file;
         try {
+            scratch.requireFileSpace(writer == null ? size + length + FILE_OVERHEAD_BYTES : length);
             if (writer == null) {
                 name = scratch.newFile();
                 writer = FdFile.create(name);
