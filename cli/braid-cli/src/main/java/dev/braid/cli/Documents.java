@@ -1,7 +1,8 @@
 package dev.braid.cli;
 
-import dev.braid.cli.help.Completion;
+import dev.braid.cli.help.BashCompletion;
 import dev.braid.cli.help.ManualPage;
+import dev.braid.cli.help.ZshCompletion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +16,8 @@ public final class Documents {
     public static void main(String[] args) throws IOException {
         Path share = Path.of(args[0]);
         write(share.resolve("man/man1/braid.1"), ManualPage.text(args[1], args[2]));
-        write(share.resolve("bash-completion/completions/braid"), Completion.bash());
-        write(share.resolve("zsh/site-functions/_braid"), Completion.zsh());
+        write(share.resolve("bash-completion/completions/braid"), BashCompletion.text());
+        write(share.resolve("zsh/site-functions/_braid"), ZshCompletion.text());
     }
 
     private static void write(Path file, String text) throws IOException {

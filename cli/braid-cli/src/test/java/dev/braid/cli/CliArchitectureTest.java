@@ -1,13 +1,17 @@
 package dev.braid.cli;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Packages depend only on the layers below them. */
@@ -17,18 +21,37 @@ class CliArchitectureTest {
             new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("dev.braid.cli");
 
     /** Layers from top to bottom. */
-    private static final List<String> PACKAGES = List.of("run", "report", "cluster", "task", "view", "trace", "output", "process", "input", "os", "text");
+    private static final List<String> PACKAGES = List.of(
+            "run", "replay", "admin", "plan", "help", "option", "console",
+            "report", "cluster", "task", "view", "trace", "output", "process", "input", "os", "script", "text");
+
+    @Test
+    void every_package_is_a_layer() {
+        assertThat(CLI.getPackage("dev.braid.cli").getSubpackagesInTree())
+                .extracting(JavaPackage::getRelativeName)
+                .containsExactlyInAnyOrderElementsOf(PACKAGES);
+    }
 
     @ParameterizedTest
-    @ValueSource(strings = {"report", "cluster", "task", "view", "trace", "output", "process", "input", "os", "text"})
+    @FieldSource("PACKAGES")
     void packages_do_not_depend_on_the_layers_above(String name) {
-        String[] above = PACKAGES.subList(0, PACKAGES.indexOf(name)).stream().map(upper -> "dev.braid.cli." + upper).toArray(String[]::new);
+        Stream<String> layers = PACKAGES.subList(0, PACKAGES.indexOf(name)).stream().map(upper -> "dev.braid.cli." + upper);
+        String[] above = Stream.concat(Stream.of("dev.braid.cli"), layers).toArray(String[]::new);
 
         noClasses().that().resideInAPackage("dev.braid.cli." + name).should().dependOnClassesThat().resideInAnyPackage(above).check(CLI);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "replay", "admin"})
+    void only_the_entry_points_depend_on_a_subcommand(String name) {
+        noClasses()
+                .that().resideOutsideOfPackages("dev.braid.cli", "dev.braid.cli." + name)
+                .should().dependOnClassesThat().resideInAPackage("dev.braid.cli." + name)
+                .check(CLI);
+    }
+
     @Test
-    void only_run_cluster_task_view_and_trace_use_the_library() {
+    void output_and_the_layers_below_do_not_use_the_library() {
         noClasses()
                 .that().resideInAnyPackage(PACKAGES.stream().skip(PACKAGES.indexOf("output")).map(name -> "dev.braid.cli." + name).toArray(String[]::new))
                 .should().dependOnClassesThat().resideInAPackage("dev.braid")

@@ -13,8 +13,11 @@ import dev.braid.cli.console.UsageException;
 import dev.braid.cli.console.Version;
 import dev.braid.cli.help.Help;
 import dev.braid.cli.option.MemberAddress;
+import dev.braid.cli.option.OptionSpec;
 import dev.braid.cli.option.OptionValues;
 import dev.braid.cli.option.SecretOptions;
+import dev.braid.cli.option.Subcommand;
+import dev.braid.cli.option.SubcommandOptions;
 import dev.braid.cli.process.Processes;
 import dev.braid.cli.text.Bytes;
 import dev.braid.engine.MemberProfile;
@@ -23,7 +26,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
@@ -35,10 +37,6 @@ import java.util.stream.Stream;
 /** Implements {@code braid member}: runs a member of a cluster until a signal ends it, or it fails. */
 public final class MemberCommand {
 
-    /** The options, each with an example of its value. */
-    public static final Map<String, String> OPTIONS = Map.of(
-            "--join", "10.0.0.5:5701", "--slots", "8", "--bind", "10.0.0.6", "--classpath", "tasks.jar", "--tags", "eu,ssd",
-            "--resources", "gpu=2", SecretOptions.FILE, SecretOptions.EXAMPLE, SecretOptions.NONE, "");
     private static final Pattern BIND = Pattern.compile("([^\\s:]+)(?::(\\d{1,5}))?");
     private static final Pattern SLOTS = Pattern.compile("[1-9]\\d{0,4}");
     private static final Pattern TAG = Pattern.compile("[^\\s,]+");
@@ -66,53 +64,54 @@ public final class MemberCommand {
     /** Runs the command and returns its exit status. Blocking; signals end it. */
     public static int run(List<Bytes> args, Console console) throws UsageException {
         if (OptionValues.isHelp(args)) {
-            return console.print(Help.MEMBER);
+            return console.print(Help.text(Subcommand.MEMBER));
         }
         MemberCommand command = new MemberCommand(console);
         return command.run(command.settings(args));
     }
 
     private MemberSettings settings(List<Bytes> args) throws UsageException {
-        OptionValues options = OptionValues.parse("braid member", args, OPTIONS);
+        OptionValues options = OptionValues.parse(Subcommand.MEMBER, args);
         if (!options.operands().isEmpty()) {
             throw new UsageException(options.operands().getFirst() + ": only options may stand here; braid member --help lists them");
         }
-        String bind = options.get("--bind").orElse("127.0.0.1");
+        String bind = options.get(SubcommandOptions.BIND).orElse("127.0.0.1");
         Matcher address = BIND.matcher(bind);
         if (!address.matches() || (address.group(2) != null && Integer.parseInt(address.group(2)) > MAX_PORT)) {
             throw new UsageException("--bind " + bind + ": not an address of this machine; say for example 10.0.0.6 or 10.0.0.6:5701");
         }
+        Optional<String> join = options.get(SubcommandOptions.JOIN);
         return new MemberSettings(
                 address.group(1),
                 address.group(2) == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(address.group(2))),
-                options.get("--join").isEmpty() ? List.of() : MemberAddress.parseAll("--join ", options.get("--join").get()),
+                join.isEmpty() ? List.of() : MemberAddress.parseAll("--join ", join.get()),
                 profile(options),
                 Version.number(),
-                classPath(options.get("--classpath").orElse("")),
+                classPath(options.get(SubcommandOptions.CLASS_PATH).orElse("")),
                 SecretOptions.of(options).read(console));
     }
 
     private MemberProfile profile(OptionValues options) throws UsageException {
         String processors = String.valueOf(Runtime.getRuntime().availableProcessors());
-        MemberProfile profile = MemberProfile.ofSlots(slots(options.get("--slots").orElse(processors)));
-        for (Matcher tag : items(options, "--tags", TAG, "names")) {
+        MemberProfile profile = MemberProfile.ofSlots(slots(options.get(SubcommandOptions.SLOTS).orElse(processors)));
+        for (Matcher tag : items(options, SubcommandOptions.TAGS, TAG, "names")) {
             profile = profile.withTag(tag.group());
         }
-        for (Matcher resource : items(options, "--resources", RESOURCE, "names with whole numbers from 1 on")) {
+        for (Matcher resource : items(options, SubcommandOptions.RESOURCES, RESOURCE, "names with whole numbers from 1 on")) {
             profile = profile.withResource(resource.group(1), Long.parseLong(resource.group(2)));
         }
         return profile;
     }
 
     /** Returns the items of a list with commas, each matched by {@code item}. */
-    private static List<Matcher> items(OptionValues options, String option, Pattern item, String description) throws UsageException {
+    private static List<Matcher> items(OptionValues options, OptionSpec option, Pattern item, String description) throws UsageException {
         List<Matcher> items = options.get(option).stream()
                 .flatMap(list -> Stream.of(list.split(",", -1)))
                 .map(text -> item.matcher(text.strip()))
                 .toList();
         if (!items.stream().allMatch(Matcher::matches)) {
-            throw new UsageException(option + " " + options.get(option).orElseThrow() + ": not a list of " + description
-                    + ", with commas between them; say for example " + option + " " + OPTIONS.get(option));
+            throw new UsageException(option.name() + " " + options.get(option).orElseThrow() + ": not a list of " + description
+                    + ", with commas between them; say for example " + option.example());
         }
         return items;
     }

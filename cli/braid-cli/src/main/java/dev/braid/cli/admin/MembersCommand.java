@@ -11,26 +11,23 @@ import dev.braid.cli.help.Help;
 import dev.braid.cli.option.MemberAddress;
 import dev.braid.cli.option.OptionValues;
 import dev.braid.cli.option.SecretOptions;
+import dev.braid.cli.option.Subcommand;
 import dev.braid.cli.text.Bytes;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Implements {@code braid members}: lists the members of a cluster. */
 public final class MembersCommand {
 
-    /** The options, each with an example of its value. */
-    public static final Map<String, String> OPTIONS = Map.of(SecretOptions.FILE, SecretOptions.EXAMPLE, SecretOptions.NONE, "");
-
     private MembersCommand() {}
 
     /** Runs the command and returns its exit status. */
     public static int run(List<Bytes> args, Console console) throws UsageException {
         if (OptionValues.isHelp(args)) {
-            return console.print(Help.MEMBERS);
+            return console.print(Help.text(Subcommand.MEMBERS));
         }
-        OptionValues options = OptionValues.parse("braid members", args, OPTIONS);
+        OptionValues options = OptionValues.parse(Subcommand.MEMBERS, args);
         List<String> operands = options.operands();
         if (operands.isEmpty()) {
             throw new UsageException("the address of a member is missing; say for example braid members 127.0.0.1:5701");

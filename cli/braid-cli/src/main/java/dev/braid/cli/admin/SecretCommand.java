@@ -6,29 +6,26 @@ import dev.braid.cli.console.UsageException;
 import dev.braid.cli.help.Help;
 import dev.braid.cli.option.OptionValues;
 import dev.braid.cli.option.SecretOptions;
+import dev.braid.cli.option.Subcommand;
 import dev.braid.cli.os.FdFile;
 import dev.braid.cli.os.Folder;
 import dev.braid.cli.text.Bytes;
 import dev.braid.engine.ClusterSecret;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Implements {@code braid secret}: creates a cluster secret in a new private file. */
 public final class SecretCommand {
-
-    /** The options, each with an example of its value. */
-    public static final Map<String, String> OPTIONS = Map.of(SecretOptions.FILE, SecretOptions.EXAMPLE);
 
     private SecretCommand() {}
 
     /** Runs the command and returns its exit status. */
     public static int run(List<Bytes> args, Console console) throws UsageException {
         if (OptionValues.isHelp(args)) {
-            return console.print(Help.SECRET);
+            return console.print(Help.text(Subcommand.SECRET));
         }
-        OptionValues options = OptionValues.parse("braid secret", args, OPTIONS);
+        OptionValues options = OptionValues.parse(Subcommand.SECRET, args);
         if (!options.operands().isEmpty()) {
             throw new UsageException("this command takes no operands; to choose the file, use --secret-file FILE");
         }

@@ -87,6 +87,12 @@ public record Console(
         return named.latin1().isEmpty() ? Bytes.of("/tmp") : named;
     }
 
+    /** Returns this console with another directory for temporary files. */
+    public Console withTemporaryFolder(Bytes directory) {
+        Function<String, Bytes> changed = name -> name.equals("TMPDIR") ? directory : variable(name);
+        return new Console(in, out, err, terminals, outDescriptor, columns, changed, signals, machine);
+    }
+
     /** Returns the value of an environment variable; empty if it is not set. */
     public Bytes variable(String name) {
         return environment.apply(name);

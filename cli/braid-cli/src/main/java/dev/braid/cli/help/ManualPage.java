@@ -1,12 +1,14 @@
 package dev.braid.cli.help;
 
-import dev.braid.cli.help.HelpText.Part;
+import dev.braid.cli.option.Subcommand;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The manual page, in the language of {@code man}: the text of {@code --help}. */
+/** Formats the help pages of all subcommands as one manual page. */
 public final class ManualPage {
+
+    private static final int SOURCE_WIDTH = 72;
 
     private ManualPage() {}
 
@@ -17,17 +19,18 @@ public final class ManualPage {
      * @param date of the version, as in 2026-01-31
      */
     public static String text(String version, String date) {
-        List<Part> parts = HelpText.parse(Help.TEXT);
         StringBuilder page = new StringBuilder();
         page.append(".TH BRAID 1 \"").append(date).append("\" \"braid ").append(escape(version)).append("\" \"User Commands\"\n");
         page.append(".SH NAME\nbraid \\- run a process for each line of input, many at a time\n");
         page.append(".SH SYNOPSIS\n.nf\n");
-        Part.Paragraph synopsis = (Part.Paragraph) parts.getFirst();
-        page.append(lines(synopsis.lines())).append("braid \\-\\-version\n.fi\n.SH DESCRIPTION\n");
-        page.append(body(parts.subList(1, parts.size())));
-        page.append(".SH REPORT OF AN EARLIER RUN\n").append(body(HelpText.parse(Help.REPORT)));
-        page.append(".SH CLUSTER SECRET\n").append(body(HelpText.parse(Help.SECRET)));
-        page.append(".SH MEMBERS OF A CLUSTER\n").append(body(HelpText.parse(Help.MEMBER))).append(".PP\n").append(body(HelpText.parse(Help.MEMBERS)));
+        for (Subcommand command : Subcommand.values()) {
+            HelpPage.of(command).synopsis().forEach(line -> page.append(lines(line)));
+        }
+        page.append("braid \\-\\-version\n.fi\n");
+        for (Subcommand command : Subcommand.values()) {
+            page.append(command == Subcommand.RUN ? ".SH DESCRIPTION\n" : ".SH BRAID " + command.name() + "\n");
+            page.append(body(HelpPage.of(command).parts()));
+        }
         return page.append(".SH SEE ALSO\n.BR xargs (1),\n.BR parallel (1)\n").toString();
     }
 
@@ -37,8 +40,8 @@ public final class ManualPage {
         for (Part part : parts) {
             body.append(switch (part) {
                 case Part.Heading heading -> ".SH " + escape(heading.text().toUpperCase(Locale.ROOT)) + "\n";
-                case Part.Paragraph paragraph -> (isBelowHeading ? "" : ".PP\n") + lines(paragraph.lines());
-                case Part.Item item -> ".TP\n\\fB" + escape(item.term()) + "\\fR\n" + lines(item.lines());
+                case Part.Paragraph paragraph -> (isBelowHeading ? "" : ".PP\n") + prose(paragraph.text());
+                case Part.Definitions list -> list.entries().stream().map(ManualPage::definition).collect(Collectors.joining());
                 case Part.Examples examples -> ".RS 4\n.nf\n" + lines(examples.lines()) + ".fi\n.RE\n";
             });
             isBelowHeading = part instanceof Part.Heading;
@@ -46,12 +49,21 @@ public final class ManualPage {
         return body.toString();
     }
 
-    private static String lines(List<String> lines) {
-        return lines.stream().map(line -> escape(line) + "\n").collect(Collectors.joining());
+    private static String definition(Part.Definition entry) {
+        String aliases = entry.aliases().isEmpty() ? "" : ".br\n" + prose("Also: " + String.join(", ", entry.aliases()));
+        return ".TP\n\\fB" + escape(entry.term()) + "\\fR\n" + prose(entry.text()) + aliases;
+    }
+
+    private static String prose(String text) {
+        return lines(Help.wrap(text, SOURCE_WIDTH));
+    }
+
+    private static String lines(String text) {
+        return text.lines().map(line -> escape(line) + "\n").collect(Collectors.joining());
     }
 
     /** Returns text in which no character is a command, or is printed as its typographic relative. */
-    public static String escape(String text) {
+    static String escape(String text) {
         StringBuilder escaped = new StringBuilder(text.startsWith(".") || text.startsWith("…") ? "\\&" : "");
         text.replace("…", "...").codePoints().forEach(character -> {
             switch (character) {

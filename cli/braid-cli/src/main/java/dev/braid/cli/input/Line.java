@@ -37,7 +37,7 @@ public record Line(
     }
 
     /** Returns a copy with other arguments. */
-    Line withArguments(List<Bytes> others) {
+    public Line withArguments(List<Bytes> others) {
         return new Line(number, content, others, columnNames, readAt, problem, standardInput);
     }
 

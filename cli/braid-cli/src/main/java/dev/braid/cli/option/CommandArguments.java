@@ -26,6 +26,12 @@ public final class CommandArguments {
         public UsageException invalid(String reason) {
             return new UsageException(name + " " + (value.isEmpty() ? "''" : new Bytes(value)) + ": " + reason);
         }
+
+        /** Like {@link #invalid}, and suggests the choice that the value resembles. */
+        public UsageException invalidChoice(String reason) {
+            Optional<String> similar = SpellingSuggester.suggest(value, option.spec().value().choices());
+            return invalid(reason + similar.map(choice -> "; did you mean " + choice + "?").orElse(""));
+        }
     }
 
     private final List<Bytes> args;
@@ -57,17 +63,17 @@ public final class CommandArguments {
     /** Matches {@code -halt soon}, which is not a group of short options. */
     private static boolean isLongOptionWithOneDash(String arg) {
         String name = arg.substring(1).replaceFirst("=.*", "");
-        return name.length() > 2 && RunOption.named(name).isPresent();
+        return name.length() > 2 && RunOption.spelled("--" + name).isPresent();
     }
 
     private void addLongOption(String arg) throws UsageException {
         int equals = arg.indexOf('=');
         String typed = equals < 0 ? arg : arg.substring(0, equals);
-        RunOption option = resolve(arg, typed, typed.substring(2));
-        if (equals >= 0 && !option.takesValue()) {
+        RunOption option = resolve(arg, typed);
+        if (equals >= 0 && !option.spec().takesValue()) {
             throw new UsageException(new Bytes(arg) + ": " + typed + " takes no value");
         }
-        options.add(new GivenOption(option, typed, equals < 0 ? separateValue(option, typed) : arg.substring(equals + 1)));
+        options.add(new GivenOption(option, typed, equals < 0 ? separateValue(option.spec(), typed) : arg.substring(equals + 1)));
     }
 
     /** Parses a group of short options; the last may have its value attached. */
@@ -75,9 +81,10 @@ public final class CommandArguments {
         for (int i = 1; i < arg.length(); i++) {
             String typed = "-" + arg.charAt(i);
             String rest = arg.substring(i + 1);
-            RunOption option = isMaxArgs(typed, rest) ? RunOption.MAX_ARGS : resolve(arg, typed, typed.substring(1));
-            if (option.takesValue()) {
-                options.add(new GivenOption(option, typed, rest.isEmpty() ? separateValue(option, typed) : attachedValue(option, rest)));
+            RunOption option = isMaxArgs(typed, rest) ? RunOption.MAX_ARGS : resolve(arg, typed);
+            if (option.spec().takesValue()) {
+                String value = rest.isEmpty() ? separateValue(option.spec(), typed) : attachedValue(option, rest);
+                options.add(new GivenOption(option, typed, value));
                 return;
             }
             options.add(new GivenOption(option, typed, ""));
@@ -99,13 +106,14 @@ public final class CommandArguments {
         return !text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9');
     }
 
-    private String separateValue(RunOption option, String typed) throws UsageException {
+    private String separateValue(OptionSpec option, String typed) throws UsageException {
         if (!option.takesValue()) {
             return "";
         }
-        String defaultValue = option.defaultValue(typed.replaceFirst("-+", ""));
-        if (!defaultValue.isEmpty()) {
-            return defaultValue;
+        String implicit = option.implicitValues().get(typed);
+        boolean isChoiceNext = index < args.size() && option.value().choices().contains(args.get(index).latin1());
+        if (implicit != null && !isChoiceNext) {
+            return implicit;
         }
         if (index == args.size()) {
             throw new UsageException(typed + ": a value is missing; say for example " + option.example());
@@ -113,20 +121,19 @@ public final class CommandArguments {
         return args.get(index++).latin1();
     }
 
-    private static RunOption resolve(String arg, String typed, String name) throws UsageException {
-        Optional<RunOption> option = name.length() == 1 == (typed.length() == 2) ? RunOption.named(name) : Optional.empty();
-        return option.orElseThrow(() -> unknown(new Bytes(arg).toString(), new Bytes(typed).toString(), name));
+    private static RunOption resolve(String arg, String typed) throws UsageException {
+        return RunOption.spelled(typed).orElseThrow(() -> unknown(new Bytes(arg).toString(), new Bytes(typed).toString()));
     }
 
-    private static UsageException unknown(String arg, String typed, String name) {
-        Optional<String> alternative = UnsupportedOptions.alternative(name);
+    private static UsageException unknown(String arg, String typed) {
+        Optional<String> alternative = UnsupportedOptions.alternative(typed.replaceFirst("^--?", ""));
         if (alternative.isPresent()) {
             return new UsageException(typed + ": Braid has no such option; " + alternative.get());
         }
         if (!arg.startsWith("--")) {
             return new UsageException(arg + ": there is no option " + typed + "; braid run --help lists all options");
         }
-        Optional<String> suggestion = SpellingSuggester.suggest(typed, RunOption.longNames().map(word -> "--" + word).toList());
+        Optional<String> suggestion = Subcommand.RUN.similarOption(typed);
         return new UsageException(arg + ": there is no such option"
                 + suggestion.map(word -> "; did you mean " + word + "? A").orElse("; braid run --help lists all options. A")
                 + " command that begins with - needs -- before it");

@@ -2,7 +2,6 @@ package dev.braid.cli.option;
 
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.text.Bytes;
-import dev.braid.cli.text.SpellingSuggester;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,15 +18,10 @@ public record OptionValues(Map<String, Bytes> values, List<String> operands) {
 
     /** Returns whether the help is asked for. */
     public static boolean isHelp(List<Bytes> args) {
-        return args.stream().anyMatch(arg -> arg.latin1().equals("--help") || arg.latin1().equals("-h"));
+        return args.stream().anyMatch(arg -> SubcommandOptions.HELP.isSpelled(arg.latin1()));
     }
 
-    /**
-     * Parses the arguments.
-     *
-     * @param names the options, each with an example of its value; the example is empty if the option takes none
-     */
-    public static OptionValues parse(String command, List<Bytes> args, Map<String, String> names) throws UsageException {
+    public static OptionValues parse(Subcommand command, List<Bytes> args) throws UsageException {
         Map<String, Bytes> values = new HashMap<>();
         List<String> operands = new ArrayList<>();
         for (int i = 0; i < args.size(); i++) {
@@ -38,31 +32,38 @@ public record OptionValues(Map<String, Bytes> values, List<String> operands) {
             }
             int equals = arg.indexOf('=');
             String name = equals < 0 ? arg : arg.substring(0, equals);
-            if (!names.containsKey(name)) {
-                throw new UsageException(args.get(i) + ": there is no such option; " + SpellingSuggester.suggest(name, List.copyOf(names.keySet()))
-                        .map(word -> "did you mean " + word + "?")
-                        .orElse(command + " --help lists all options"));
-            }
-            if (names.get(name).isEmpty()) {
+            OptionSpec option = resolve(command, args.get(i), name);
+            if (!option.takesValue()) {
                 if (equals >= 0) {
                     throw new UsageException(args.get(i) + ": this option takes no value; use " + name + " alone");
                 }
-                values.put(name, Bytes.of(""));
+                values.put(option.name(), Bytes.of(""));
                 continue;
             }
             if (equals < 0 && i + 1 == args.size()) {
-                throw new UsageException(name + ": a value is missing; say for example " + name + " " + names.get(name));
+                throw new UsageException(name + ": a value is missing; say for example " + option.example());
             }
-            values.put(name, equals < 0 ? args.get(++i) : new Bytes(args.get(i).latin1().substring(equals + 1)));
+            values.put(option.name(), equals < 0 ? args.get(++i) : new Bytes(args.get(i).latin1().substring(equals + 1)));
         }
         return new OptionValues(values, operands);
     }
 
-    public Optional<String> get(String name) {
-        return bytes(name).map(Bytes::text);
+    private static OptionSpec resolve(Subcommand command, Bytes arg, String name) throws UsageException {
+        for (OptionSpec option : command.options()) {
+            if (option.isSpelled(name)) {
+                return option;
+            }
+        }
+        throw new UsageException(arg + ": there is no such option; " + command.similarOption(name)
+                .map(word -> "did you mean " + word + "?")
+                .orElse("braid " + command.word() + " --help lists all options"));
     }
 
-    Optional<Bytes> bytes(String name) {
-        return Optional.ofNullable(values.get(name));
+    public Optional<String> get(OptionSpec option) {
+        return bytes(option).map(Bytes::text);
+    }
+
+    Optional<Bytes> bytes(OptionSpec option) {
+        return Optional.ofNullable(values.get(option.name()));
     }
 }

@@ -1,106 +1,169 @@
 package dev.braid.cli.option;
 
+import static dev.braid.cli.option.OptionSpec.flag;
+import static dev.braid.cli.option.OptionSpec.option;
+import static dev.braid.cli.option.ValueSpec.choice;
+import static dev.braid.cli.option.ValueSpec.directory;
+import static dev.braid.cli.option.ValueSpec.file;
+import static dev.braid.cli.option.ValueSpec.text;
+
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** The options of {@code braid run}, including the names from {@code xargs} and GNU parallel. */
+/** The option table of {@code braid run}, including the spellings from {@code xargs} and GNU parallel. */
 public enum RunOption {
-    JOBS("-j 8", "j", "jobs", "P", "max-procs"),
-    ARG_FILE("-a names.txt", "a", "arg-file"),
-    NULL("", "0", "null"),
-    DELIMITER("-d ,", "d", "delimiter"),
-    COLSEP("--colsep ,", "colsep", "C"),
-    CSV("", "csv"),
-    HEADER("--header :", "header"),
-    SKIP_FIRST_LINE("", "skip-first-line"),
-    LINK("", "link", "xapply"),
-    PIPE("", "pipe", "spreadstdin"),
-    PIPE_PART("", "pipe-part", "pipepart"),
-    BLOCK("--block 10M", "block", "block-size"),
-    RECORD_END("--recend '\\n'", "recend"),
-    RECORD_START("--recstart '>'", "recstart"),
-    REPLACE("-I {}", "I", "replace={}"),
-    MAX_ARGS("-n 1", "max-args", "max-replace-args", "N"),
-    MAX_LINES("-L 4", "L", "max-lines=1"),
-    SHELL("--shell bash", "shell"),
-    QUOTE("", "q", "quote"),
-    FOLDER("--wd build", "wd", "workdir"),
-    KEEP_GOING("", "k", "keep-going"),
-    HALT("--halt soon", "halt", "halt-on-error"),
-    TIMEOUT("--timeout 30s", "timeout"),
-    TASK_TIMEOUT("--task-timeout 30s", "task-timeout"),
-    GRACE("--grace 10s", "grace"),
-    RETRIES("--retries 3", "retries"),
-    BACKOFF("--backoff 1s", "backoff"),
-    RATE("--rate 10/s", "rate"),
-    DELAY("--delay 0.5s", "delay"),
-    MEMORY("--memfree 1G", "memfree"),
-    LOAD("--load 100%", "load"),
-    UNORDERED("", "unordered"),
-    LINE_BUFFER("", "line-buffer", "linebuffer", "lb"),
-    UNGROUP("", "u", "ungroup"),
-    TAG("", "tag"),
-    JSONL("", "jsonl"),
-    CLUSTER("--cluster 10.0.0.5:5701", "cluster"),
-    MEMBER_TAG("--member-tag gpu", "member-tag"),
-    SECRET_FILE("--secret-file " + SecretOptions.EXAMPLE, "secret-file"),
-    NO_SECRET("", "no-secret"),
-    JOBLOG("--joblog runs.log", "joblog", "jl"),
-    RESUME("", "resume"),
-    RESUME_FAILED("", "resume-failed"),
-    RESULTS("--results results", "results", "res"),
-    REPORT("--report run.html", "report"),
-    TRACE("--trace run.json", "trace"),
-    UI("--ui=8080", "ui=0"),
-    PROGRESS("--progress plain", "progress"),
-    VERBOSE("", "t", "verbose"),
-    DRY_RUN("", "n", "dry-run", "dryrun"),
-    HELP("", "h", "help"),
-    /** Accepted and ignored: Braid always behaves this way. */
-    IGNORED("", "r", "no-run-if-empty", "bar", "eta", "group", "keep-order", "silent", "will-cite", "no-notice");
+    SHELL(Section.COMMAND, option("--shell", text("SHELL", "bash"), "run scripts with SHELL")
+            .withDetails("the default is PARALLEL_SHELL if it is set, otherwise bash, or sh if there is no COMMAND")),
+    QUOTE(Section.COMMAND, flag("-q --quote", "never treat COMMAND as a script")),
+    REPLACE(Section.COMMAND, option("-I", text("TEXT", "{}"), "replace TEXT with the line")
+            .withDetails("TEXT is then the only placeholder, and other braces are text")
+            .withAliases("--replace").withImplicitValue("--replace", "{}")),
+    FOLDER(Section.COMMAND, option("--wd", directory("build"), "run the jobs in DIR")
+            .withDetails("it may contain placeholders, and is created if necessary")
+            .withAliases("--workdir", "--work-dir")),
 
-    private final String example;
+    ARG_FILE(Section.INPUT, option("-a --arg-file", file("names.txt"), "read lines from FILE instead of standard input")
+            .withAliases("--argfile")),
+    LINK(Section.INPUT, flag("--link", "take one line from each input at a time")
+            .withDetails("shorter inputs wrap around")
+            .withAliases("--xapply")),
+    COLSEP(Section.INPUT, option("-C --colsep", text("REGEX", ","), "split each line into columns").withAliases("--col-sep")),
+    CSV(Section.INPUT, flag("--csv", "read CSV, with quoted fields")
+            .withDetails("the separator is detected, or set with --colsep")),
+    HEADER(Section.INPUT, option("--header", text(":", ":"), "read column names from the first line")
+            .withDetails("{name} then stands for a column. Without --csv or --colsep, tabs separate the columns")),
+    SKIP_FIRST_LINE(Section.INPUT, flag("--skip-first-line", "ignore the first line of the first input").withAliases("--skipfirstline")),
+    NULL(Section.INPUT, flag("-0 --null", "lines end with NUL, as from find -print0").withDetails("they may contain newlines")),
+    DELIMITER(Section.INPUT, option("-d --delimiter", text("C", ","), "lines end with the byte C, such as , or '\\t'")),
 
-    @SuppressWarnings("ImmutableEnumChecker") // never modified after construction
-    private final Map<String, String> names = new LinkedHashMap<>();
+    PIPE(Section.BLOCKS, flag("--pipe", "split the input into blocks, and pass one to each job on standard input")
+            .withDetails("a block consists of whole records, by default lines")
+            .withAliases("--spreadstdin")),
+    PIPE_PART(Section.BLOCKS, flag("--pipe-part", "like --pipe, but read the file given with -a in place").withAliases("--pipepart")),
+    BLOCK(Section.BLOCKS, option("--block", text("SIZE", "10M"), "set the block size, such as 10M or 1G")
+            .withDetails("the default is 1M. With --pipe-part, -2 means two blocks per slot")
+            .withAliases("--block-size", "--blocksize")),
+    MAX_ARGS(Section.BLOCKS, option("-N --max-args", text("N", "1"), "put N records in each block")
+            .withDetails("without --pipe, N must be 1, or 0 to run COMMAND without appending the line")
+            .withAliases("--maxargs", "--max-replace-args", "--maxreplaceargs")),
+    MAX_LINES(Section.BLOCKS, option("-L", text("N", "1"), "treat N lines as one record")
+            .withAliases("--max-lines").withImplicitValue("--max-lines", "1")),
+    RECORD_START(Section.BLOCKS, option("--recstart", text("TEXT", "'>'"), "records start with TEXT")),
+    RECORD_END(Section.BLOCKS, option("--recend", text("TEXT", "'\\n'"), "records end with TEXT")),
 
-    /**
-     * Creates an option.
-     *
-     * @param example with a value; empty if the option takes none
-     * @param names single letters, and long names without dashes. A name with = has an optional value: the text after = is its default, and
-     *     another value is accepted only after =
-     */
-    RunOption(String example, String... names) {
-        this.example = example;
-        for (String name : names) {
-            int equals = name.indexOf('=');
-            this.names.put(equals < 0 ? name : name.substring(0, equals), name.substring(equals < 0 ? name.length() : equals + 1));
+    JOBS(Section.EXECUTION, option("-j -P --jobs", text("N", "8"), "run at most N jobs at a time")
+            .withDetails("the default is the number of processors, and +2, -1 or 50% are relative to it. "
+                    + "0 means as many as the open file limit allows")
+            .withAliases("--max-procs", "--maxprocs")),
+    KEEP_GOING(Section.EXECUTION, flag("-k --keep-going", "run all jobs, even if some fail").withDetails("same as --halt never")),
+    HALT(Section.EXECUTION, option("--halt", choice("WHEN", "soon", List.of("now", "soon", "never")), "choose what a failure stops")
+            .withDetails("now (default) terminates running jobs, soon lets them finish, and never runs all jobs. "
+                    + "soon,fail=3 or soon,fail=10% waits for several failures; now,success=1 stops at a success instead")
+            .withAliases("--halt-on-error", "--haltonerror")),
+    RETRIES(Section.EXECUTION, option("--retries", text("N", "3"), "run a failing job up to N times in all")
+            .withDetails("the last output counts")),
+    BACKOFF(Section.EXECUTION, option("--backoff", text("T", "1s"), "wait T before the second attempt")
+            .withDetails("the wait doubles before each further one")),
+    RATE(Section.EXECUTION, option("--rate", text("N/T", "10/s"), "start at most N jobs per T: 10/s, 100/m, 1/500ms")),
+    DELAY(Section.EXECUTION, option("--delay", text("T", "0.5s"), "start at most one job per T")),
+    TIMEOUT(Section.EXECUTION, option("--timeout", text("T", "30s"), "stop the whole run after T: 30, 1.5s, 500ms, 2m, 1h")),
+    TASK_TIMEOUT(Section.EXECUTION, option("--task-timeout", text("T", "30s"), "terminate a job after T")
+            .withDetails("it counts as failed")),
+    GRACE(Section.EXECUTION, option("--grace", text("T", "10s"), "wait T between SIGTERM and SIGKILL").withDetails("the default is 5s")),
+    MEMORY(Section.EXECUTION, option("--memfree", text("SIZE", "1G"), "start jobs only while SIZE of memory is free")
+            .withDetails("below half of that, terminate the youngest job and run it again later")),
+    LOAD(Section.EXECUTION, option("--load", text("N", "100%"), "start jobs only while fewer than N processes run on this machine")
+            .withDetails("N may be relative, as for -j")),
+    DRY_RUN(Section.EXECUTION, flag("-n --dry-run", "print the commands instead of running them")
+            .withDetails("followed by a number, -n means --max-args, as in xargs")
+            .withAliases("--dryrun", "--dry", "--dr")),
+
+    CLUSTER(Section.CLUSTER, option("--cluster", text("ADDR", "10.0.0.5:5701"), "run the jobs on a cluster")
+            .withDetails("ADDR is HOST:PORT of a member (see braid member --help). A job runs in its member's directory. "
+                    + "-j limits all members together, and defaults to the sum of their slots")),
+    MEMBER_TAG(Section.CLUSTER, option("--member-tag", text("TAG", "gpu"), "use only the members with this tag")),
+    SECRET_FILE(Section.CLUSTER, SubcommandOptions.SECRET_FILE),
+    NO_SECRET(Section.CLUSTER, SubcommandOptions.NO_SECRET),
+
+    UNORDERED(Section.OUTPUT, flag("--unordered", "print each output whole, as soon as its job finishes")),
+    LINE_BUFFER(Section.OUTPUT, flag("--line-buffer", "print each line of output immediately, from all attempts")
+            .withAliases("--line-buffered", "--linebuffer", "--linebuffered", "--lb")),
+    UNGROUP(Section.OUTPUT, flag("-u --ungroup", "print all output immediately, even partial lines")),
+    TAG(Section.OUTPUT, flag("--tag", "put the input line and a tab before each line of output")),
+    TAG_STRING(Section.OUTPUT, option("--tagstring", text("TEXT", "'{/.}'"), "like --tag, but with TEXT as the tag")
+            .withDetails("it may contain placeholders, and escapes such as \\t or \\033")
+            .withAliases("--tag-string")),
+    JSONL(Section.OUTPUT, flag("--jsonl", "print a JSON object for each job")
+            .withDetails("its fields include seq, input, queued, argv, slot, start, end, exit, signal, outcome (ok, failed, timeout, "
+                    + "cancelled, skipped), stdout and stderr, null where there is no value; also problem, attempts, columns and member "
+                    + "where they apply. Text that is not UTF-8 contains U+FFFD, and a second field such as stdout_base64 has the "
+                    + "exact bytes")),
+    PROGRESS(Section.OUTPUT, option("--progress", choice("MODE", "plain", List.of("auto", "plain", "none")), "show progress")
+            .withDetails("without MODE, as a bar on a terminal and as plain lines elsewhere. auto (default) shows the bar if standard "
+                    + "error is a terminal, and lines if CI is set; plain always prints lines; none shows nothing. "
+                    + "NO_COLOR and TERM=dumb are respected")
+            .withImplicitValue("--progress", "")),
+    VERBOSE(Section.OUTPUT, flag("-t --verbose", "print each command to standard error before it runs")),
+
+    JOBLOG(Section.FILES, option("--joblog", file("runs.log"), "log each job and its exit status in GNU parallel's format")
+            .withDetails("+FILE appends, and - is standard output")
+            .withAliases("--jl")),
+    RESUME(Section.FILES, flag("--resume", "run only the jobs that are not in the job log")),
+    RESUME_FAILED(Section.FILES, flag("--resume-failed", "like --resume, but also rerun the jobs that failed")
+            .withAliases("--resumefailed")),
+    RESULTS(Section.FILES, option("--results", directory("results"), "also store each output in DIR")
+            .withDetails("job 57 writes DIR/57/stdout and DIR/57/stderr")
+            .withAliases("--result", "--res")),
+    REPORT(Section.FILES, option("--report", file("run.html"), "write an HTML report")
+            .withDetails("it shows what ran when, what was slow, and what failed and why")),
+    UI(Section.FILES, option("--ui", text("PORT", "8080"), "serve a live dashboard to browsers on this machine")
+            .withDetails("its address is printed, and it can cancel the run")
+            .withImplicitValue("--ui", "0")),
+    TRACE(Section.FILES, option("--trace", file("run.json"), "write trace events for Perfetto, speedscope or Chrome")),
+    TMPDIR(Section.FILES, option("--tmpdir", directory("/var/tmp"), "keep temporary files in DIR")
+            .withDetails("jobs on this machine get it as TMPDIR. The default is TMPDIR, or /tmp")
+            .withAliases("--tempdir")),
+
+    ENV(Section.OTHER, option("--env", text("NAME", "PATH"), "ignored, because jobs inherit all exported variables and functions")
+            .withDetails("an error with --cluster, where they do not")),
+    IGNORED(Section.OTHER, flag("--gnu --keep-order --will-cite", "ignored, for compatibility with GNU parallel")
+            .withAliases("-r", "--no-run-if-empty", "--norunifempty", "--bar", "--eta", "--group", "--keeporder", "--silent", "--willcite",
+                    "--no-notice", "--nonotice", "--nn", "--plain", "--cleanup")),
+    HELP(Section.OTHER, SubcommandOptions.HELP);
+
+    /** A group of options in the help. */
+    public enum Section {
+        COMMAND,
+        INPUT,
+        BLOCKS,
+        EXECUTION,
+        CLUSTER,
+        OUTPUT,
+        FILES,
+        OTHER;
+
+        public List<OptionSpec> options() {
+            return Arrays.stream(RunOption.values()).filter(option -> option.section == this).map(RunOption::spec).toList();
         }
     }
 
-    public static Optional<RunOption> named(String name) {
-        return Arrays.stream(values()).filter(option -> option.names.containsKey(name)).findFirst();
+    private final Section section;
+
+    @SuppressWarnings("ImmutableEnumChecker") // its collections are unmodifiable
+    private final OptionSpec spec;
+
+    RunOption(Section section, OptionSpec spec) {
+        this.section = section;
+        this.spec = spec;
     }
 
-    /** Returns all long names, without dashes. */
-    static Stream<String> longNames() {
-        return Arrays.stream(values()).flatMap(option -> option.names.keySet().stream()).filter(name -> name.length() > 1);
+    /** Returns the option with this name or alias, including its dashes. */
+    static Optional<RunOption> spelled(String spelling) {
+        return Arrays.stream(values()).filter(option -> option.spec.isSpelled(spelling)).findFirst();
     }
 
-    boolean takesValue() {
-        return !example.isEmpty();
-    }
-
-    /** Returns the default value of an option typed with this name and without =; empty if the next argument is its value. */
-    String defaultValue(String name) {
-        return names.getOrDefault(name, "");
-    }
-
-    String example() {
-        return example;
+    public OptionSpec spec() {
+        return spec;
     }
 }

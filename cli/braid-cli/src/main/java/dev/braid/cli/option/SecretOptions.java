@@ -20,15 +20,15 @@ import java.util.stream.Stream;
  */
 public record SecretOptions(Optional<Bytes> file, boolean isDisabled) {
 
-    public static final String FILE = "--secret-file";
-    public static final String NONE = "--no-secret";
-    public static final String EXAMPLE = "/run/secrets/braid";
+    static final String FILE = "--secret-file";
+    static final String NONE = "--no-secret";
+    static final String EXAMPLE = "/run/secrets/braid";
 
     /** More than any valid secret has. Bounds the read from a device or a wrong file. */
     private static final int MAX_BYTES = 65_536;
 
     public static SecretOptions of(OptionValues options) {
-        return new SecretOptions(options.bytes(FILE), options.get(NONE).isPresent());
+        return new SecretOptions(options.bytes(SubcommandOptions.SECRET_FILE), options.get(SubcommandOptions.NO_SECRET).isPresent());
     }
 
     /** Returns the default file; empty if this user has no home directory. */

@@ -16,7 +16,7 @@ final class UnsupportedOptions {
         put("say -n 1, or leave it out: there is one process for each line anyway", "l");
         put("say --line-buffer", "latest-line", "ll");
         put("say -t, which prints each command on standard error", "v");
-        put("say --tag, which puts the line before its output", "tagstring", "tag-string", "ctag", "ctagstring");
+        put("use --tag, or --tagstring with a color such as '\\033[3{%}m{}\\033[0m'", "ctag", "ctagstring", "ctag-string");
         put("say --dry-run to see the commands first", "p", "interactive");
         put("say --resume-failed with the same command and lines", "retry-failed");
         put("say --results DIR, which keeps each output in a file", "files", "output-as-files");
@@ -24,18 +24,16 @@ final class UnsupportedOptions {
         put("a text for --recend or --recstart stands for itself, and stays in the blocks", "regexp", "regex", "remove-rec-sep", "removerecsep", "rrs");
         put("say braid run -a hosts ssh {} COMMAND", "S", "sshlogin", "sshloginfile", "slf", "onall", "nonall", "transfer", "transferfile", "return",
                 "trc", "basefile");
-        put("leave it out: commands inherit all environment variables", "env", "record-env");
+        put("leave it out: commands inherit all environment variables", "record-env");
         put("say nice braid run …", "nice");
         put("say --memfree SIZE or --load N, which start no process while the machine has no room for it", "memsuspend", "noswap", "limit");
-        put("say TMPDIR=… braid run …", "tmpdir", "tempdir");
         put("commands have no terminal; run one that needs a terminal without braid", "o", "open-tty", "tty", "tmux");
         put("the number of the slot is in the variable BRAID_SLOT, and replaces {%}", "process-slot-var");
-        put("say tail -n +2 FILE | braid run …, which leaves out the first line", "skip-first-line");
         put("say shuf FILE | braid run …", "shuf");
         put("say sed '/^END$/,$d' FILE | braid run …, which leaves out the line END and all after it", "E", "e", "eof");
         put("leave it out: a line that is too long for a command fails anyway", "x", "exit");
         put("say flock FILE COMMAND, which waits until no other command holds the lock", "semaphore", "sem", "fg", "bg", "wait", "id", "semaphorename", "semaphoretimeout", "st");
-        put("there are {.} {/} {//} {/.} {1} {1.}; to change the line in another way, say sh -c '… \"$1\"' _ {}",
+        put("there are {.} {/} {//} {/.} {1} {1.}; to change the line in another way, use a script, as in 'f={}; echo \"${f%.gz}\"'",
                 "rpl", "plus", "parens", "er", "extensionreplace", "bnr", "basenamereplace", "dnr", "dirnamereplace", "bner", "basenameextensionreplace");
         put("the number of the line is {#}, and that of the slot {%}", "seqreplace", "slotreplace");
         put("say braid --version", "version", "minversion", "V");

@@ -11,6 +11,7 @@ public final class FileStatus {
 
     private static final int EXISTS = 0;
     private static final int SEARCHABLE = 1;
+    private static final int WRITABLE = 2;
     private static final int GROUP_AND_OTHERS = 0077;
 
     private FileStatus() {}
@@ -38,6 +39,14 @@ public final class FileStatus {
     public static boolean isForbidden(Bytes directory) {
         try (Arena arena = Arena.ofConfined()) {
             return new Libc(arena).access(NativeStrings.of(arena, directory), SEARCHABLE) == -Libc.EACCES;
+        }
+    }
+
+    /** Returns whether this user can create files in a directory. */
+    public static boolean isWritableDirectory(Bytes directory) {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment itself = NativeStrings.of(arena, new Bytes(directory.latin1() + "/."));
+            return !directory.latin1().isEmpty() && new Libc(arena).access(itself, WRITABLE) == 0;
         }
     }
 

@@ -9,7 +9,8 @@ import dev.braid.cli.option.CommandArguments.GivenOption;
 import dev.braid.cli.option.MemberAddress;
 import dev.braid.cli.option.RunOption;
 import dev.braid.cli.option.SecretOptions;
-import dev.braid.cli.plan.RunOptions.OutputOptions;
+import dev.braid.cli.os.FileStatus;
+import dev.braid.cli.os.Folder;
 import dev.braid.cli.plan.RunOptions.Pace;
 import dev.braid.cli.plan.RunOptions.Records;
 import dev.braid.cli.plan.RunOptions.Resumption;
@@ -20,17 +21,13 @@ import dev.braid.cli.task.PlaceholderParser;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.DurationText;
 import dev.braid.cli.text.SizeText;
-import dev.braid.cli.text.SpellingSuggester;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Parses the command line of {@code braid run}. Arguments are bytes, and are parsed as strings with one character per byte. */
@@ -67,8 +64,9 @@ public final class OptionParser {
                 new Pace(jobs, retries(), rate(), room()),
                 halt(),
                 new TimeLimits(duration(RunOption.TIMEOUT), duration(RunOption.TASK_TIMEOUT), duration(RunOption.GRACE).orElse(DEFAULT_GRACE)),
-                new OutputOptions(delivery(), format(), progress(), args.has(RunOption.VERBOSE)),
+                OutputParser.parse(args, sources.columnsAtMost(), console),
                 records(),
+                temporaryDirectory(),
                 new ViewOptions(file(RunOption.REPORT), file(RunOption.TRACE), port()),
                 args.has(RunOption.DRY_RUN),
                 sources,
@@ -161,6 +159,10 @@ public final class OptionParser {
         if (given.isEmpty()) {
             return Optional.empty();
         }
+        Optional<GivenOption> variable = args.last(RunOption.ENV);
+        if (variable.isPresent()) {
+            throw variable.get().invalid("with --cluster, jobs have their member's environment; use env NAME=\"$NAME\" COMMAND");
+        }
         Optional<GivenOption> lines = args.last(RunOption.LINE_BUFFER).or(() -> args.last(RunOption.UNGROUP));
         if (lines.isPresent()) {
             throw new UsageException("--cluster and " + lines.get().name() + ": members send outputs when their processes have ended; leave out "
@@ -231,9 +233,9 @@ public final class OptionParser {
         if (given.isEmpty()) {
             return args.has(RunOption.KEEP_GOING) ? HaltPolicy.NEVER : HaltPolicy.NOW;
         }
-        HaltPolicy halt = HaltPolicy.parse(given.get().value()).orElseThrow(() -> given.get().invalid(
-                "must be one of now, soon, never; now and soon can wait for several failures, as in soon,fail=3 or soon,fail=10%, or for a success, as in now,success=1"
-                        + suggestion(given.get(), List.of("now", "soon", "never"))));
+        HaltPolicy halt = HaltPolicy.parse(given.get().value()).orElseThrow(() -> given.get().invalidChoice(
+                "must be one of now, soon, never; now and soon can wait for several failures, as in soon,fail=3 or soon,fail=10%, "
+                        + "or for a success, as in now,success=1"));
         if (args.has(RunOption.KEEP_GOING) && halt.effect() != HaltPolicy.Effect.NEVER && halt.event() == HaltPolicy.Event.FAIL) {
             String keepGoing = args.last(RunOption.KEEP_GOING).orElseThrow().name();
             throw new UsageException(keepGoing + " and --halt " + given.get().value() + ": " + keepGoing
@@ -258,47 +260,22 @@ public final class OptionParser {
         return Optional.of(duration);
     }
 
-    // Output
+    // Files
 
-    private Delivery delivery() {
-        if (args.has(RunOption.UNGROUP) && !args.has(RunOption.TAG)) {
-            return Delivery.PIECES;
-        }
-        if (args.has(RunOption.LINE_BUFFER) || args.has(RunOption.UNGROUP)) {
-            return Delivery.LINES;
-        }
-        return args.has(RunOption.UNORDERED) ? Delivery.UNORDERED : Delivery.ORDERED;
-    }
-
-    private Format format() throws UsageException {
-        if (!args.has(RunOption.JSONL)) {
-            return args.has(RunOption.TAG) ? Format.TAGGED : Format.TEXT;
-        }
-        for (RunOption other : List.of(RunOption.TAG, RunOption.LINE_BUFFER, RunOption.UNGROUP)) {
-            Optional<GivenOption> given = args.last(other);
-            if (given.isPresent()) {
-                throw new UsageException("--jsonl and " + given.get().name() + ": each JSON object already contains the line and "
-                        + "its whole output; leave one of them out");
-            }
-        }
-        return Format.JSON;
-    }
-
-    private ProgressMode progress() throws UsageException {
-        Optional<GivenOption> given = args.last(RunOption.PROGRESS);
+    private Optional<Bytes> temporaryDirectory() throws UsageException {
+        Optional<GivenOption> given = args.last(RunOption.TMPDIR);
         if (given.isEmpty()) {
-            return ProgressMode.AUTO;
+            return Optional.empty();
         }
-        List<String> names = Arrays.stream(ProgressMode.values()).map(mode -> mode.name().toLowerCase(Locale.ROOT)).toList();
-        if (!names.contains(given.get().value())) {
-            throw given.get().invalid("must be one of " + names.stream().collect(Collectors.joining(", ")) + suggestion(given.get(), names)
-                    + "; a terminal shows a bar without this option, too");
+        Bytes typed = new Bytes(given.get().value());
+        if (!FileStatus.isWritableDirectory(typed)) {
+            throw given.get().invalid("not a writable directory; create it with mkdir -p, or choose another one");
         }
-        return ProgressMode.valueOf(given.get().value().toUpperCase(Locale.ROOT));
-    }
-
-    private static String suggestion(GivenOption given, List<String> names) {
-        return SpellingSuggester.suggest(given.value(), names).map(near -> "; did you mean " + near + "?").orElse("");
+        Bytes directory = typed.latin1().startsWith("/") ? typed : Folder.realName(typed).orElse(typed); // jobs may change directory
+        if (!directory.isText()) {
+            throw given.get().invalid("the path is not valid UTF-8; set TMPDIR instead");
+        }
+        return Optional.of(directory);
     }
 
     private Records records() throws UsageException {

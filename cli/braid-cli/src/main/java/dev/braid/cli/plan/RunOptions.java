@@ -2,6 +2,7 @@ package dev.braid.cli.plan;
 
 import dev.braid.Rate;
 import dev.braid.cli.cluster.ClusterOptions;
+import dev.braid.cli.task.Template;
 import dev.braid.cli.task.TypedCommand;
 import dev.braid.cli.text.Bytes;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.OptionalInt;
 /**
  * The parsed command line of {@code braid run}.
  *
+ * @param temporaryDirectory replaces {@code TMPDIR} for the run and its local jobs
  * @param cluster runs the processes; empty for this machine
  */
 public record RunOptions(
@@ -19,6 +21,7 @@ public record RunOptions(
         TimeLimits limits,
         OutputOptions output,
         Records records,
+        Optional<Bytes> temporaryDirectory,
         ViewOptions views,
         boolean isDryRun,
         Sources sources,
@@ -62,8 +65,13 @@ public record RunOptions(
      */
     public record TimeLimits(Optional<Duration> run, Optional<Duration> task, Duration grace) {}
 
-    /** @param isVerbose whether each command is printed before it runs */
-    public record OutputOptions(Delivery delivery, Format format, ProgressMode progress, boolean isVerbose) {}
+    /**
+     * How outputs and progress are printed.
+     *
+     * @param tagString replaces the input line as the tag
+     * @param isVerbose whether each command is printed before it runs
+     */
+    public record OutputOptions(Delivery delivery, Format format, Optional<Template> tagString, ProgressMode progress, boolean isVerbose) {}
 
     /**
      * Files that record the run.

@@ -2,6 +2,7 @@ package dev.braid.cli.process;
 
 import dev.braid.cli.input.StandardInput;
 import dev.braid.cli.text.Bytes;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,16 @@ public record ProcessSpec(
 
     public ProcessSpec(List<Bytes> command, Map<String, String> variables) {
         this(command, List.of(), variables, Optional.empty(), StandardInput.EMPTY);
+    }
+
+    /** Returns the spec with further changes to the environment. */
+    public ProcessSpec withVariables(Map<String, String> further) {
+        if (further.isEmpty()) {
+            return this;
+        }
+        Map<String, String> all = new HashMap<>(variables);
+        all.putAll(further);
+        return new ProcessSpec(command, fallback, all, folder, input);
     }
 
     /** Returns the spec with the command that applies on this machine. */

@@ -4,6 +4,8 @@ import dev.braid.cli.console.Console;
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.help.Help;
 import dev.braid.cli.option.OptionValues;
+import dev.braid.cli.option.Subcommand;
+import dev.braid.cli.option.SubcommandOptions;
 import dev.braid.cli.os.FdFile;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.view.ViewFile;
@@ -14,14 +16,14 @@ import java.util.List;
 /** Implements {@code braid report}: writes the page of an earlier run, or one that compares two. */
 public final class ReportCommand {
 
-    private static final Bytes COMPARE = Bytes.of("--compare");
+    private static final Bytes COMPARE = Bytes.of(SubcommandOptions.COMPARE.name());
 
     private ReportCommand() {}
 
     /** Runs the command and returns its exit status. */
     public static int run(List<Bytes> args, Console console) throws UsageException {
         if (OptionValues.isHelp(args)) {
-            return console.print(Help.REPORT);
+            return console.print(Help.text(Subcommand.REPORT));
         }
         List<Bytes> files = args.stream().filter(arg -> !arg.equals(COMPARE)).toList();
         for (Bytes file : files) {

@@ -42,7 +42,7 @@ public final class JsonReport implements Report {
     }
 
     @Override
-    public TaskOutput open(Line line) {
+    public TaskOutput open(Line line, int slot) {
         return new JsonOutput();
     }
 

@@ -20,7 +20,7 @@ public final class LineReport implements Report {
     @FunctionalInterface
     private interface SinkFactory {
 
-        LiveSink create(Line line, StreamChoice choice);
+        LiveSink create(Line line, int slot, StreamChoice choice);
     }
 
     private final SinkFactory sinks;
@@ -33,17 +33,17 @@ public final class LineReport implements Report {
 
     /** Returns a report that prints whole lines. */
     public static LineReport ofLines(Screen screen, ScratchSpace scratch, Tags tags, Style style) {
-        return new LineReport((line, choice) -> new LineSink(screen, choice, tags.of(line), scratch), style);
+        return new LineReport((line, slot, choice) -> new LineSink(screen, choice, tags.of(line, slot), scratch), style);
     }
 
     /** Returns a report that waits for no end of a line. */
     public static LineReport ofPieces(Screen screen, Style style) {
-        return new LineReport((_, choice) -> new PieceSink(screen, choice), style);
+        return new LineReport((_, _, choice) -> new PieceSink(screen, choice), style);
     }
 
     @Override
-    public TaskOutput open(Line line) {
-        return new LineOutput(sinks.create(line, (toOut, toErr) -> toOut), sinks.create(line, (toOut, toErr) -> toErr));
+    public TaskOutput open(Line line, int slot) {
+        return new LineOutput(sinks.create(line, slot, (toOut, toErr) -> toOut), sinks.create(line, slot, (toOut, toErr) -> toErr));
     }
 
     @Override

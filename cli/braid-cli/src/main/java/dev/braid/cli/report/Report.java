@@ -7,7 +7,7 @@ import dev.braid.cli.task.TaskOutput;
 public interface Report {
 
     /** Returns the destination of the task's output. */
-    TaskOutput open(Line line);
+    TaskOutput open(Line line, int slot);
 
     /** Reports a line that will not be run. */
     void skipped(Line line);

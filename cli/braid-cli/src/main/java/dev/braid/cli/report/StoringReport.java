@@ -29,8 +29,8 @@ public final class StoringReport implements Report {
     }
 
     @Override
-    public TaskOutput open(Line line) {
-        TaskOutput output = report.open(line);
+    public TaskOutput open(Line line, int slot) {
+        TaskOutput output = report.open(line, slot);
         try {
             return new StoredOutput(output, Optional.of(StoredFiles.create(new Bytes(folder.latin1() + "/" + line.number()))), "");
         } catch (IOException e) {

@@ -1,23 +1,45 @@
 package dev.braid.cli.report;
 
 import dev.braid.cli.input.Line;
+import dev.braid.cli.task.Template;
 import dev.braid.cli.text.Bytes;
+import java.util.List;
 
-/** The tag before each line of an output. */
-public enum Tags {
-    NONE {
+/** The tag before each line of an output. Control characters that come from the input are escaped, so a tag cannot forge a line. */
+public sealed interface Tags {
+
+    /** Returns the tag and its tab; empty for no tag. */
+    byte[] of(Line line, int slot);
+
+    /** No tag. */
+    record None() implements Tags {
+
         @Override
-        byte[] of(Line line) {
+        public byte[] of(Line line, int slot) {
             return new byte[0];
         }
-    },
-    /** The input line with escaped control characters, and a tab. */
-    LINE {
-        @Override
-        byte[] of(Line line) {
-            return new Bytes(line.content().printable().latin1() + "\t").toArray();
-        }
-    };
+    }
 
-    abstract byte[] of(Line line);
+    /** The input line. */
+    record WholeLine() implements Tags {
+
+        @Override
+        public byte[] of(Line line, int slot) {
+            return withTab(line.content().printable());
+        }
+    }
+
+    /** The text of {@code --tagstring}. Its own control characters, such as colors, are kept. */
+    record Text(Template template) implements Tags {
+
+        @Override
+        public byte[] of(Line line, int slot) {
+            List<Bytes> arguments = line.arguments().stream().map(Bytes::printable).toList();
+            return withTab(template.fillText(line.withArguments(arguments), slot));
+        }
+    }
+
+    private static byte[] withTab(Bytes tag) {
+        return new Bytes(tag.latin1() + "\t").toArray();
+    }
 }

@@ -30,7 +30,7 @@ public final class TextReport implements Report {
     }
 
     @Override
-    public TaskOutput open(Line line) {
+    public TaskOutput open(Line line, int slot) {
         return new TextOutput();
     }
 
@@ -69,7 +69,7 @@ public final class TextReport implements Report {
         }
 
         private void copy(TaskResult result, Spool from, OutputStream to) throws IOException {
-            byte[] tag = tags.of(result.line());
+            byte[] tag = tags.of(result.line(), result.slot());
             if (tag.length == 0) {
                 from.writeTo(to);
                 return;

@@ -14,6 +14,7 @@ import dev.braid.cli.help.Help;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.MappedSource;
+import dev.braid.cli.option.Subcommand;
 import dev.braid.cli.os.Environment;
 import dev.braid.cli.output.OutputException;
 import dev.braid.cli.output.ScratchSpace;
@@ -36,6 +37,7 @@ import dev.braid.cli.task.JobCommand;
 import dev.braid.cli.task.LineRunner;
 import dev.braid.cli.task.LocalProcessRunner;
 import dev.braid.cli.task.ProcessRunner;
+import dev.braid.cli.task.Template;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.trace.EndedRun;
 import dev.braid.cli.trace.Trace;
@@ -44,6 +46,7 @@ import dev.braid.view.internal.terminal.ProgressForm;
 import dev.braid.view.internal.terminal.Style;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Implements {@code braid run}: connects options, input, tasks and reports, and returns the exit status. */
@@ -67,7 +70,7 @@ public final class RunCommand {
 
     private RunCommand(List<Bytes> arguments, Console console, RunOptions options) {
         this.arguments = arguments;
-        this.console = console;
+        this.console = options.temporaryDirectory().map(console::withTemporaryFolder).orElse(console);
         this.options = options;
         this.screen = new Screen(console.out(), console.terminals().out() && console.terminals().err(), console.err());
         this.style = console.style();
@@ -82,7 +85,7 @@ public final class RunCommand {
      */
     public static int run(List<Bytes> args, Console console) throws UsageException {
         Optional<RunOptions> options = OptionParser.parse(args, console);
-        return options.isEmpty() ? Help.print(console) : new RunCommand(args, console, options.get()).execute();
+        return options.isEmpty() ? console.print(Help.text(Subcommand.RUN)) : new RunCommand(args, console, options.get()).execute();
     }
 
     private int execute() throws UsageException {
@@ -102,7 +105,8 @@ public final class RunCommand {
     }
 
     private Input input(JobCommand command, RecordFiles files) {
-        var lines = new MappedSource(options.sources().open(console), command::check);
+        Optional<Template> tagString = options.output().tagString();
+        var lines = new MappedSource(options.sources().open(console), line -> command.checkText(tagString, command.check(line)));
         return new Input(lines, line -> files.isDone(line) && (options.isDryRun() || files.unprintedResult(line).isEmpty()));
     }
 
@@ -139,8 +143,9 @@ public final class RunCommand {
 
     private ProcessRunner processRunner(Processes processes) {
         Duration grace = options.limits().grace();
+        Map<String, String> variables = options.temporaryDirectory().map(path -> Map.of("TMPDIR", path.text())).orElse(Map.of());
         return options.cluster().isEmpty()
-                ? new LocalProcessRunner(processes, grace)
+                ? new LocalProcessRunner(processes, grace, variables)
                 : RemoteProcessRunner.connect(
                         options.cluster().get(), Version.number(), options.limits().task(), grace,
                         message -> screen.printError("braid run: " + message), views::ranAt);
@@ -192,7 +197,9 @@ public final class RunCommand {
     }
 
     private Report report(ScratchSpace scratch) {
-        Tags tags = options.output().format() == Format.TAGGED ? Tags.LINE : Tags.NONE;
+        Tags tags = options.output().format() == Format.TAGGED
+                ? options.output().tagString().<Tags>map(Tags.Text::new).orElseGet(Tags.WholeLine::new)
+                : new Tags.None();
         if (options.output().format() == Format.JSON) {
             return new JsonReport(screen, scratch, style);
         }

@@ -99,8 +99,16 @@ public final class JobCommand {
         CommandForm form = formFor(line, 1);
         form.warnings(line).forEach(this::warn);
         typed.programWarning().filter(_ -> form instanceof Template).ifPresent(this::warn);
-        typed.folder().ifPresent(folder -> folder.warnings(line).forEach(this::warn));
-        return line.withProblem(form.problem(line)).withProblem(typed.folder().map(folder -> folder.problem(line)).orElse(""));
+        return checkText(typed.folder(), line.withProblem(form.problem(line)));
+    }
+
+    /** Like {@link #check}, for the placeholders in the value of an option. */
+    public Line checkText(Optional<Template> text, Line line) {
+        if (text.isEmpty() || !line.problem().isEmpty()) {
+            return line;
+        }
+        text.get().warnings(line).forEach(this::warn);
+        return line.withProblem(text.get().problem(line));
     }
 
     /** Returns the form that runs a line. For a cluster, this is a prediction from the files of this machine. */

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the command of a line as a process. Safe for use by many threads. */
@@ -38,16 +38,16 @@ public final class LineRunner {
     private final JobCommand command;
     private final ProcessRunner processes;
     private final Trace trace;
-    private final Function<Line, TaskOutput> outputs;
+    private final BiFunction<Line, Integer, TaskOutput> outputs;
     private final SlotAllocator slots = new SlotAllocator();
 
     /**
      * Creates a runner.
      *
      * @param trace receives the process of each task
-     * @param outputs creates the destination of a task's output
+     * @param outputs creates the destination of a task's output from its line and slot
      */
-    public LineRunner(JobCommand command, ProcessRunner processes, Trace trace, Function<Line, TaskOutput> outputs) {
+    public LineRunner(JobCommand command, ProcessRunner processes, Trace trace, BiFunction<Line, Integer, TaskOutput> outputs) {
         this.command = command;
         this.processes = processes;
         this.trace = trace;
@@ -62,7 +62,7 @@ public final class LineRunner {
      */
     public TaskResult run(Line line, int attempt, Listener listener) {
         int slot = slots.acquire();
-        TaskOutput output = outputs.apply(line);
+        TaskOutput output = outputs.apply(line, slot);
         try {
             return new Attempt(line, attempt, slot, output, listener).run();
         } catch (RuntimeException e) {

@@ -10,9 +10,14 @@ import dev.braid.cli.process.SpawnException;
 import dev.braid.cli.process.TerminationStatus;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 
-/** Runs processes on this machine. */
-public record LocalProcessRunner(Processes processes, Duration grace) implements ProcessRunner {
+/** Runs processes on this machine, with {@code variables} added to the environment of each. */
+public record LocalProcessRunner(Processes processes, Duration grace, Map<String, String> variables) implements ProcessRunner {
+
+    public LocalProcessRunner(Processes processes, Duration grace) {
+        this(processes, grace, Map.of());
+    }
 
     /**
      * Runs the process in a shield: the thread that cancels the context ends the process, because this thread may be blocked by the reader
@@ -20,7 +25,7 @@ public record LocalProcessRunner(Processes processes, Duration grace) implements
      */
     @Override
     public ProcessEnd run(ProcessSpec process, Sink out, Sink err, Listener listener) throws SpawnException, InterruptedException, IOException {
-        try (ChildProcess child = processes.start(process, grace, out, err);
+        try (ChildProcess child = processes.start(process.withVariables(variables), grace, out, err);
                 Context.Registration _ = Context.current().onCancel(cause -> {
                     if (child.stop() && cause instanceof TaskTimeoutException) {
                         listener.onFailure();

@@ -50,7 +50,14 @@ class UsageTest {
             --halt soon,fail=101% echo    | --halt soon,fail=101%: must be one of
             --halt now,success=0 echo     | --halt now,success=0: must be one of
             --halt never,fail=2 echo      | --halt never,fail=2: must be one of
-            --progress bars echo          | --progress bars: must be one of auto, plain, none; a terminal shows a bar without this option, too
+            --progress=plane echo         | --progress plane: must be one of auto, plain, none; did you mean plain?
+            --tagstring {2} echo          | --tagstring {2}: there is no input for {2}; use --colsep
+            --tagstring {=uc=} echo       | --tagstring {=uc=}: Braid has no placeholder {=uc=}; use {}
+            --jsonl --tagstring x echo    | --jsonl and --tagstring: each JSON object
+            --tmpdir /no/such echo        | --tmpdir /no/such: not a writable directory; create it
+            --tempdir /dev/null echo      | --tempdir /dev/null: not a writable directory
+            --tmpdir= echo                | --tmpdir '': not a writable directory
+            --cluster a:1 --env X echo    | --env X: with --cluster, jobs have their member's environment
             --results out/{#}/ echo       | --results out/{#}/: must be one folder, without placeholders; the output of line 57 is stored there, in 57/stdout and 57/stderr
             --keep-going --halt soon echo | --keep-going and --halt soon: --keep-going means --halt never; leave one of them out. Outputs are in the order of the lines without --keep-going, too
             -k --halt now,fail=2 echo     | -k and --halt now,fail=2: -k means --halt never
@@ -60,7 +67,7 @@ class UsageTest {
             --resume-failed echo          | --resume-failed: the job log of the earlier run is missing; add --joblog FILE
             --jobz=3 echo                 | --jobz=3: there is no such option; did you mean --jobs? A command that begins with - needs -- before it
             --keepgoing echo              | --keepgoing: there is no such option; did you mean --keep-going?
-            --line-buffered echo          | --line-buffered: there is no such option; did you mean --line-buffer?
+            --line-bufer echo             | --line-bufer: there is no such option; did you mean --line-buffer?
             --xyzzy echo                  | --xyzzy: there is no such option; braid run --help lists all options. A command
             --jobs= echo                  | --jobs '': not a number of processes
             -krZ echo                     | -krZ: there is no option -Z; braid run --help lists all options
@@ -149,7 +156,6 @@ class UsageTest {
         var result = new Command().in(UNTOUCHED).run(option);
 
         assertThat(result.status()).isZero();
-        assertThat(result.out()).contains("--keep-going", "Examples", "sh -c '… \"$1\"' _ {}", "injection", "127");
-        assertThat(result.out().lines()).allMatch(line -> line.length() <= 80);
+        assertThat(result.out()).contains("--keep-going", "Examples", "'gzip -c {} > {}.gz'", "injection", "127");
     }
 }

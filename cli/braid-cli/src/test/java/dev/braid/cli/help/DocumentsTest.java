@@ -1,12 +1,10 @@
-package dev.braid.cli.run;
+package dev.braid.cli.help;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.braid.cli.console.UsageException;
-import dev.braid.cli.help.Completion;
-import dev.braid.cli.help.ManualPage;
-import dev.braid.cli.option.RunOption;
+import dev.braid.cli.option.OptionSpec;
+import dev.braid.cli.option.Subcommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,13 +12,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** The manual page and the completions. */
+/** The help, the manual page and the completions. */
 class DocumentsTest {
 
     @TempDir
@@ -29,26 +29,36 @@ class DocumentsTest {
     @BeforeEach
     void writeFiles() throws IOException {
         Files.writeString(folder.resolve("braid.1"), ManualPage.text("1.0", "2026-01-31"));
-        Files.writeString(folder.resolve("completion"), Completion.bash());
+        Files.writeString(folder.resolve("completion"), BashCompletion.text());
         Files.createDirectory(folder.resolve("inputs"));
         Files.writeString(folder.resolve("in put.txt"), "");
     }
 
-    @Test
-    void each_option_of_the_help_is_in_the_manual_page_and_in_the_completions() throws UsageException {
-        String help = new Command().run("--help").out().replaceFirst("(?s)\nExamples\n.*", "");
-        List<String> options = Pattern.compile("(?<!\\S)--?(?:[a-z][a-z-]+|\\w(?=[, ]))").matcher(help).results()
-                .map(MatchResult::group)
-                .filter(option -> RunOption.named(option.replaceFirst("--?", "")).isPresent())
-                .distinct()
-                .toList();
+    @ParameterizedTest
+    @EnumSource
+    void the_help_and_the_manual_page_describe_every_option(Subcommand command) {
+        String help = Help.text(command).replaceAll("\\s+", " ");
+        String manual = ManualPage.text("1.0", "2026-01-31").replace("\\&", "").replace('\n', ' ');
 
-        assertThat(options).contains("-j", "-P", "--jobs", "--delay", "--resume", "-h").hasSizeGreaterThan(30);
-        assertThat(options).allSatisfy(option -> {
-            assertThat(ManualPage.text("1.0", "2026-01-31")).contains(option.replace("-", "\\-"));
-            assertThat(Completion.bash()).containsPattern("[' ]" + option + "[' ]");
-            assertThat(Completion.zsh()).containsPattern("\\)" + option + "[+=]?\\[");
+        assertThat(command.options()).allSatisfy(option -> {
+            assertThat(help).contains(String.join(", ", option.names()), option.description());
+            assertThat(manual).contains(ManualPage.escape(option.description()));
+            assertThat(manual).contains(option.spellings().map(ManualPage::escape).toList());
         });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void the_help_fits_in_80_columns(Subcommand command) {
+        assertThat(Help.text(command).lines()).allMatch(line -> line.length() <= 80 && !line.endsWith(" "));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void the_help_mentions_only_options_that_exist(Subcommand command) {
+        List<String> known = Stream.of(command, Subcommand.RUN).flatMap(c -> c.options().stream()).flatMap(OptionSpec::spellings).toList();
+
+        assertThat(Pattern.compile("--[a-z][a-z-]+").matcher(Help.text(command)).results().map(MatchResult::group)).isSubsetOf(known);
     }
 
     @Test
@@ -56,7 +66,7 @@ class DocumentsTest {
         assumeTrue(!bash("type -P groff").isEmpty(), "groff is not installed");
 
         assertThat(bash("groff -man -Tascii -ww braid.1 2>&1 >/dev/null")).isEmpty();
-        assertThat(bash("groff -man -Tutf8 -P-cbou -rLL=200n braid.1")).contains("sh -c 'echo \"$1 squared is $(($1 * $1))\"' _ {}", "such as , or '\\t'");
+        assertThat(bash("groff -man -Tutf8 -P-cbou -rLL=200n braid.1")).contains("'echo \"{} squared is $(({} * {}))\"'", "such as , or '\\t'");
     }
 
     @Test
@@ -68,14 +78,26 @@ class DocumentsTest {
     @CsvSource(delimiter = '|', textBlock = """
             braid ''                          | run report secret member members --help --version
             braid r                           | run report
-            braid member --s                  | --secret-file --slots
-            braid members --                  | --no-secret --secret-file --help
+            braid member --s                  | --slots --secret-file
+            braid members --                  | --secret-file --no-secret --help
             braid secret --                   | --secret-file --help
             braid run --secret-file ''        | ''
-            braid run --re                    | --recend --retries --resume-failed --results --report --recstart --resume
+            braid run --re                    | --recstart --recend --retries --resume --resume-failed --results --report
             braid run -j 4 --halt ''          | now soon never
             braid run --halt = s              | soon
             braid run --progress =            | auto plain none
+            braid run --progress ''           | auto plain none
+            braid run --progress my_c         | my_command
+            braid run --progress --tags       | --tagstring
+            braid run --progress none my_c    | my_command
+            braid run --progress md5sum --re  | ''
+            braid run --ui my_c               | my_command
+            braid run --ui = 80 my_c          | my_command
+            braid run --workdir build my_c    | my_command
+            braid run --header : my_c         | my_command
+            braid run --cluster a : 1 my_c    | my_command
+            braid run --cluster a : my_c      | ''
+            braid report a.jsonl --           | --compare --help
             braid run -k my_c                 | my_command
             braid run --jobs = 4 -- my_c      | my_command
             braid run -a ''                   | ''
