@@ -88,6 +88,16 @@ class ProgressModeTest {
     }
 
     @Test
+    void progress_without_a_mode_draws_a_bar_on_a_terminal() throws UsageException {
+        assertThat(untilSeen("running", "1\n").atTerminal().run("--progress", "sh", "-c", wait).err()).contains("\r" + ESCAPE + "K");
+    }
+
+    @Test
+    void progress_without_a_mode_is_plain_without_a_terminal() throws UsageException {
+        assertThat(Command.reading("1\n").run("--progress", "true").err()).contains("braid run: 1 done in").doesNotContain(ESCAPE);
+    }
+
+    @Test
     void without_progress_only_failures_are_reported() throws UsageException {
         assertThat(Command.reading("0.4\n").atTerminal().run("--progress", "none", "sleep").err()).isEmpty();
         assertThat(Command.reading("1\n").atTerminal().run("--progress", "none", "false").err()).contains("exit status 1", "1 failed");

@@ -50,7 +50,7 @@ class UsageTest {
             --halt soon,fail=101% echo    | --halt soon,fail=101%: must be one of
             --halt now,success=0 echo     | --halt now,success=0: must be one of
             --halt never,fail=2 echo      | --halt never,fail=2: must be one of
-            --progress=plane echo         | --progress plane: must be one of auto, plain, none; did you mean plain?
+            --progress=plaim echo         | --progress plaim: must be one of auto, plain, none; did you mean plain?
             --tagstring {2} echo          | --tagstring {2}: there is no input for {2}; use --colsep
             --tagstring {=uc=} echo       | --tagstring {=uc=}: Braid has no placeholder {=uc=}; use {}
             --jsonl --tagstring x echo    | --jsonl and --tagstring: each JSON object
@@ -138,6 +138,12 @@ class UsageTest {
     @Test
     void the_last_of_several_values_counts() throws UsageException {
         assertThat(new Command().run("-j", "8", "-j", "1", "echo", "{%}", ":::", "a", "b").out()).isEqualTo("1\n1\n");
+    }
+
+    @Test
+    void options_that_ask_for_the_default_change_nothing() throws UsageException {
+        assertThat(new Command().run("--gnu", "--plain", "--cleanup", "--env", "PATH", "echo", ":::", "a"))
+                .isEqualTo(new Command.Result(0, "a\n", ""));
     }
 
     @Test

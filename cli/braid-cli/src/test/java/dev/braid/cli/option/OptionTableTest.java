@@ -1,0 +1,65 @@
+package dev.braid.cli.option;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.option.CommandArguments.GivenOption;
+import dev.braid.cli.text.Bytes;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The option tables, and how command lines are split according to them. */
+class OptionTableTest {
+
+    @ParameterizedTest
+    @EnumSource
+    void no_two_options_share_a_spelling(Subcommand command) {
+        assertThat(command.options().stream().flatMap(OptionSpec::spellings)).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void no_accepted_option_is_listed_as_unsupported() {
+        assertThat(Subcommand.RUN.options().stream().flatMap(OptionSpec::spellings))
+                .noneMatch(spelling -> UnsupportedOptions.alternative(spelling.replaceFirst("--?", "")).isPresent());
+    }
+
+    @Test
+    void every_spelling_selects_its_option_and_leaves_the_command() throws UsageException {
+        for (RunOption option : RunOption.values()) {
+            for (String spelling : option.spec().spellings().toList()) {
+                boolean needsValue = option.spec().takesValue() && !option.spec().isValueOptional(spelling);
+                CommandArguments args = split(spelling + (needsValue ? " value" : "") + " echo");
+
+                assertThat(args.options()).extracting(GivenOption::option).as(spelling).containsExactly(option);
+                assertThat(args.operands()).as(spelling).containsExactly(Bytes.of("echo"));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            --progress,                 '',    ''
+            --progress cat,             '',    cat
+            --progress --pipe cat,      '',    cat
+            --progress -- plain,        '',    plain
+            --progress auto cat,        auto,  cat
+            --progress plain cat,       plain, cat
+            --progress none cat,        none,  cat
+            --progress=none plain,      none,  plain
+            """)
+    void progress_takes_the_next_word_only_if_it_is_a_mode(String line, String value, String command) throws UsageException {
+        CommandArguments args = split(line);
+
+        assertThat(args.last(RunOption.PROGRESS).map(GivenOption::value)).hasValue(value);
+        assertThat(Bytes.join(args.operands()).text()).isEqualTo(command);
+    }
+
+    private static CommandArguments split(String line) throws UsageException {
+        List<Bytes> words = Stream.of(line.split(" ", -1)).map(Bytes::of).toList();
+        return new CommandArguments(words);
+    }
+}
