@@ -46,6 +46,29 @@ public final class FilePartSource implements LineSource {
         this.partSize = parts.of(fileSize);
     }
 
+    private FilePartSource(FilePartSource other, long partSize) {
+        this.file = other.file;
+        this.boundary = other.boundary;
+        this.fileSize = other.fileSize;
+        this.header = other.header;
+        this.position = other.position;
+        this.count = other.count;
+        this.partSize = partSize;
+    }
+
+    /** Returns an independent source for the rest of the file. */
+    public FilePartSource withPartSize(long size) {
+        return new FilePartSource(this, size);
+    }
+
+    public long partSize() {
+        return partSize;
+    }
+
+    public long fileSize() {
+        return fileSize;
+    }
+
     /** Tells the size of a part by the size of the file. */
     @FunctionalInterface
     public interface PartSize {

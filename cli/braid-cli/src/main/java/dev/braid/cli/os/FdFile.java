@@ -1,6 +1,7 @@
 package dev.braid.cli.os;
 
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
@@ -27,6 +28,8 @@ public final class FdFile extends OutputStream {
     private static final int APPEND = 0x400;
     private static final int OWNER_ONLY = 0600;
     private static final int DEFAULT_MODE = 0666;
+    private static final long WRITE_LOCK = 1;
+    private static final long LOCKED_BYTE = Long.MAX_VALUE - 1;
 
     private final int fd;
     private boolean isClosed;
@@ -84,16 +87,42 @@ public final class FdFile extends OutputStream {
         }
     }
 
-    /** Returns whether two names lead to one file, or would after it was created. Devices and pipes are no files in this sense. */
-    public static boolean isSame(Bytes first, Bytes second) {
-        if (first.equals(second) && !exists(first)) {
-            return true;
+    /** Opens a file for its attributes only. */
+    static FdFile inspect(Bytes name) throws IOException {
+        return open(name, LOOK, 0);
+    }
+
+    /** Returns whether a name leads to this file. */
+    public boolean hasName(Bytes name) throws IOException {
+        return FileIdentity.of(this).equals(FileIdentity.of(name));
+    }
+
+    /**
+     * Locks the file until this object is closed; returns false if it is locked already. A traditional POSIX lock would be lost when any
+     * other descriptor of the file is closed, and {@code flock} would collide with a caller's {@code flock FILE braid …}. The lock covers
+     * a byte far beyond the content, because SMB denies reading a locked range.
+     *
+     * @throws IOException if the file system has no locks
+     */
+    public boolean tryLock() throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            Libc libc = new Libc(arena);
+            int result = libc.lock(fd, arena.allocateFrom(JAVA_LONG, WRITE_LOCK, LOCKED_BYTE, 1, 0)); // type, start, length, pid
+            if (result < 0 && result != -Libc.EAGAIN && result != -Libc.EACCES) {
+                throw new IOException(libc.describe(result));
+            }
+            return result == 0;
         }
-        try (FdFile one = open(first, LOOK, 0);
-                FdFile other = open(second, LOOK, 0)) {
-            return one.isRegular() && Files.isSameFile(one.opened(), other.opened());
-        } catch (IOException e) {
-            return false;
+    }
+
+    /** Empties the file. */
+    public void truncate() throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            Libc libc = new Libc(arena);
+            int result = libc.truncate(fd, 0);
+            if (result < 0) {
+                throw new IOException(libc.describe(result));
+            }
         }
     }
 
@@ -102,7 +131,7 @@ public final class FdFile extends OutputStream {
         return Files.isRegularFile(opened());
     }
 
-    private Path opened() {
+    Path opened() {
         return Path.of("/proc/self/fd/" + fd);
     }
 
@@ -118,7 +147,7 @@ public final class FdFile extends OutputStream {
         try (Arena arena = Arena.ofConfined()) {
             Libc libc = new Libc(arena);
             MemorySegment last = arena.allocate(1);
-            return libc.seekFromEnd(fd, -1) >= 0 && libc.read(fd, last) == 1 ? last.get(JAVA_BYTE, 0) : -1;
+            return libc.seekFromEnd(fd, -1) >= 0 && libc.read(fd, last) == 1 ? last.get(JAVA_BYTE, 0) & 0xff : -1;
         }
     }
 

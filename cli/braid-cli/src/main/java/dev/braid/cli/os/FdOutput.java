@@ -58,6 +58,10 @@ public final class FdOutput extends OutputStream {
         return new FdOutput(fd, PIPE_CAPACITY);
     }
 
+    int fd() {
+        return fd;
+    }
+
     /** Lets writes fail once the reader has taken nothing for {@code timeout}. */
     public void setStallTimeout(Duration timeout) {
         stallTimeoutNanos = timeout.toNanos();

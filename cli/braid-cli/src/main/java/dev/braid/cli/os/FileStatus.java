@@ -35,6 +35,15 @@ public final class FileStatus {
         }
     }
 
+    /** Returns whether a name leads to a regular file that is not empty. */
+    public static boolean hasContent(Bytes name) {
+        try (FdFile file = FdFile.inspect(name)) {
+            return file.isRegular() && Files.size(file.opened()) > 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** Returns whether this user lacks the permission to enter a directory. */
     public static boolean isForbidden(Bytes directory) {
         try (Arena arena = Arena.ofConfined()) {

@@ -51,6 +51,7 @@ public final class Libc {
     private static final int F_SETFD = 2;
     private static final int FD_CLOEXEC = 1;
     private static final int F_SETFL = 4;
+    private static final int F_OFD_SETLK = 37;
     private static final int O_NONBLOCK = 0x800;
     private static final int SEEK_CUR = 1;
     private static final int SEEK_END = 2;
@@ -115,6 +116,11 @@ public final class Libc {
 
     public int setCloseOnExec(int fd) {
         return (int) call(FCNTL, fd, F_SETFD, FD_CLOEXEC, 0, 0, 0);
+    }
+
+    /** Takes an open file description lock without waiting. {@code lock} is a {@code struct flock}. */
+    int lock(int fd, MemorySegment lock) {
+        return (int) call(FCNTL, fd, F_OFD_SETLK, lock.address(), 0, 0, 0);
     }
 
     public int read(int fd, MemorySegment buffer) {

@@ -1,13 +1,18 @@
 package dev.braid.cli.replay;
 
 import dev.braid.cli.console.Console;
+import dev.braid.cli.console.ExitStatus;
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.help.Help;
+import dev.braid.cli.input.FileContent;
 import dev.braid.cli.option.OptionValues;
 import dev.braid.cli.option.Subcommand;
 import dev.braid.cli.option.SubcommandOptions;
 import dev.braid.cli.os.FdFile;
+import dev.braid.cli.os.FileIdentity;
+import dev.braid.cli.os.StreamFiles;
 import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.ShellQuoter;
 import dev.braid.cli.view.ViewFile;
 import dev.braid.view.internal.file.ReportWriter;
 import java.io.IOException;
@@ -31,7 +36,9 @@ public final class ReportCommand {
                 throw new UsageException(file + ": there is no such option; say ./" + file + " for a file with this name");
             }
         }
-        return console.print((args.contains(COMPARE) ? compare(files, console) : show(files, console)) + "\n");
+        Bytes page = args.contains(COMPARE) ? compare(files, console) : show(files, console);
+        boolean isPrinted = StreamFiles.isStandardOutput(page) || FileIdentity.isSame(page, StreamFiles.nameOf(console.out()));
+        return isPrinted ? ExitStatus.OK : console.print(page + "\n"); // the name would damage a printed page
     }
 
     /** Returns the name of the page. */
@@ -42,6 +49,7 @@ public final class ReportCommand {
         try (var run = StoredFile.open(files.getFirst())) {
             Bytes page = files.size() == 2 ? files.getLast() : defaultName(files, "braid report ", ".html");
             requireOther(page, files.subList(0, 1));
+            requireNoForgottenCompare(run, files.getFirst(), page);
             run.writeTo(create(page, console), console);
             return page;
         }
@@ -79,12 +87,29 @@ public final class ReportCommand {
     }
 
     private static void requireOther(Bytes page, List<Bytes> sources) throws UsageException {
-        if (sources.stream().anyMatch(source -> FdFile.isSame(source, page))) {
+        if (sources.stream().anyMatch(source -> FileIdentity.isSame(source, page))) {
             throw new UsageException(page + " is the file to be read; name another one for the page");
         }
     }
 
+    /** A page made from JSON lines replaces any page. Given two reports of different runs, the user almost certainly wants to compare. */
+    private static void requireNoForgottenCompare(StoredFile run, Bytes source, Bytes page) throws UsageException {
+        FileContent existing = FileContent.of(page);
+        if (existing == FileContent.JSON_LINES || (existing == FileContent.PAGE && run.isReportOfOtherRunThan(page))) {
+            throw new UsageException(wouldReplace(page, existing) + ". To compare two runs, use braid report --compare "
+                    + ShellQuoter.quote(List.of(source, page)));
+        }
+    }
+
+    private static String wouldReplace(Bytes page, FileContent existing) {
+        return page + " contains " + existing.description() + ", which the page would replace; name another file, or delete it first";
+    }
+
     private static ReportWriter create(Bytes page, Console console) throws UsageException {
+        FileContent existing = FileContent.of(page);
+        if (existing.isRecordOtherThan(FileContent.PAGE)) {
+            throw new UsageException(wouldReplace(page, existing));
+        }
         try {
             return new ReportWriter(new ViewFile(page), failure -> console.printError("braid report: " + page + " is incomplete: " + failure.getMessage()));
         } catch (IOException e) {

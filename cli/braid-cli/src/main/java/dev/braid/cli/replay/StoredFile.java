@@ -2,6 +2,7 @@ package dev.braid.cli.replay;
 
 import dev.braid.cli.console.Console;
 import dev.braid.cli.console.UsageException;
+import dev.braid.cli.input.FileContent;
 import dev.braid.cli.input.TextStream;
 import dev.braid.cli.os.FdInput;
 import dev.braid.cli.text.Bytes;
@@ -9,9 +10,13 @@ import dev.braid.cli.view.StoredRuns;
 import dev.braid.view.internal.file.ReportReader;
 import dev.braid.view.internal.log.LineSink;
 import java.io.BufferedInputStream;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** A file that {@code braid report} reads: JSON lines, or a report. */
 final class StoredFile implements AutoCloseable {
@@ -83,6 +88,24 @@ final class StoredFile implements AutoCloseable {
         }
         if (runs.isCutOff()) {
             console.printError("braid report: " + name + ": the last line is cut off, and is left out");
+        }
+    }
+
+    /** Returns whether this file and a page are reports of different runs. */
+    boolean isReportOfOtherRunThan(Bytes page) {
+        if (FileContent.of(name) != FileContent.PAGE) {
+            return false;
+        }
+        Optional<String> other = logHead(page);
+        return other.isPresent() && !other.equals(logHead(name));
+    }
+
+    /** Returns the first line of a report's log, which has its start time. */
+    private static Optional<String> logHead(Bytes page) {
+        try (var lines = new BufferedReader(new InputStreamReader(FdInput.open(page), StandardCharsets.UTF_8))) {
+            return lines.lines().filter(line -> line.startsWith("{\"braid\":")).findFirst();
+        } catch (IOException | UncheckedIOException e) {
+            return Optional.empty();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.braid.cli.report;
 
+import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.Line;
 import dev.braid.cli.input.LineSource;
 import dev.braid.cli.input.Separator;
@@ -9,7 +10,6 @@ import dev.braid.cli.os.FdInput;
 import dev.braid.cli.task.CommandForm;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
-import java.util.BitSet;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,59 +17,98 @@ import java.util.regex.Pattern;
 /** The lines that an earlier run has done, according to their last entries in its job log. For use by one thread at a time. */
 public final class EarlierRun {
 
-    private static final Pattern ENTRY = Pattern.compile("(\\d{1,9})(?:\t[^\t]*){5}\t(-?\\d+)\t(\\d+)\t(.*)", Pattern.DOTALL);
+    private static final Pattern ENTRY =
+            Pattern.compile("(\\d{1,9})(?:\t[^\t]*){3}\t(?:(\\d{1,18})|[^\t]*)\t[^\t]*\t(-?\\d+)\t(\\d+)\t(.*)", Pattern.DOTALL);
 
     private static final int MAX_WARNINGS = 5;
 
-    private final BitSet done = new BitSet();
-    private final BitSet failed = new BitSet();
+    private final Failures failures;
+    private final SparseArray logged = new SparseArray();
+    private final SparseArray failed = new SparseArray();
+    private final LoggedBlocks blocks = new LoggedBlocks();
     private final LoggedCommands commands = new LoggedCommands();
     private int warnings;
 
-    private EarlierRun() {}
+    /** What a resumed run does with the lines that failed. */
+    public enum Failures {
+        SKIP,
+        REPEAT
+    }
+
+    private EarlierRun(Failures failures) {
+        this.failures = failures;
+    }
 
     /** Returns a run that has done nothing. */
     public static EarlierRun none() {
-        return new EarlierRun();
+        return new EarlierRun(Failures.SKIP);
     }
 
     /**
      * Reads a job log. A file that does not exist has no entries.
      *
-     * @param onlySuccesses whether failed lines count as not done
      * @throws IOException if the file cannot be read or is not a job log; the message says why
      */
-    public static EarlierRun read(Bytes log, boolean onlySuccesses) throws IOException {
-        var run = new EarlierRun();
+    public static EarlierRun read(Bytes log, Failures failures) throws IOException {
+        var run = new EarlierRun(failures);
         if (!FdFile.exists(log)) {
             return run;
         }
         LineSource lines = new StreamSource(FdInput.open(log), Separator.NEWLINE);
-        var header = lines.next();
-        if (header != null && !header.content().latin1().equals(JobLog.HEADER)) {
-            throw new IOException("it is not a job log, whose first line names nine columns (Seq, Host, …)");
-        }
-        for (var line = header; line != null; line = lines.next()) {
-            Matcher entry = ENTRY.matcher(line.content().latin1());
-            if (entry.matches()) {
-                int number = Integer.parseInt(entry.group(1));
-                boolean isSuccess = entry.group(2).equals("0") && entry.group(3).equals("0");
-                run.done.set(number, isSuccess || !onlySuccesses);
-                run.failed.set(number, !isSuccess);
-                run.commands.add(number, new Bytes(entry.group(4)));
+        try {
+            Line first = lines.next();
+            if (first != null && !isBeginning(first.content().latin1())) {
+                throw new IOException("it is not a job log, whose first line names nine columns (Seq, Host, …)");
             }
+            for (Line line = first; line != null; line = lines.next()) {
+                Matcher entry = ENTRY.matcher(line.content().latin1());
+                if (entry.matches()) {
+                    run.add(entry);
+                }
+            }
+            return run;
+        } catch (InputException e) {
+            throw new IOException(e.getMessage(), e);
+        } finally {
+            lines.close();
         }
-        return run;
+    }
+
+    /** A log that was created with {@code +FILE} has no header. */
+    private static boolean isBeginning(String line) {
+        return line.equals(JobLog.HEADER) || ENTRY.matcher(line).matches();
+    }
+
+    private void add(Matcher entry) {
+        int number = Integer.parseInt(entry.group(1));
+        long size = entry.group(2) == null ? 0 : Long.parseLong(entry.group(2));
+        Bytes command = new Bytes(entry.group(5));
+        logged.setBit(number);
+        if (entry.group(3).equals("0") && entry.group(4).equals("0")) {
+            failed.clearBit(number);
+        } else {
+            failed.setBit(number);
+        }
+        if (isDone(number)) {
+            blocks.addDone(number, size, command);
+        } else {
+            blocks.addRepeated(number, size, command);
+        }
+        commands.add(number, command);
+    }
+
+    public LoggedBlocks blocks() {
+        return blocks;
     }
 
     /** Returns whether a line is done. */
     public boolean isDone(long number) {
-        return number <= Integer.MAX_VALUE && done.get((int) number);
+        return logged.hasBit(number) && (failures == Failures.SKIP || !failed.hasBit(number));
     }
 
     /** Returns whether a line that is done has failed. */
     public boolean hasFailed(long number) {
-        return failed.get((int) number);
+        return failed.hasBit(number);
     }
 
     /** Compares a line that is done with the one that was run then, and warns if another had its number: the list has changed. */

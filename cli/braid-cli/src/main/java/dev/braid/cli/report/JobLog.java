@@ -7,11 +7,13 @@ import dev.braid.cli.task.LineOutcome;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
 
 /**
  * A file with an entry for each line that was run, in GNU parallel's format. Its first line names the nine columns and thereby the version
@@ -25,48 +27,45 @@ public final class JobLog implements AutoCloseable {
     private static final int NO_STATUS = -1;
 
     private final Screen screen;
-
-    /** Null if no log is kept. */
-    private final @Nullable FdFile file;
-
-    private final boolean isFile;
+    private final OutputStream target;
 
     /** Guarded by this. */
     private boolean isComplete = true;
 
-    private JobLog(Screen screen, @Nullable FdFile file) {
+    /** @param target receives each line in a single write */
+    public JobLog(OutputStream target, Screen screen) {
         this.screen = screen;
-        this.file = file;
-        this.isFile = file != null && file.isRegular();
+        this.target = target;
     }
 
-    /** Returns a log without a file. */
-    public static JobLog none(Screen screen) {
-        return new JobLog(screen, null);
+    /** Returns a log that is printed between the outputs of jobs, on the stream that {@code choice} picks from stdout and stderr. */
+    public static JobLog printed(BinaryOperator<OutputStream> choice, Screen screen) {
+        return new JobLog(new OutputStream() {
+            @Override
+            public void write(int b) {
+                write(new byte[] {(byte) b}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int from, int length) {
+                screen.write((out, err) -> choice.apply(out, err).write(bytes, from, length));
+            }
+        }, screen);
     }
 
-    /**
-     * Opens a log, either a new one or one to append to.
-     *
-     * @throws IOException if the file cannot be written; the message says why
-     */
-    public static JobLog open(Bytes name, boolean isAppended, Screen screen) throws IOException {
-        FdFile file = isAppended ? FdFile.append(name) : FdFile.replace(name);
-        int last = file.lastByte();
-        if (last != '\n') {
-            file.write(((last < 0 ? HEADER : "") + "\n").getBytes(StandardCharsets.US_ASCII)); // ends an entry that was cut off
-        }
-        return new JobLog(screen, file);
+    /** Writes the names of the columns. */
+    public void writeHeader() throws IOException {
+        target.write((HEADER + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Appends a line that was run. Cancelled lines are left out, so that a resumed run repeats them. */
-    public void append(TaskResult result) {
-        if (file != null && result.outcome() != LineOutcome.CANCELLED) {
-            write(file, entry(result));
+    public void append(TaskResult result, Optional<BlockNote> block) {
+        if (result.outcome() != LineOutcome.CANCELLED) {
+            write(entry(result, block));
         }
     }
 
-    private synchronized void write(FdFile target, String entry) {
+    private synchronized void write(String entry) {
         try {
             target.write(entry.getBytes(StandardCharsets.ISO_8859_1));
         } catch (IOException e) {
@@ -77,29 +76,25 @@ public final class JobLog implements AutoCloseable {
         }
     }
 
-    /** Returns whether entries are written into a file, and not to a device or nowhere. */
-    public boolean isFile() {
-        return isFile;
-    }
-
     /** Returns whether all entries could be written. */
     public synchronized boolean isComplete() {
         return isComplete;
     }
 
-    private static String entry(TaskResult result) {
+    private static String entry(TaskResult result, Optional<BlockNote> block) {
         TerminationStatus exit = result.terminationIfAny().orElse(new TerminationStatus(NO_STATUS, 0));
         return String.format(
                 Locale.ROOT,
-                "%d\t%s\t%.3f\t%10.3f\t0\t%d\t%d\t%d\t%s\n",
+                "%d\t%s\t%.3f\t%10.3f\t%d\t%d\t%d\t%d\t%s\n",
                 result.line().number(),
                 result.member().isEmpty() ? ":" : result.member(),
                 seconds(Duration.between(Instant.EPOCH, result.start())),
                 seconds(result.duration()),
+                block.map(BlockNote::size).orElse(0L),
                 result.outputBytes(),
                 result.outcome() == LineOutcome.TIMEOUT ? NO_STATUS : exit.exitStatus(),
                 exit.signal(),
-                Bytes.of(result.commandLine()).latin1());
+                Bytes.of(result.commandLine() + block.map(BlockNote::comment).orElse("")).latin1());
     }
 
     private static double seconds(Duration duration) {
@@ -108,7 +103,7 @@ public final class JobLog implements AutoCloseable {
 
     @Override
     public void close() {
-        if (file != null) {
+        if (target instanceof FdFile file) {
             file.close();
         }
     }

@@ -3,6 +3,7 @@ package dev.braid.cli.report;
 import dev.braid.cli.input.Line;
 import dev.braid.cli.os.FdFile;
 import dev.braid.cli.os.Folder;
+import dev.braid.cli.output.JobFiles;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.process.Sink;
 import dev.braid.cli.task.TaskOutput;
@@ -15,6 +16,7 @@ import java.util.Optional;
 public final class StoringReport implements Report {
 
     private final Bytes folder;
+    private final JobFiles results;
     private final Report report;
 
     /**
@@ -24,6 +26,7 @@ public final class StoringReport implements Report {
      */
     public StoringReport(Bytes folder, Report report) throws IOException {
         this.folder = folder;
+        this.results = JobFiles.results(folder);
         this.report = report;
         Folder.createAll(folder);
     }
@@ -31,6 +34,9 @@ public final class StoringReport implements Report {
     @Override
     public TaskOutput open(Line line, int slot) {
         TaskOutput output = report.open(line, slot);
+        if (line.arguments().stream().anyMatch(results::isNamedBy)) {
+            return new StoredOutput(output, Optional.empty(), "--results would replace this input; use another path for --results");
+        }
         try {
             return new StoredOutput(output, Optional.of(StoredFiles.create(new Bytes(folder.latin1() + "/" + line.number()))), "");
         } catch (IOException e) {

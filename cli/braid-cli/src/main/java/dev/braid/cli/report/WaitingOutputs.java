@@ -3,6 +3,7 @@ package dev.braid.cli.report;
 import dev.braid.cli.os.FdFile;
 import dev.braid.cli.os.FdInput;
 import dev.braid.cli.os.Folder;
+import dev.braid.cli.output.JobFiles;
 import dev.braid.cli.output.OutputException;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.task.FinishedOutput;
@@ -37,7 +38,7 @@ public final class WaitingOutputs implements AutoCloseable {
 
     /** @param log the name of the job log */
     public WaitingOutputs(Bytes log, Screen screen) {
-        this.folder = new Bytes(log.latin1() + ".waiting");
+        this.folder = JobFiles.waiting(log).directory();
         this.screen = screen;
         for (String file : Folder.files(folder)) {
             Matcher name = FILE.matcher(file);
@@ -45,6 +46,11 @@ public final class WaitingOutputs implements AutoCloseable {
                 left.set(Integer.parseInt(name.group(1)));
             }
         }
+    }
+
+    /** Returns whether an earlier run has left any output. */
+    public boolean hasLeftovers() {
+        return !left.isEmpty();
     }
 
     /** Deletes what an earlier run has left, but for these lines. Must be called before anything is stored. */

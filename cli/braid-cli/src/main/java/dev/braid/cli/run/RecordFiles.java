@@ -2,11 +2,22 @@ package dev.braid.cli.run;
 
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.input.Line;
+import dev.braid.cli.input.LineSource;
+import dev.braid.cli.os.FdFile;
+import dev.braid.cli.os.FileIdentity;
+import dev.braid.cli.os.FileStatus;
+import dev.braid.cli.os.Folder;
+import dev.braid.cli.output.JobFiles;
 import dev.braid.cli.output.Screen;
+import dev.braid.cli.plan.BlockLayout;
+import dev.braid.cli.plan.LogTarget;
+import dev.braid.cli.plan.RunOptions;
 import dev.braid.cli.plan.RunOptions.Records;
 import dev.braid.cli.plan.RunOptions.Resumption;
 import dev.braid.cli.report.EarlierRun;
+import dev.braid.cli.report.EarlierRun.Failures;
 import dev.braid.cli.report.JobLog;
+import dev.braid.cli.report.JobLogLock;
 import dev.braid.cli.report.Report;
 import dev.braid.cli.report.StoringReport;
 import dev.braid.cli.report.WaitingOutputs;
@@ -15,44 +26,114 @@ import dev.braid.cli.task.LineOutcome;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /** The files that record a run, and those that an earlier run of the same lines has left. Safe for use by many threads. */
 final class RecordFiles implements AutoCloseable {
 
+    private final RunOptions options;
     private final Records records;
     private final JobCommand command;
     private final Screen screen;
-    private final EarlierRun earlier;
+    private final Optional<LogTarget> target;
 
-    /** Empty if there is no job log. */
-    private final Optional<WaitingOutputs> waiting;
+    // Set before any line runs. Only a run that holds the lock may change the waiting outputs.
+    private Optional<JobLogLock> lock = Optional.empty();
+    private Optional<WaitingOutputs> waiting = Optional.empty();
+    private EarlierRun earlier = EarlierRun.none();
+    private Optional<VerifiedBlocks> blocks = Optional.empty();
+    private Optional<JobLog> log = Optional.empty();
 
-    /** Opened before any line runs. */
-    private JobLog log;
+    private RecordFiles(RunOptions options, JobCommand command, Screen screen) throws UsageException {
+        this.options = options;
+        this.records = options.records();
+        this.command = command;
+        this.screen = screen;
+        this.target = LogTarget.of(records);
+    }
 
     /**
-     * Reads the job log of the earlier run if this one resumes it.
+     * Locks the job log unless this is a dry run, and then reads it if this run resumes an earlier one.
      *
      * @param command creates the commands of this run
      */
-    RecordFiles(Records records, JobCommand command, Screen screen) throws UsageException {
-        this.records = records;
-        this.command = command;
-        this.screen = screen;
-        this.log = JobLog.none(screen);
-        this.earlier = earlierRun(records);
-        this.waiting = records.log().map(name -> new WaitingOutputs(name, screen));
+    static RecordFiles open(RunOptions options, JobCommand command, Screen screen) throws UsageException {
+        var files = new RecordFiles(options, command, screen);
+        if (files.target.isPresent() && !files.target.get().isStream()) {
+            try {
+                files.lockLog(files.target.get());
+                files.readLog(files.target.get());
+            } catch (UsageException e) {
+                files.close();
+                throw e;
+            }
+        }
+        return files;
     }
 
-    private static EarlierRun earlierRun(Records records) throws UsageException {
-        if (records.log().isEmpty() || records.resumption() == Resumption.NONE) {
-            return EarlierRun.none();
+    private void lockLog(LogTarget file) throws UsageException {
+        if (options.isDryRun() || FileIdentity.of(file.name()).isEmpty()) {
+            return;
         }
         try {
-            return EarlierRun.read(records.log().get(), records.resumption() == Resumption.SUCCEEDED);
+            if (!FdFile.exists(file.name()) && records.results().filter(results -> isCreatedWith(results, file.name())).isPresent()) {
+                Folder.createAll(records.results().get());
+            }
+            lock = Optional.of(JobLogLock.acquire(file.name(), message -> screen.printError("braid run: " + message)));
         } catch (IOException e) {
-            throw new UsageException("--joblog " + records.log().get() + ": cannot be read: " + e.getMessage());
+            throw file.invalid("cannot be written: " + e.getMessage());
+        }
+        waiting = Optional.of(new WaitingOutputs(file.name(), screen));
+        if (file.mode() == LogTarget.Mode.APPEND && !isResumed() && waiting.get().hasLeftovers()) {
+            throw file.invalid("an earlier run has left unprinted outputs in " + JobFiles.waiting(file.name()).directory()
+                    + "; add --resume to print them, or delete that directory");
+        }
+    }
+
+    /** Returns whether the directory of a file is missing, and creating {@code results} creates it. */
+    private static boolean isCreatedWith(Bytes results, Bytes file) {
+        String path = FileIdentity.resolve(file).latin1();
+        String parent = path.substring(0, path.lastIndexOf('/') + 1);
+        return !FdFile.exists(new Bytes(parent)) && (FileIdentity.resolve(results).latin1() + "/").startsWith(parent);
+    }
+
+    private void readLog(LogTarget file) throws UsageException {
+        if (!isResumed()) {
+            return;
+        }
+        try {
+            earlier = EarlierRun.read(file.name(), records.resumption() == Resumption.SUCCEEDED ? Failures.REPEAT : Failures.SKIP);
+        } catch (IOException e) {
+            throw file.invalid("cannot be read: " + e.getMessage());
+        }
+    }
+
+    private boolean isResumed() {
+        return records.resumption() != Resumption.NONE;
+    }
+
+    /**
+     * Returns the source to take lines from. If there is a job log, blocks are verified against it and described in it.
+     *
+     * @param arguments the command line
+     * @throws UsageException if the earlier run had other blocks; {@code source} is then closed
+     */
+    LineSource verified(LineSource source, List<Bytes> arguments) throws UsageException {
+        if (target.isEmpty()) {
+            return source;
+        }
+        try {
+            Optional<BlockLayout> layout = BlockLayout.of(options.sources(), arguments);
+            if (layout.isEmpty()) {
+                VerifiedBlocks.requireOptions(earlier.blocks(), "lines as arguments");
+                return source;
+            }
+            blocks = Optional.of(VerifiedBlocks.of(source, layout.get(), earlier, screen));
+            return blocks.get();
+        } catch (UsageException e) {
+            source.close();
+            throw e;
         }
     }
 
@@ -61,7 +142,9 @@ final class RecordFiles implements AutoCloseable {
         if (!earlier.isDone(line.number())) {
             return false;
         }
-        earlier.compare(line, command.formFor(line, 1), message -> screen.printError("braid run: " + message));
+        if (blocks.isEmpty()) {
+            earlier.compare(line, command.formFor(line, 1), message -> screen.printError("braid run: " + message));
+        }
         return true;
     }
 
@@ -75,18 +158,41 @@ final class RecordFiles implements AutoCloseable {
                 .map(output -> TaskResult.ofEarlierRun(line, command.formFor(line, 1), outcome, output));
     }
 
-    /** Opens the job log. Empties the file, and deletes outputs that wait beside it, unless this run resumes an earlier one. */
+    /** Opens the job log. Empties the file, and deletes outputs that wait beside it, unless this run resumes or appends. */
     void openJobLog() throws UsageException {
-        if (records.log().isEmpty()) {
+        if (target.isEmpty()) {
             return;
         }
-        boolean isResumed = records.resumption() != Resumption.NONE;
+        LogTarget named = target.get();
         try {
-            log = JobLog.open(records.log().get(), isResumed, screen);
+            log = Optional.of(switch (named.mode()) {
+                case STANDARD_OUTPUT -> JobLog.printed((out, _) -> out, screen);
+                case STANDARD_ERROR -> JobLog.printed((_, err) -> err, screen);
+                case REPLACE, APPEND -> new JobLog(openLogFile(named), screen);
+            });
+            // As in GNU parallel, +FILE never gets a header.
+            if (named.isStream() || (named.mode() == LogTarget.Mode.REPLACE && !FileStatus.hasContent(named.name()))) {
+                log.get().writeHeader();
+            }
         } catch (IOException e) {
-            throw new UsageException("--joblog " + records.log().get() + ": cannot be written: " + e.getMessage());
+            throw named.invalid("cannot be written: " + e.getMessage());
         }
         waiting.ifPresent(outputs -> outputs.retain(earlier::isDone)); // nothing is done if this run resumes none
+    }
+
+    private FdFile openLogFile(LogTarget named) throws IOException {
+        if (lock.isEmpty()) { // a device or a pipe
+            return isResumed() ? FdFile.append(named.name()) : FdFile.replace(named.name());
+        }
+        FdFile file = lock.get().use();
+        if (named.mode() == LogTarget.Mode.REPLACE && !isResumed()) {
+            file.truncate();
+        }
+        int last = file.lastByte();
+        if (last >= 0 && last != '\n') {
+            file.write('\n'); // ends an entry that was cut off
+        }
+        return file;
     }
 
     /**
@@ -94,21 +200,25 @@ final class RecordFiles implements AutoCloseable {
      * there is no log, or no room for the output, the result is the same and not logged yet.
      */
     TaskResult logWaiting(TaskResult result) {
-        Optional<TaskResult> stored = log.isFile() ? waiting.flatMap(outputs -> outputs.store(result)) : Optional.empty();
-        stored.ifPresent(log::append);
+        Optional<TaskResult> stored = waiting.flatMap(outputs -> outputs.store(result));
+        stored.ifPresent(this::append);
         return stored.orElse(result);
     }
 
     /** Logs a line whose output was printed, unless it is logged already. */
     void logPrinted(TaskResult result) {
         if (!result.output().isStored()) {
-            log.append(result);
+            append(result);
         }
+    }
+
+    private void append(TaskResult result) {
+        log.ifPresent(entries -> entries.append(result, blocks.flatMap(source -> source.takeNote(result.line()))));
     }
 
     /** Returns whether all entries of the job log could be written. */
     boolean isLogComplete() {
-        return log.isComplete();
+        return log.map(JobLog::isComplete).orElse(true);
     }
 
     /** Returns a report that also stores outputs in files, if {@code --results} was given. */
@@ -123,7 +233,8 @@ final class RecordFiles implements AutoCloseable {
 
     @Override
     public void close() {
-        log.close();
         waiting.ifPresent(WaitingOutputs::close);
+        log.ifPresent(JobLog::close);
+        lock.ifPresent(JobLogLock::close);
     }
 }

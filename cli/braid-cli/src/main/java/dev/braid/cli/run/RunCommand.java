@@ -91,23 +91,32 @@ public final class RunCommand {
     private int execute() throws UsageException {
         try {
             JobCommand command = command();
-            try (RecordFiles files = new RecordFiles(options.records(), command, screen);
+            if (!options.isDryRun()) {
+                FileConflicts.check(options, arguments, console);
+            }
+            try (RecordFiles files = RecordFiles.open(options, command, screen);
                     Input input = input(command, files)) {
                 return options.isDryRun() ? new DryRun(command, jobs(options.pace().jobs()), screen).run(input) : run(command, input, files);
             }
         } catch (SpawnException e) {
             console.printError("braid run: " + e.getMessage());
             return e.exitStatus();
+        } catch (OutputException e) { // the header of a printed job log
+            RunResult result = RunResult.of(e);
+            if (!result.isQuiet()) {
+                console.printError("braid run: " + result.reason());
+            }
+            return result.exitStatus();
         } catch (InputException | EngineException e) {
             console.printError("braid run: " + e.getMessage());
             return ExitStatus.FAILED;
         }
     }
 
-    private Input input(JobCommand command, RecordFiles files) {
+    private Input input(JobCommand command, RecordFiles files) throws UsageException {
         Optional<Template> tagString = options.output().tagString();
-        var lines = new MappedSource(options.sources().open(console), line -> command.checkText(tagString, command.check(line)));
-        return new Input(lines, line -> files.isDone(line) && (options.isDryRun() || files.unprintedResult(line).isEmpty()));
+        var lines = new MappedSource(files.verified(options.sources().open(console), arguments), line -> command.checkText(tagString, command.check(line)));
+        return new Input(lines, line -> files.isDone(line) && files.unprintedResult(line).isEmpty());
     }
 
     /** Returns the command, after the checks that need no input. */
@@ -126,7 +135,6 @@ public final class RunCommand {
     }
 
     private int run(JobCommand command, Input input, RecordFiles files) throws UsageException {
-        FileConflicts.check(options);
         options.pace().room().check(console.machine());
         try (ScratchSpace scratch = new ScratchSpace(console.temporaryFolder());
                 Processes processes = new Processes(programs, options.limits().grace());

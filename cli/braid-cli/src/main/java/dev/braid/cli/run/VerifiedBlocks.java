@@ -1,0 +1,173 @@
+package dev.braid.cli.run;
+
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.input.FilePartSource;
+import dev.braid.cli.input.InputException;
+import dev.braid.cli.input.Line;
+import dev.braid.cli.input.LineSource;
+import dev.braid.cli.output.Screen;
+import dev.braid.cli.plan.BlockLayout;
+import dev.braid.cli.report.BlockNote;
+import dev.braid.cli.report.EarlierRun;
+import dev.braid.cli.report.LoggedBlocks;
+import dev.braid.cli.text.Bytes;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The blocks of a run with a job log. A resumed run skips blocks by number, which loses input unless the numbers still mean the same
+ * bytes. So the options and the parts of a file are verified before any job starts, and the blocks of a stream as they arrive.
+ */
+final class VerifiedBlocks implements LineSource {
+
+    private static final String REMEDY = "; use the input and block options of the earlier run, or start a new job log";
+
+    private final LineSource source;
+    private final String options;
+    private final EarlierRun earlier;
+    private final LoggedBlocks logged;
+    private final Screen screen;
+
+    /** The blocks that were taken and are not logged yet, by number. */
+    private final Map<Long, BlockNote> notes = new ConcurrentHashMap<>();
+
+    // Used by the thread that takes lines.
+    private boolean hasAllSizes = true;
+    private boolean hasWarned;
+
+    private VerifiedBlocks(LineSource source, BlockLayout layout, EarlierRun earlier, Screen screen) {
+        this.source = source;
+        this.options = layout.describe(source);
+        this.earlier = earlier;
+        this.logged = earlier.blocks();
+        this.screen = screen;
+    }
+
+    /**
+     * Wraps a source. A block size that depends on {@code -j} is replaced by the one in the log.
+     *
+     * @throws UsageException if the earlier run had other blocks
+     */
+    static VerifiedBlocks of(LineSource source, BlockLayout layout, EarlierRun earlier, Screen screen) throws UsageException {
+        OptionalLong loggedSize = BlockLayout.partSizeIn(earlier.blocks().options().orElse(""));
+        LineSource resized = layout.isRelative() && loggedSize.isPresent() && source instanceof FilePartSource parts
+                ? parts.withPartSize(loggedSize.getAsLong())
+                : source;
+        var blocks = new VerifiedBlocks(resized, layout, earlier, screen);
+        blocks.verify(layout);
+        return blocks;
+    }
+
+    /** @throws UsageException if the log has blocks that were split with other options */
+    static void requireOptions(LoggedBlocks logged, String options) throws UsageException {
+        String before = logged.options().orElse(options);
+        if (!before.equals(options)) {
+            throw new UsageException(
+                    "cannot resume: the job log was written with " + Bytes.of(before) + ", but this run uses " + options + REMEDY);
+        }
+    }
+
+    private void verify(BlockLayout layout) throws UsageException {
+        requireOptions(logged, options);
+        if (logged.lacksSizes() && layout.hasMultilineRecords()) {
+            throw new UsageException("cannot resume: the job log is from an earlier version, which ignored -L; "
+                    + "start a new job log, or omit -L to continue with the same blocks");
+        }
+        if (source instanceof FilePartSource parts) {
+            verifyParts(parts.withPartSize(parts.partSize()), layout);
+        }
+    }
+
+    private void verifyParts(FilePartSource parts, BlockLayout layout) throws UsageException {
+        boolean hasWork = false;
+        for (long number = 1; number <= logged.lastNumber(); number++) {
+            Line block = parts.next();
+            if (block == null) {
+                throw new UsageException(tooFew(number - 1));
+            }
+            if (logged.contradicts(number, note(block))) {
+                throw new UsageException(differs(block));
+            }
+            hasWork |= !earlier.isDone(number);
+        }
+        // Without sizes, the only sign of the same -j is that the log ends at the last block. If no block is left, the log may just as
+        // well be that of an interrupted run with more blocks.
+        if (layout.isRelative() && logged.lacksSizes() && !(parts.isCountFinal() && hasWork)) {
+            throw new UsageException("cannot resume: the job log has no block sizes, and a negative --block depends on -j; if the earlier "
+                    + "run had the same -j and file, use --block " + parts.partSize() + ", otherwise start a new job log");
+        }
+    }
+
+    /** @throws InputException if the earlier run had other blocks */
+    @Override
+    public @Nullable Line next() {
+        Line block = source.next();
+        if (block == null) {
+            if (source.isCountFinal() && source.lineCount() < logged.lastNumber()) {
+                throw new InputException(tooFew(source.lineCount()));
+            }
+            return null;
+        }
+        BlockNote note = note(block);
+        if (logged.contradicts(block.number(), note)) {
+            block.standardInput().release();
+            throw new InputException(differs(block));
+        }
+        hasAllSizes &= logged.hasSize(block.number());
+        if (!earlier.isDone(block.number())) {
+            notes.put(block.number(), note);
+        } else if (!logged.hasNote(block.number()) && !hasAllSizes && !hasWarned) {
+            hasWarned = true;
+            screen.printError("braid run: the job log lacks block sizes, so the skipped blocks cannot be verified; start a new job log "
+                    + "if the input or the options have changed, or if GNU parallel wrote it");
+        }
+        return block;
+    }
+
+    private BlockNote note(Line block) {
+        try {
+            return source instanceof FilePartSource parts
+                    ? BlockNote.ofPart(block, parts.fileSize(), options)
+                    : BlockNote.ofStream(block, options);
+        } catch (IOException e) {
+            throw new InputException("block " + block.number() + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    private String tooFew(long count) {
+        return "cannot resume: the job log has block " + logged.lastNumber() + ", but this run has only " + count + REMEDY;
+    }
+
+    private static String differs(Line block) {
+        return "cannot resume: block " + block.number() + " (" + block.content() + ") or its input does not match the job log" + REMEDY;
+    }
+
+    /** Returns the note for the log entry of a block, once. May be called by any thread. */
+    Optional<BlockNote> takeNote(Line block) {
+        return Optional.ofNullable(notes.remove(block.number()));
+    }
+
+    @Override
+    public long lineCount() {
+        return source.lineCount();
+    }
+
+    @Override
+    public boolean isCountFinal() {
+        return source.isCountFinal();
+    }
+
+    @Override
+    public long emptyLineCount() {
+        return source.emptyLineCount();
+    }
+
+    @Override
+    public void close() {
+        source.close();
+    }
+}

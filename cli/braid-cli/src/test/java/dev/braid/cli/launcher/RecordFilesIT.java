@@ -1,0 +1,69 @@
+package dev.braid.cli.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.fixtures.shell.Shell;
+import dev.braid.fixtures.shell.Shell.Result;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The files of a run, where redirections or a second process matter. */
+@Tag("slow")
+class RecordFilesIT {
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            braid run --joblog f echo < f                   | lines are read from it
+            braid run --jsonl --report f echo ::: a >> f    | standard output
+            braid run --report /dev/stdout echo ::: a >> f  | standard output
+            braid run -a g echo > g                         | the shell has emptied
+            """)
+    void a_redirected_file_is_not_overwritten(String command, String message) throws Exception {
+        Path file = Files.writeString(directory.resolve("f"), "kept\n");
+
+        Result result = new Shell(directory).run(command);
+
+        assertThat(result.status()).isEqualTo(2);
+        assertThat(result.err()).contains(message);
+        assertThat(file).hasContent("kept");
+    }
+
+    @Test
+    void a_log_or_a_page_can_go_to_a_redirected_stream() throws Exception {
+        Result result = new Shell(directory).run("""
+                echo kept > log
+                braid run --jsonl --joblog /dev/stderr echo ::: a > run.jsonl 2>> log
+                braid report run.jsonl /dev/stdout > page
+                cut -f1 log; head -1 page
+                """);
+
+        assertThat(result).isEqualTo(new Result(0, "kept\nSeq\n1\n<!doctype html>\n", ""));
+    }
+
+    @Test
+    void a_killed_run_leaves_no_lock_while_its_job_and_watchdog_live() throws Exception {
+        Result result = new Shell(directory).run("""
+                mkfifo ready go
+                braid run --grace 1h --joblog log sh -c 'trap "" TERM HUP; echo > ready; read x < go' ::: a & p=$!
+                read x < ready; kill -KILL $p; wait $p
+                braid run --joblog log --resume echo ::: a
+                echo > go
+                """);
+
+        assertThat(result.out()).isEqualTo("a\n");
+    }
+
+    @Test
+    void a_device_is_not_locked() throws Exception {
+        assertThat(new Shell(directory).run("braid run --joblog /dev/null braid run --joblog /dev/null true ::: a"))
+                .isEqualTo(new Result(0, "", ""));
+    }
+}

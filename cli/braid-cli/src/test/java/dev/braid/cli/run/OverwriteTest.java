@@ -1,0 +1,126 @@
+package dev.braid.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.run.Command.Result;
+import dev.braid.cli.text.Bytes;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No output replaces an input, another output, or a run's record of another kind. */
+class OverwriteTest {
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @BeforeEach
+    void setUp() throws Exception {
+        Path list = Files.writeString(directory.resolve("list"), "a\n");
+        Files.createLink(directory.resolve("hard"), list);
+        Files.createSymbolicLink(directory.resolve("soft"), list);
+        Files.createSymbolicLink(directory.resolve("dangling"), Path.of("new"));
+        Files.createLink(Files.createDirectories(directory.resolve("out/1")).resolve("stdout"), list);
+        Files.writeString(Files.createDirectory(directory.resolve("old.waiting")).resolve("1.out"), "a\n");
+        assertThat(Files.writeString(directory.resolve("script"), "#!/bin/sh\n").toFile().setExecutable(true)).isTrue();
+        String json = braid("run --jsonl --joblog @log --report @a.html --trace @trace echo ::: a").out();
+        for (String name : List.of("a.jsonl", "b.jsonl", "b")) {
+            Files.writeString(directory.resolve(name), json);
+        }
+        Files.writeString(directory.resolve("utf16"), "a warning\n" + json, StandardCharsets.UTF_16);
+        Files.writeString(directory.resolve("c.jsonl.gz"), "compressed");
+        Files.writeString(directory.resolve("b.html"), Files.readString(directory.resolve("a.html")).replace("\"at\":1", "\"at\":2"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            report @a.jsonl @b.jsonl                          | --compare
+            report @a.jsonl @b                                | JSON lines
+            report @a.jsonl @utf16                            | JSON lines
+            report @a.jsonl @c.jsonl.gz                       | JSON lines
+            report @a.jsonl @log                              | a job log
+            report @a.jsonl @trace                            | a trace
+            report @a.html @b.html                            | --compare
+            report @a.html                                    | the file to be read
+            report @a.jsonl                                   | exists already
+            report --compare @a.jsonl @b @b.jsonl             | JSON lines
+            run --report @b echo ::: a                        | JSON lines
+            run --report @log echo ::: a                      | a job log
+            run --trace @a.html echo ::: a                    | a report
+            run --joblog @b echo ::: a                        | JSON lines
+            run --joblog @hard -a @list echo                  | lines are read from it
+            run --joblog +@soft echo :::: @list               | lines are read from it
+            run --joblog @new --report @./new echo ::: a      | that of --joblog
+            run --report @dangling --trace @new echo ::: a    | that of --report
+            run --joblog @new --results @new/ echo ::: a      | that of --joblog
+            run --joblog @script @script ::: a                | the command
+            run --report=@script sh @script ::: a             | the command
+            run --trace @hard cat ::: @list                   | the command
+            run --results @out -a @list echo                  | lines are read from it
+            run --results @out cat ::: @out/1/stdout          | the command
+            run --results @out --joblog @out/1/stderr echo    | that of --joblog
+            run --joblog @old -a @old.waiting/1.out echo      | lines are read from it
+            run --joblog @dangling --results @list/x echo     | cannot be created
+            """)
+    void a_refused_command_changes_no_file(String command, String reason) throws Exception {
+        Map<Path, Integer> before = contents();
+
+        assertThatThrownBy(() -> braid(command)).isInstanceOf(UsageException.class).hasMessageContaining(reason);
+        assertThat(contents()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "report @a.jsonl @a.html",
+        "report @a.html @new.html",
+        "report --compare @a.html @b.html @new.html",
+        "run --joblog @log --report @a.html --trace @trace --results @out ls ::: @log @a.html @trace",
+        "run --results @new/results --joblog @new/log echo ::: a",
+        "run --report @list echo ::: a",
+        "run --joblog /dev/null --report /dev/null -a /dev/null echo"
+    })
+    void outputs_can_be_regenerated(String command) throws Exception {
+        assertThat(braid(command).status()).isZero();
+        assertThat(braid(command).status()).isZero();
+    }
+
+    @Test
+    void a_job_whose_input_is_a_stored_result_fails_without_replacing_it() throws Exception {
+        Path stored = directory.resolve("out/1/stdout");
+
+        Result result = Command.reading(stored + "\n").run("--results", directory.resolve("out").toString(), "cat");
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(stored).hasContent("a");
+    }
+
+    /** Runs a subcommand; {@code @} is the test's directory. */
+    private Result braid(String command) throws UsageException {
+        Stream<String> args = Stream.of(command.split(" ", -1)).skip(1).map(word -> word.replace("@", directory + "/"));
+        return command.startsWith("run") ? new Command().run(args.toArray(String[]::new)) : new Command().report(args.map(Bytes::of).toList());
+    }
+
+    private Map<Path, Integer> contents() throws IOException {
+        Map<Path, Integer> hashes = new HashMap<>();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.toList()) {
+                hashes.put(file, Files.isRegularFile(file) ? Arrays.hashCode(Files.readAllBytes(file)) : 0);
+            }
+        }
+        return hashes;
+    }
+}

@@ -1,0 +1,109 @@
+package dev.braid.cli.run;
+
+import static dev.braid.cli.run.Numbers.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.run.Command.Result;
+import dev.braid.cli.text.Bytes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Files written by earlier versions and by GNU parallel still open. Never regenerate a sample; add another. The input of the block logs is
+ * {@code seq 1000}. The stored report lacks the page's own markup and scripts, which the reader skips.
+ */
+class StoredSamplesTest {
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @Test
+    void a_killed_run_resumes_with_its_waiting_outputs() throws Exception {
+        Files.createDirectory(directory.resolve("killed.log.waiting"));
+        for (String file : List.of("2.out", "2.err", "3.out", "3.err")) {
+            copy("killed.log.waiting/" + file);
+        }
+
+        assertThat(Command.reading("a\nb\nc\n").run("--joblog", copy("killed.log"), "--resume", "echo"))
+                .isEqualTo(new Result(0, "a\nold b\nold c\n", "note b\nnote c\n"));
+    }
+
+    @Test
+    void a_GNU_parallel_log_without_a_header_resumes() throws Exception {
+        assertThat(Command.reading("a\nb\nc\nd\n").run("--joblog", "+" + copy("gnu-appended.log"), "--resume-failed", "echo"))
+                .isEqualTo(new Result(0, "b\nd\n", ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"parts.log, -j2 --pipepart --block -1, 516", "pipe.log, --pipe -N100, 201", "gnu-pipe.log, --pipe -N100, 201"})
+    void a_log_that_describes_its_blocks_resumes_silently(String log, String options, int next) throws Exception {
+        assertThat(resume(log, options, 1000)).isEqualTo(new Result(0, numbers(next, 1000), ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "parts-without-sizes.log, -j4 --pipepart --block -1, 516, 1000",
+        "parts-without-sizes.log, -j2 --pipepart --block 974, 516, 1000",
+        "pipe-without-sizes.log, --pipe -N2, 5, 10"
+    })
+    void a_log_without_block_sizes_resumes_with_a_warning(String log, String options, int next, int last) throws Exception {
+        Result result = resume(log, options, last);
+
+        assertThat(result.status()).isZero();
+        assertThat(result.out()).isEqualTo(numbers(next, last));
+        assertThat(result.err()).hasLineCount(1).contains("cannot be verified");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "parts-without-sizes.log, -j2 --pipepart --block -1, the job log has block 4",
+        "parts-without-sizes.log, --pipepart --block 2000, the job log has block 4",
+        "parts-without-sizes.log, -j8 --pipepart --block -1, use --block 487",
+        "pipe-without-sizes.log, --pipe -L4 -N2, omit -L"
+    })
+    void a_log_without_block_sizes_is_refused_if_its_blocks_probably_differ(String log, String options, String message) {
+        assertThatThrownBy(() -> resume(log, options, 1000)).isInstanceOf(UsageException.class).hasMessageContaining(message);
+    }
+
+    @Test
+    void the_block_sizes_of_GNU_parallel_are_verified() throws Exception {
+        Result result = resume("gnu-pipe.log", "--pipe -N200", 1000);
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.err()).contains("cannot resume: block 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run.jsonl", "run.html"})
+    void a_stored_run_becomes_a_page(String sample) throws Exception {
+        Path page = directory.resolve("page.html");
+
+        assertThat(new Command().report(List.of(Bytes.of(copy(sample)), Bytes.of(page.toString())))).isEqualTo(new Result(0, page + "\n", ""));
+        assertThat(page).content(StandardCharsets.UTF_8).contains("\"succeeded\":2,\"failed\":1", "disk full\\n");
+    }
+
+    private Result resume(String log, String options, int lines) throws Exception {
+        Path input = Files.writeString(directory.resolve("input"), numbers(1, lines));
+        Stream<String> rest = Stream.of("--resume-failed", "--joblog", copy(log), "-a", input.toString(), "cat");
+        return new Command().run(Stream.concat(Stream.of(options.split(" ", -1)), rest).toArray(String[]::new));
+    }
+
+    private String copy(String sample) throws IOException {
+        try (InputStream in = Objects.requireNonNull(StoredSamplesTest.class.getResourceAsStream("stored/" + sample), sample)) {
+            return Files.write(directory.resolve(sample), in.readAllBytes()).toString();
+        }
+    }
+}
