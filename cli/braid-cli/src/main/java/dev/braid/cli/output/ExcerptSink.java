@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Passes output on and keeps it for people to read: a short one whole, of a long one the beginning and the end. */
@@ -19,8 +18,8 @@ public final class ExcerptSink implements Sink {
     private static final int LAST_BYTES = 4096;
     private static final int LAST_LINES = 10;
 
-    /** Colours, what compilers print with them, and links. */
-    private static final Pattern COLOURS = Pattern.compile("\033(\\[[0-9;:]{0,60}[mK]|\\(B|]8;[^\007\033\n]{0,2000}(\007|\033\\\\))");
+    /** How far to look back for an escape sequence that the start of an excerpt splits. */
+    private static final int LOOKBEHIND_BYTES = 4096;
 
     private final Sink target;
 
@@ -52,8 +51,8 @@ public final class ExcerptSink implements Sink {
         total += length;
         for (int from = 0; from < length; ) {
             if (keptLength == 3 * PART_BYTES) {
-                System.arraycopy(kept, 2 * PART_BYTES, kept, PART_BYTES, PART_BYTES);
-                keptLength = 2 * PART_BYTES;
+                System.arraycopy(kept, 2 * PART_BYTES - LOOKBEHIND_BYTES, kept, PART_BYTES, PART_BYTES + LOOKBEHIND_BYTES);
+                keptLength = 2 * PART_BYTES + LOOKBEHIND_BYTES;
             }
             int count = Math.min(length - from, 3 * PART_BYTES - keptLength);
             if (keptLength + count > kept.length) {
@@ -65,13 +64,13 @@ public final class ExcerptSink implements Sink {
         }
     }
 
-    /** Returns at most ten lines, without colours and with control characters escaped. */
+    /** Returns at most ten lines, without terminal escapes and with control characters escaped. */
     public List<String> lastLines() {
         List<String> lines = lines(Math.max(0, keptLength - LAST_BYTES), keptLength);
-        return lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).stream().map(line -> new Bytes(line).toString()).toList();
+        return lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).stream().map(line -> Bytes.of(line).toString()).toList();
     }
 
-    /** Returns all that is kept, without colours and with control characters escaped, except for tabs and the ends of lines. */
+    /** Returns all that is kept, without terminal escapes and with control characters escaped, except for tabs and the ends of lines. */
     public String text() {
         Bytes beginning = Bytes.of(kept, 0, Math.min(keptLength, LAST_BYTES));
         if (beginning.latin1().indexOf(0) >= 0 && !beginning.isText()) { // a picture or an archive
@@ -89,10 +88,12 @@ public final class ExcerptSink implements Sink {
     }
 
     private static String escape(String line) {
-        return Arrays.stream(line.split("\t", -1)).map(part -> new Bytes(part).toString()).collect(Collectors.joining("\t"));
+        return Arrays.stream(line.split("\t", -1)).map(part -> Bytes.of(part).toString()).collect(Collectors.joining("\t"));
     }
 
     private List<String> lines(int from, int to) {
-        return COLOURS.matcher(Bytes.of(kept, from, to).latin1()).replaceAll("").lines().toList();
+        String before = Bytes.of(kept, Math.max(0, from - LOOKBEHIND_BYTES), from).text();
+        String text = Bytes.of(kept, from, to).text();
+        return TerminalText.lines(from == 0 ? text : TerminalText.skipSplitSequence(before, text));
     }
 }

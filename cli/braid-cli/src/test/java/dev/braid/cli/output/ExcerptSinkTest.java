@@ -39,10 +39,10 @@ class ExcerptSinkTest {
     @Test
     void colours_are_taken_out_and_other_control_characters_are_escaped() throws IOException {
         print("\033[01;31m\033[Kerror\033[");
-        print("m\033(B: \033]8;;https://a.example\033\\no\033]8;;\007\r\n\tat \033[2J\n");
+        print("m\033(B: \033]8;;https://a.example\033\\no\033]8;;\007\r\n\tat \001\n");
 
-        assertThat(sink.text()).isEqualTo("error: no\n\tat \\x1b[2J");
-        assertThat(sink.lastLines()).containsExactly("error: no", "\\tat \\x1b[2J");
+        assertThat(sink.text()).isEqualTo("error: no\n\tat \\x01");
+        assertThat(sink.lastLines()).containsExactly("error: no", "\\tat \\x01");
     }
 
     @Test
