@@ -17,9 +17,11 @@ export function detailOf(text, key, pattern) {
   ];
 }
 
-export function commandOf(command, key) {
+export function commandOf(command, key, label) {
   return command && element('p', { class: 'command' },
-    element('code', { tabindex: 0 }, command),
+    label ? element('small', {}, label) : undefined,
+    // The text shows invisible characters as symbols, but a copy needs the characters themselves.
+    element('code', { tabindex: 0, 'data-exact': encodeURIComponent(JSON.stringify(command)) }, command),
     element('button', { 'data-key': `copy${key}`, 'aria-label': 'Copy the command that runs it again' }, 'Copy'));
 }
 
@@ -27,7 +29,7 @@ export function commandOf(command, key) {
 export async function copyCommand(button) {
   const code = button.previousElementSibling;
   try {
-    await navigator.clipboard.writeText(code.textContent);
+    await navigator.clipboard.writeText(JSON.parse(decodeURIComponent(code.dataset.exact)));
     button.textContent = 'Copied';
   } catch {
     getSelection().selectAllChildren(code);

@@ -15,6 +15,7 @@ import { showHeader } from './header.js';
 import { showFindings } from './findings.js';
 import { listenToFilters, showFilters, showRange } from './filters.js';
 import { showComparison } from './comparison.js';
+import { showCommands } from './commands.js';
 import { copyCommand } from './detail.js';
 import { revealMark, showTask } from './task.js';
 import { cancelRun, connect, isLive } from './connection.js';
@@ -51,6 +52,7 @@ function refresh() {
   byId('page').classList.toggle('all', !run);
   byId('follow').hidden = !isLive || Boolean(run?.ended);
   showHeader(analysis, changes);
+  showCommands(analysis.scope, logs.length === 2 ? logs[0].inOrder : []);
   showTimeLeft();
   showFindings(analysis);
   showTimes(histogram(analysis.times), analysis.usual);

@@ -57,6 +57,8 @@ export class Spans {
 export class Run {
   id;
   name;
+  command;  // the command line of `braid run`, if known
+  firstJob;  // otherwise that of its first job
   namesakes;  // { count } of the runs with this name
   ordinal;  // its place among them, from 1
   began;
@@ -99,6 +101,8 @@ export class Run {
     if ('end' in line) this.ended = line;
     else if ('cause' in line) this.causes.set(line.cause, line);
     this.#counts = undefined;
+    this.command ??= line.command;
+    this.firstJob ??= line.firstJob;
     this.total = line.total ?? this.total;
     if ('now' in line) this.left = line.left;
     if ('now' in line || 'end' in line) this.queues = line.queues ?? {};

@@ -4,8 +4,10 @@ import { clock, duration, middle } from './text.js';
 import { titleOf } from './causes.js';
 import { byId, element, fill, facts, table, runLink, mark } from './dom.js';
 import { commandOf, detailOf } from './detail.js';
+import { commandOfRun } from './commands.js';
 
 const MOST_RUNS = 50;  // within the task
+const NO_OUTPUT = 'This page omits the output of successful jobs. Use --results or --jsonl to keep it.';
 
 /** Shows a task; none if it is undefined. What `pattern` finds in its stack or output is marked. */
 export function showTask(log, task, pattern) {
@@ -25,6 +27,7 @@ export function showTask(log, task, pattern) {
     task.attempts.length ? element('div', { class: 'scroll' }, attemptsTable(task)) : undefined,
     inner.length ? element('p', { class: 'list' }, 'Runs within:', inner.map(other => runLink(other, 'inner'))) : undefined,
     task.detail && task.isDetailOfOther ? element('small', {}, 'Of the first task that failed in this way:') : undefined,
+    task.outcome === 'succeeded' && commandOfRun(task.run) ? element('small', {}, NO_OUTPUT) : undefined,
     detailOf(task.detail, 'task', pattern));
 }
 

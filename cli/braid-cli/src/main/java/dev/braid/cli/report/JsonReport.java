@@ -13,6 +13,7 @@ import dev.braid.cli.task.LineOutcome;
 import dev.braid.cli.task.TaskOutput;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.Invocation;
 import dev.braid.view.internal.terminal.Style;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Prints one JSON object per input line. Bytes that are not valid UTF-8 appear as U+FFFD; an additional field with the suffix
@@ -34,11 +36,16 @@ public final class JsonReport implements Report {
     private final Screen screen;
     private final ScratchSpace scratch;
     private final FailureText failures;
+    private final Invocation invocation;
 
-    public JsonReport(Screen screen, ScratchSpace scratch, Style style) {
+    /** Set by the thread that prints the first object. Only that one has the run's command line, which may list every input. */
+    private final AtomicBoolean hasPrinted = new AtomicBoolean();
+
+    public JsonReport(Screen screen, ScratchSpace scratch, Style style, Invocation invocation) {
         this.screen = screen;
         this.scratch = scratch;
         this.failures = new FailureText(style);
+        this.invocation = invocation;
     }
 
     @Override
@@ -50,13 +57,13 @@ public final class JsonReport implements Report {
     public void skipped(Line line) {
         screen.write((toOut, toErr) -> {
             try (JsonGenerator json = start(line, toOut)) {
-                for (String field : List.of("argv", "slot", "start", "end", "exit", "signal")) {
+                for (String field : List.of("argv", "command", "slot", "start", "end", "exit", "signal")) {
                     json.writeNullField(field);
                 }
                 json.writeStringField("outcome", LineOutcome.SKIPPED.toString());
                 json.writeNullField("stdout");
                 json.writeNullField("stderr");
-                end(json);
+                end(json, screen);
             }
         });
     }
@@ -73,7 +80,12 @@ public final class JsonReport implements Report {
         return json;
     }
 
-    private static void end(JsonGenerator json) throws IOException {
+    private void end(JsonGenerator json, Screen target) throws IOException {
+        if (target == screen && !hasPrinted.getAndSet(true)) { // another target stores an object that has to wait for earlier ones
+            json.writeStringField("run_command", invocation.commandLine());
+        } else {
+            json.writeNullField("run_command");
+        }
         json.writeEndObject();
         json.writeRaw('\n');
     }
@@ -105,6 +117,7 @@ public final class JsonReport implements Report {
             target.write((toOut, toErr) -> {
                 try (JsonGenerator json = start(result.line(), toOut)) {
                     writeTexts(json, "argv", result.command());
+                    json.writeStringField("command", result.commandLine());
                     json.writeNumberField("slot", result.slot());
                     if (!result.member().isEmpty()) {
                         json.writeStringField("member", result.member());
@@ -121,7 +134,7 @@ public final class JsonReport implements Report {
                     }
                     writeText(json, "stdout", out);
                     writeText(json, "stderr", err);
-                    end(json);
+                    end(json, target);
                 }
             });
         }

@@ -39,6 +39,7 @@ import dev.braid.cli.task.LocalProcessRunner;
 import dev.braid.cli.task.ProcessRunner;
 import dev.braid.cli.task.Template;
 import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.Invocation;
 import dev.braid.cli.trace.EndedRun;
 import dev.braid.cli.trace.Trace;
 import dev.braid.cli.trace.TraceLoader;
@@ -74,7 +75,7 @@ public final class RunCommand {
         this.options = options;
         this.screen = new Screen(console.out(), console.terminals().out() && console.terminals().err(), console.err());
         this.style = console.style();
-        this.views = new RunViews(screen);
+        this.views = new RunViews(screen, new Invocation(arguments));
     }
 
     /**
@@ -209,7 +210,7 @@ public final class RunCommand {
                 ? options.output().tagString().<Tags>map(Tags.Text::new).orElseGet(Tags.WholeLine::new)
                 : new Tags.None();
         if (options.output().format() == Format.JSON) {
-            return new JsonReport(screen, scratch, style);
+            return new JsonReport(screen, scratch, style, new Invocation(arguments));
         }
         return switch (options.output().delivery()) {
             case LINES -> LineReport.ofLines(screen, scratch, tags, style);

@@ -9,12 +9,16 @@ import dev.braid.cli.plan.Delivery;
 import dev.braid.cli.plan.RunOptions.ViewOptions;
 import dev.braid.cli.report.ScreenStatus;
 import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.Invocation;
 import dev.braid.cli.trace.Trace;
+import dev.braid.cli.view.CommandView;
 import dev.braid.cli.view.RecordingTrace;
 import dev.braid.cli.view.ViewFile;
 import dev.braid.view.internal.file.FileFormat;
+import dev.braid.view.internal.file.ReportWriter;
 import dev.braid.view.internal.live.LineStore;
 import dev.braid.view.internal.live.PageServer;
+import dev.braid.view.internal.log.LineSink;
 import dev.braid.view.internal.log.RunLog;
 import dev.braid.view.internal.model.RunView;
 import dev.braid.view.internal.model.TaskTotal;
@@ -26,11 +30,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** What shows the run to people: progress in the terminal, the files of {@code --report} and {@code --trace}, and the live page. */
 final class RunViews implements AutoCloseable {
 
+    /** Batching the jobs of this interval keeps the report small. */
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
+
     private final Screen screen;
+    private final Invocation invocation;
     private final List<RunView> views = new ArrayList<>();
     private Optional<TerminalProgress> progress = Optional.empty();
     private Optional<PageServer> page = Optional.empty();
@@ -38,8 +47,9 @@ final class RunViews implements AutoCloseable {
     /** Set before the run begins. */
     private Optional<RecordingTrace> recorded = Optional.empty();
 
-    RunViews(Screen screen) {
+    RunViews(Screen screen, Invocation invocation) {
         this.screen = screen;
+        this.invocation = invocation;
     }
 
     /** Shows progress in this form. */
@@ -72,8 +82,13 @@ final class RunViews implements AutoCloseable {
 
     private void openFile(String option, Bytes name, FileFormat format) throws UsageException {
         try {
-            views.add(format.begin(new ViewFile(name), failure ->
-                    screen.printError("braid run: " + option + name + " is incomplete: " + failure.getMessage())));
+            var file = new ViewFile(name);
+            Consumer<IOException> onFailure = e -> screen.printError("braid run: " + option + name + " is incomplete: " + e.getMessage());
+            if (format == FileFormat.REPORT) {
+                addPage(new ReportWriter(file, onFailure), REPORT_INTERVAL);
+            } else {
+                views.add(format.begin(file, onFailure));
+            }
         } catch (IOException e) {
             throw new UsageException(option + name + ": cannot be written: " + e.getMessage());
         }
@@ -85,11 +100,16 @@ final class RunViews implements AutoCloseable {
             var sockets = new OwnSockets();
             var server = new PageServer(port, lines, _ -> canceller.cancelFromPage(), sockets::closeOnExec);
             page = Optional.of(server);
-            views.add(RunLog.begin(lines, Duration.ZERO));
+            addPage(lines, Duration.ZERO);
             screen.printError("braid run: " + server.address());
         } catch (IOException e) {
             throw new UsageException("--ui=" + port + ": the page cannot be opened: " + e.getMessage() + "; say --ui for any free port");
         }
+    }
+
+    private void addPage(LineSink lines, Duration interval) {
+        views.add(RunLog.begin(lines, interval));
+        views.add(new CommandView(lines, invocation.commandLine()));
     }
 
     /** Returns a trace that passes the run on to the views; the same trace if there is none. */

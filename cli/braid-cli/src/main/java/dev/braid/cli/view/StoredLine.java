@@ -17,6 +17,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A line of a run, as {@code --jsonl} has printed it. Times are nanoseconds since 1970.
@@ -25,8 +26,9 @@ import java.util.Optional;
  * @param outcome in the words of {@code --jsonl}
  * @param queued when the line was read
  * @param process empty if none was started
+ * @param runCommand the command line of the whole run; empty in most lines
  */
-record StoredLine(long number, String text, String outcome, long queued, Optional<StoredProcess> process) {
+record StoredLine(long number, String text, String outcome, long queued, Optional<StoredProcess> process, String runCommand) {
 
     private static final String USUAL_TIME = "2026-12-21T23:52:56.603094828Z";
 
@@ -35,8 +37,9 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
      *
      * @param member empty if it did not run on a cluster
      * @param result how it ended
+     * @param command returns its command line, which is rarely needed
      */
-    record StoredProcess(long start, long end, int slot, String member, Outcome<?> result) {
+    record StoredProcess(long start, long end, int slot, String member, Outcome<?> result, Supplier<String> command) {
 
         Duration duration() {
             return Duration.ofNanos(end - start);
@@ -63,7 +66,9 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
         String queued = "";
         String start = "";
         String end = "";
-        List<Bytes> command = List.of();
+        String runCommand = "";
+        var commandLine = new StringBuilder();
+        List<Bytes> argv = List.of();
         var out = new ExcerptSink((_, _) -> {});
         var err = new ExcerptSink((_, _) -> {});
         String field = "";
@@ -81,8 +86,10 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
                 case "slot" -> slot = json.getIntValue();
                 case "member" -> member = json.getText();
                 case "input" -> text = json.getText();
-                case "argv" -> command = readWords(json, word -> Bytes.of(word.getText()));
-                case "argv_base64" -> command = readWords(json, word -> Bytes.of(word.getBinaryValue(), 0, word.getBinaryValue().length));
+                case "argv" -> argv = readWords(json, word -> Bytes.of(word.getText()));
+                case "argv_base64" -> argv = readWords(json, word -> Bytes.of(word.getBinaryValue(), 0, word.getBinaryValue().length));
+                case "command" -> commandLine.append(json.getText());
+                case "run_command" -> runCommand = json.getText();
                 case "outcome" -> outcome = json.getText();
                 case "problem" -> problem = json.getText();
                 case "exit" -> ending = "exit status " + json.getIntValue();
@@ -98,15 +105,22 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
         if (number < 0 || outcome.isEmpty() || queued.isEmpty() || start.isEmpty() != end.isEmpty()) {
             throw new IllegalArgumentException("a field is missing");
         }
+        Supplier<String> command = command(commandLine.toString(), argv);
         Outcome<?> result = switch (outcome) {
             case "timeout", "failed" -> new Outcome.Failure<>(
                     new ProcessFailure(outcome.equals("failed") ? ending : "timed out", problem, transcript(command, err, out)), 1);
             case "cancelled" -> ProcessFailure.cancelled(transcript(command, err, out), 1);
             default -> new Outcome.Success<>(text, 1);
         };
-        Optional<StoredProcess> process =
-                start.isEmpty() ? Optional.empty() : Optional.of(new StoredProcess(nanos(start), nanos(end), slot, member, result));
-        return new StoredLine(number, Bytes.of(text).toString(), outcome, nanos(queued), process);
+        Optional<StoredProcess> process = start.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new StoredProcess(nanos(start), nanos(end), slot, member, result, command));
+        return new StoredLine(number, Bytes.of(text).toString(), outcome, nanos(queued), process, runCommand);
+    }
+
+    /** Lines of earlier versions have only {@code argv}. */
+    private static Supplier<String> command(String commandLine, List<Bytes> argv) {
+        return () -> commandLine.isEmpty() ? ShellQuoter.quote(argv) : commandLine;
     }
 
     /** Adds a text, or the next part of it. Outputs of successes are not needed, and not even decoded. */
@@ -117,8 +131,8 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
         }
     }
 
-    private static Transcript transcript(List<Bytes> command, ExcerptSink err, ExcerptSink out) {
-        return new Transcript(ShellQuoter.quote(command), err.text(), out.text());
+    private static Transcript transcript(Supplier<String> command, ExcerptSink err, ExcerptSink out) {
+        return new Transcript(command.get(), err.text(), out.text());
     }
 
     private interface WordReader {

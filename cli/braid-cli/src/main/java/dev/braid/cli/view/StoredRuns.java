@@ -3,6 +3,7 @@ package dev.braid.cli.view;
 import dev.braid.Observer.End;
 import dev.braid.Observer.Run;
 import dev.braid.Observer.Summary;
+import dev.braid.cli.view.StoredLine.StoredProcess;
 import dev.braid.view.internal.log.LineSink;
 import dev.braid.view.internal.log.RunLog;
 import dev.braid.view.internal.model.Replay;
@@ -68,18 +69,22 @@ public final class StoredRuns {
         now = next.map(StoredLine::queued).orElseGet(() -> TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
         var log = new RunLog(sink, Duration.ZERO, TimeUnit.NANOSECONDS.toMillis(now), () -> now);
         for (long id = 1; id == 1 || next.isPresent(); id++) {
-            writeRun(id, log);
+            writeRun(id, log, sink);
         }
     }
 
-    private void writeRun(long id, RunLog log) throws IOException {
+    private void writeRun(long id, RunLog log, LineSink sink) throws IOException {
         long begin = next.map(StoredLine::queued).orElse(now);
         now = begin;
         var run = new Replay(log, new Run(id, RecordingTrace.NAME, OptionalInt.empty(), OptionalLong.empty()), begin);
         var numbers = new SeenNumbers();
         Map<String, Long> outcomes = new HashMap<>();
+        String command = "";
+        Optional<StoredProcess> firstJob = Optional.empty();
         for (; next.isPresent() && numbers.add(next.get().number()); next = lines.next()) {
             StoredLine line = next.get();
+            command = command.isEmpty() ? line.runCommand() : command;
+            firstJob = firstJob.or(line::process);
             outcomes.merge(line.outcome(), 1L, Long::sum);
             line.process().ifPresentOrElse(process -> {
                 now = Math.max(now, process.end());
@@ -87,6 +92,11 @@ public final class StoredRuns {
                         line.number(), line.text(), process.member(), process.slot() - 1,
                         process.start(), process.result(), process.duration());
             }, run::addNotStarted);
+        }
+        if (command.isEmpty()) {
+            firstJob.ifPresent(job -> CommandView.write(sink, id, "firstJob", job.command().get()));
+        } else {
+            CommandView.write(sink, id, "command", command);
         }
         if (next.isEmpty() && isCutOff()) {
             run.breakOff();

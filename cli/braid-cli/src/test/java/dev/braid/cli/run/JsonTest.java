@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JsonTest {
 
     private static final String[] FIELDS = {
-        "seq", "input", "queued", "argv", "slot", "start", "end", "exit", "signal", "outcome", "stdout", "stderr"
+        "seq", "input", "queued", "argv", "command", "slot", "start", "end", "exit", "signal", "outcome", "stdout", "stderr", "run_command"
     };
 
     @TempDir

@@ -1,0 +1,30 @@
+package dev.braid.cli.view;
+
+import dev.braid.view.internal.log.JsonLine;
+import dev.braid.view.internal.log.LineSink;
+import dev.braid.view.internal.model.RecordedRun;
+import dev.braid.view.internal.model.RecordedTask;
+import dev.braid.view.internal.model.RunView;
+import java.util.List;
+
+/** Adds the command line of a run to the data of a page. Must follow the view that writes the run itself to {@code lines}. */
+public record CommandView(LineSink lines, String command) implements RunView {
+
+    @Override
+    public void begin(RecordedRun run) {
+        write(lines, run.run().id(), "command", command);
+    }
+
+    @Override
+    public void update(RecordedRun run, List<RecordedTask> begun, List<RecordedTask> ended) {}
+
+    @Override
+    public void end(RecordedRun run) {}
+
+    static void write(LineSink lines, long run, String field, String command) {
+        lines.add(run, JsonLine.of(json -> {
+            json.writeNumberField("run", run);
+            json.writeStringField(field, command);
+        }));
+    }
+}
