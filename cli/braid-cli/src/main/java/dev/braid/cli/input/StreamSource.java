@@ -166,7 +166,7 @@ public final class StreamSource implements LineSource {
             }
             readAt = hasPartial ? readAt : current.readAt();
             hasPartial = true;
-            int end = current.latin1().indexOf(separator.character(), position);
+            int end = current.latin1().indexOf(Byte.toUnsignedInt(separator.character()), position);
             int from = position;
             position = end < 0 ? current.latin1().length() : end + 1;
             String part = current.latin1().substring(from, end < 0 ? position : end);

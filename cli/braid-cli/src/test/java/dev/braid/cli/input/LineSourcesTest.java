@@ -63,7 +63,8 @@ class LineSourcesTest {
 
     @Test
     void the_first_line_can_have_the_names_of_the_columns() {
-        List<Line> lines = all(new HeaderSource(new LineFormat.Columns(Separator.NEWLINE, Pattern.compile(",")).read(stream("name,price\na,1\nb,2\n"), Header.NONE, warnings::add)));
+        var format = new LineFormat.Columns(Separator.NEWLINE, Pattern.compile(","));
+        List<Line> lines = all(new HeaderSource(format.read(stream("name,price\na,1\nb,2\n"), Header.NONE, warnings::add)));
 
         assertThat(lines).extracting(Line::number).containsExactly(1L, 2L);
         assertThat(lines).extracting(Line::columnNames).containsOnly(List.of(Bytes.of("name"), Bytes.of("price")));

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NoMatchHintTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"grep,b", "sh,-c,cat | grep -c b", "--unordered,grep,b", "-u,grep,b", "--jsonl,grep,b", "--retries,2,grep,b"})
+    @ValueSource(strings = {"grep,b", "cat | grep -c b", "--unordered,grep,b", "-u,grep,b", "--jsonl,grep,b", "--retries,2,grep,b"})
     void a_block_without_a_match_names_keep_going(String command) throws UsageException {
         assertThat(run("--pipe,-N1," + command).err()).contains("stopped at the first failure").containsOnlyOnce("--keep-going");
     }
