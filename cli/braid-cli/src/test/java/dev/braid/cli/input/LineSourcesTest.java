@@ -110,7 +110,8 @@ class LineSourcesTest {
     }
 
     private List<List<String>> columns(LineFormat format, String text) {
-        return all(format.read(stream(text), Header.NONE, warnings::add)).stream().map(line -> line.arguments().stream().map(Bytes::latin1).toList()).toList();
+        return all(format.read(stream(text), Header.NONE, warnings::add)).stream()
+                .map(line -> line.arguments().stream().map(Bytes::latin1).toList()).toList();
     }
 
     private static List<Line> all(LineSource source) {
