@@ -47,7 +47,7 @@ public final class ZshCompletion {
         Stream<String> operands = switch (command) {
             case RUN -> Stream.of("'(-)1: :_command_names -e'", "'*:: :_normal'");
             case REPORT -> Stream.of("'*:file:_files'");
-            case MEMBERS -> Stream.of("'*:address: '");
+            case MEMBERS -> Stream.of("'*:address:()'");
             case SECRET, MEMBER -> Stream.empty();
         };
         return Stream.concat(options, operands)

@@ -225,7 +225,7 @@ public final class OptionParser {
                 .filter(duration -> starts > 0 && duration.isPositive())
                 .map(duration -> starts == Math.rint(starts)
                         ? Rate.of((int) starts, duration)
-                        : Rate.of(1, Duration.ofNanos((long) (duration.toNanos() / starts))));
+                        : Rate.of(1, Duration.ofNanos(Math.max(1, (long) (duration.toNanos() / starts)))));
     }
 
     private HaltPolicy halt() throws UsageException {

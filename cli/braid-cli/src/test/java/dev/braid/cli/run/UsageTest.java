@@ -3,9 +3,12 @@ package dev.braid.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.cli.admin.MemberCommand;
 import dev.braid.cli.console.UsageException;
+import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -144,6 +147,24 @@ class UsageTest {
     void options_that_ask_for_the_default_change_nothing() throws UsageException {
         assertThat(new Command().run("--gnu", "--plain", "--cleanup", "--env", "PATH", "echo", ":::", "a"))
                 .isEqualTo(new Command.Result(0, "a\n", ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--bind=", "--join=", "--slots=", "--tags=", "--resources=", "--classpath="})
+    void control_characters_in_a_member_argument_are_escaped(String option) {
+        assertThatThrownBy(() -> new Command().run(console -> MemberCommand.run(List.of(Bytes.of(option + "\033[2J\nx")), console)))
+                .isInstanceOf(UsageException.class)
+                .message().contains("\\x1b[2J\\nx").doesNotContain("\033");
+    }
+
+    @Test
+    void control_characters_in_a_cluster_address_are_escaped() {
+        assertThatThrownBy(() -> new Command().run("--cluster", "\033[2J", "echo")).hasMessageStartingWith("--cluster \\x1b[2J: ");
+    }
+
+    @Test
+    void a_fractional_rate_above_one_per_nanosecond_is_accepted() throws UsageException {
+        assertThat(new Command().run("--rate", "999999999.5/1ms", "echo", ":::", "a").out()).isEqualTo("a\n");
     }
 
     @Test
