@@ -66,7 +66,8 @@ class DocumentsTest {
         assumeTrue(!bash("type -P groff").isEmpty(), "groff is not installed");
 
         assertThat(bash("groff -man -Tascii -ww braid.1 2>&1 >/dev/null")).isEmpty();
-        assertThat(bash("groff -man -Tutf8 -P-cbou -rLL=200n braid.1")).contains("'echo \"{} squared is $(({} * {}))\"'", "such as , or '\\t'");
+        assertThat(bash("groff -man -Tutf8 -P-cbou -rLL=200n braid.1"))
+                .contains("'echo \"{} squared is $(({} * {}))\"'", "such as , or '\\t'");
     }
 
     @Test
