@@ -101,6 +101,9 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
                 case "stderr" -> addOutput(json, outcome, err);
                 default -> json.skipChildren();
             }
+            if (json.currentToken().isStructStart()) {
+                throw new IllegalArgumentException("an array or object in place of a string");
+            }
         }
         if (number < 0 || outcome.isEmpty() || queued.isEmpty() || start.isEmpty() != end.isEmpty()) {
             throw new IllegalArgumentException("a field is missing");

@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -91,8 +92,17 @@ class StoredSamplesTest {
     void a_stored_run_becomes_a_page(String sample) throws Exception {
         Path page = directory.resolve("page.html");
 
-        assertThat(new Command().report(List.of(Bytes.of(copy(sample)), Bytes.of(page.toString())))).isEqualTo(new Result(0, page + "\n", ""));
+        assertThat(new Command().report(List.of(Bytes.of(copy(sample)), Bytes.of(page.toString()))))
+                .isEqualTo(new Result(0, page + "\n", ""));
         assertThat(page).content(StandardCharsets.UTF_8).contains("\"succeeded\":2,\"failed\":1", "disk full\\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"member\":[\"a\",\"b\"]}", "{\"input\":[1]}", "{\"stdout\":[[]]}"})
+    void a_JSON_line_with_an_array_in_place_of_a_string_is_left_out(String damaged) throws Exception {
+        Path lines = Files.writeString(Path.of(copy("run.jsonl")), damaged + "\n", StandardOpenOption.APPEND);
+
+        assertThat(new Command().report(List.of(Bytes.of(lines.toString()))).err()).contains("a line cannot be read");
     }
 
     private Result resume(String log, String options, int lines) throws Exception {
