@@ -5,6 +5,8 @@ import dev.braid.cli.console.Console;
 import dev.braid.cli.console.SystemSignals;
 import dev.braid.cli.os.CommandLine;
 import dev.braid.cli.os.Environment;
+import dev.braid.cli.os.FdFile;
+import dev.braid.cli.os.Folder;
 import dev.braid.cli.process.SpawnException;
 import dev.braid.cli.text.Bytes;
 import java.io.ByteArrayInputStream;
@@ -45,12 +47,28 @@ public final class Training {
             List<Bytes> words = Stream.of(run.split(" ")).map(word -> Bytes.of(word.replace('_', ' '))).toList();
             Main.run(new ArrayList<>(words), console("a\nb c\n", true)); // the class of the real arguments
         }
+        runWithJobLog();
         CommandLine.arguments(args);
         if (args.length > 0 && args[0].equals("cluster")) {
             // Loads the classes that read a secret. A dry run never connects.
             Main.run(Stream.of("run", "--dry-run", "--cluster=a:1", "--secret-file=/dev/null").map(Bytes::of).toList(), console("", false));
             ClusterTraining.run(Bytes.of("/tmp")); // its output is too small to be stored there
         }
+    }
+
+    private static void runWithJobLog() {
+        Bytes directory;
+        try {
+            directory = Folder.createTemporary(Bytes.of("/tmp"), "braid-");
+        } catch (IOException e) {
+            return; // runs with a job log then start more slowly
+        }
+        String log = directory.text() + "/log";
+        for (String lines : List.of("a\n", "a\nb\n")) {
+            Main.run(Stream.of("run", "--joblog", log, "--resume", "true").map(Bytes::of).toList(), console(lines, false));
+        }
+        FdFile.delete(Bytes.of(log));
+        Folder.delete(directory);
     }
 
     private static Console console(String lines, boolean isTerminal) {

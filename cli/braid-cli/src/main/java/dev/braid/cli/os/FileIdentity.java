@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies a regular file, whichever name or link leads to it.
@@ -59,6 +60,18 @@ public record FileIdentity(Object key) {
             }
         }
         return name;
+    }
+
+    // Written out because linking the generated methods would slow down the command's startup.
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof FileIdentity identity && key.equals(identity.key);
+    }
+
+    @Override
+    public int hashCode() {
+        return key.hashCode();
     }
 
     private static Optional<String> linkTarget(String path) {

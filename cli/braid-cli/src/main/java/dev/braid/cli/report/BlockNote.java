@@ -52,7 +52,7 @@ public record BlockNote(long size, String range, String check, String options) {
         return " # " + range + " " + check + " (" + options + ")";
     }
 
-    /** Returns a nonzero hash. A block with a checksum may move, so that a failed block before it can be corrected. */
+    /** Returns a negative hash. A block with a checksum may move, so that a failed block before it can be corrected. */
     long fingerprint() {
         long hash = size;
         for (byte b : Bytes.of(check.startsWith(CHECKSUM) ? check : range + check).toArray()) {

@@ -13,6 +13,7 @@ import dev.braid.cli.console.Version;
 import dev.braid.cli.help.Help;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.input.InputException;
+import dev.braid.cli.input.LineSource;
 import dev.braid.cli.input.MappedSource;
 import dev.braid.cli.option.Subcommand;
 import dev.braid.cli.os.Environment;
@@ -116,7 +117,8 @@ public final class RunCommand {
 
     private Input input(JobCommand command, RecordFiles files) throws UsageException {
         Optional<Template> tagString = options.output().tagString();
-        var lines = new MappedSource(files.verified(options.sources().open(console), arguments), line -> command.checkText(tagString, command.check(line)));
+        LineSource source = files.verified(options.sources().open(console), arguments);
+        var lines = new MappedSource(source, line -> command.checkText(tagString, command.check(line)));
         return new Input(lines, line -> files.isDone(line) && files.unprintedResult(line).isEmpty());
     }
 

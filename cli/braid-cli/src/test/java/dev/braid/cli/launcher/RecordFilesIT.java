@@ -62,6 +62,13 @@ class RecordFilesIT {
     }
 
     @Test
+    void a_huge_job_number_in_a_damaged_log_does_not_exhaust_the_heap() throws Exception {
+        Files.writeString(directory.resolve("log"), "999999999\t:\t0.0\t0.0\t0\t0\t1\t0\tx\n");
+
+        assertThat(new Shell(directory).run("braid run --joblog log --resume echo ::: a")).isEqualTo(new Result(0, "a\n", ""));
+    }
+
+    @Test
     void a_device_is_not_locked() throws Exception {
         assertThat(new Shell(directory).run("braid run --joblog /dev/null braid run --joblog /dev/null true ::: a"))
                 .isEqualTo(new Result(0, "", ""));

@@ -48,7 +48,8 @@ class JobLogTest {
             }
             assertThat(unread).hasContent("x");
             assertThat(other).doesNotExist();
-            assertThat(Command.reading("a\nb\n").run("--dry-run", "--joblog", log.toString(), "--resume", "echo").out()).isEqualTo("echo a\n");
+            assertThat(Command.reading("a\nb\n").run("--dry-run", "--joblog", log.toString(), "--resume", "echo").out())
+                    .isEqualTo("echo a\n");
         } finally {
             Command.create(go);
             assertThat(first.get()).isEqualTo(new Result(0, "a\nb\n", ""));

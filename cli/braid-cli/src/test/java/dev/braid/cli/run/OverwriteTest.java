@@ -111,7 +111,9 @@ class OverwriteTest {
     /** Runs a subcommand; {@code @} is the test's directory. */
     private Result braid(String command) throws UsageException {
         Stream<String> args = Stream.of(command.split(" ", -1)).skip(1).map(word -> word.replace("@", directory + "/"));
-        return command.startsWith("run") ? new Command().run(args.toArray(String[]::new)) : new Command().report(args.map(Bytes::of).toList());
+        return command.startsWith("run")
+                ? new Command().run(args.toArray(String[]::new))
+                : new Command().report(args.map(Bytes::of).toList());
     }
 
     private Map<Path, Integer> contents() throws IOException {
