@@ -8,9 +8,9 @@ import java.util.Optional;
  * Detects the separator of a table. It takes one character at a time, so that the result does not depend on read sizes, and asks for few
  * rows, because no job starts before it has decided.
  *
- * <p>A table whose first row has no separator has one column. Otherwise the separator is the one that gives all rows the same width, or
+ * <p>A table whose header has no separator has one column. Otherwise the separator is the one that gives all rows the same width, or
  * else the only one that occurs. Values such as URLs often contain a semicolon or a bar, so without a header any separator but the comma
- * must occur in every sampled row.
+ * must occur in every sampled row; failing that, the table is plain CSV.
  */
 final class CsvDetector {
 
@@ -86,7 +86,7 @@ final class CsvDetector {
 
     private Optional<CsvSyntax> choose() {
         if (startsWithOneColumn()) {
-            return Optional.of(CsvSyntax.ONE_COLUMN);
+            return Optional.of(header.isPresent() ? CsvSyntax.ONE_COLUMN : CsvSyntax.COMMA);
         }
         List<Candidate> regular = regularCandidates();
         List<Candidate> possible = regular.isEmpty() ? candidates.stream().filter(candidate -> candidate.maxWidth > 1).toList() : regular;
@@ -94,7 +94,7 @@ final class CsvDetector {
             return Optional.empty();
         }
         Candidate only = possible.getFirst();
-        return Optional.of(only.minWidth > 1 || isTrusted(only) ? only.syntax : CsvSyntax.ONE_COLUMN);
+        return Optional.of(only.minWidth > 1 || isTrusted(only) ? only.syntax : CsvSyntax.COMMA);
     }
 
     private boolean startsWithOneColumn() {

@@ -1,5 +1,8 @@
 package dev.braid.cli.input;
 
+import dev.braid.cli.text.Bytes;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Splits rows into fields, and warns once if a table that is read as one column may have more. For use by one thread at a time. */
@@ -8,14 +11,16 @@ final class CsvSplitter {
     private final Consumer<String> warn;
     private boolean mayWarn;
 
-    CsvSplitter(Header header, Consumer<String> warn) {
+    CsvSplitter(Optional<CsvSyntax> given, Header header, Consumer<String> warn) {
         this.warn = warn;
-        this.mayWarn = !header.isPresent(); // a header leaves no doubt about the number of columns
+        this.mayWarn = given.isEmpty() && !header.isPresent(); // a header leaves no doubt about the number of columns
     }
 
     Line split(Line line, CsvSyntax syntax) {
         String row = line.content().latin1();
-        if (mayWarn && syntax.separator() == CsvSyntax.ONE_COLUMN.separator()) {
+        List<Bytes> fields = syntax.fields(row);
+        mayWarn &= fields.size() == 1;
+        if (mayWarn) {
             CsvSyntax.USUAL.stream().filter(other -> other.fields(row).size() > 1).findFirst().ifPresent(other -> {
                 mayWarn = false;
                 String shown = other.separator() == '\t' ? "'\\t'" : "'" + other.separator() + "'";
@@ -23,6 +28,6 @@ final class CsvSplitter {
                         + "; to split it, use --colsep " + shown);
             });
         }
-        return line.withArguments(syntax.fields(row));
+        return line.withArguments(fields);
     }
 }

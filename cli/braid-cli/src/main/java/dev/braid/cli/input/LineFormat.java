@@ -65,7 +65,7 @@ public sealed interface LineFormat {
         @Override
         public LineSource read(InputStream in, Header header, Consumer<String> warn) {
             var records = new CsvStream(new TextStream(in), syntax, header);
-            var splitter = new CsvSplitter(header, warn);
+            var splitter = new CsvSplitter(syntax, header, warn);
             return new MappedSource(new StreamSource(records, CsvStream.RECORD_END), line -> splitter.split(line, records.syntax()));
         }
 
@@ -73,7 +73,7 @@ public sealed interface LineFormat {
         public LineSource read(List<Bytes> lines, Header header, Consumer<String> warn) {
             String text = lines.stream().map(Bytes::latin1).collect(Collectors.joining("\n"));
             CsvSyntax found = syntax.or(() -> CsvDetector.detect(text, header)).orElse(CsvSyntax.COMMA);
-            var splitter = new CsvSplitter(header, warn);
+            var splitter = new CsvSplitter(syntax, header, warn);
             return new MappedSource(ListSource.of(lines), line -> splitter.split(line, found));
         }
     }
