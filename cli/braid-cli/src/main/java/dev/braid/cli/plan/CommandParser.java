@@ -48,6 +48,11 @@ final class CommandParser {
             return Optional.empty();
         }
         if (template.mayBeScript() && !args.has(RunOption.QUOTE)) {
+            Optional<Bytes> pattern = OperatorWarning.destructivePattern(command);
+            if (pattern.isPresent()) {
+                throw new UsageException(pattern.get() + ": the command is a script, so this pattern would be a redirection and overwrite "
+                        + "a file; quote it twice, as in \"'" + pattern.get() + "'\"");
+            }
             return Optional.of(shell.orElse(Bytes.of("bash")));
         }
         Optional<GivenOption> given = args.last(RunOption.SHELL);

@@ -1,7 +1,6 @@
 package dev.braid.cli.plan;
 
 import dev.braid.cli.text.Bytes;
-import dev.braid.cli.text.ShellQuoter;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +17,8 @@ final class OperatorWarning {
 
     /** Matches the start of <code>> {}.out</code>, <code>>{}.out</code> or {@code |wc}, but no HTML tag or FASTA header. */
     private static final Pattern WITH_OPERAND = Pattern.compile("\\s*(?:\\{[^{}\\s]*}\\S*\\s+)?"
-            + "(?:(?:[12&]?>>?|<|\\|[|&]?|&&|;)\\s+\\S|(?:[12&]>>?|>>|>&)[^>\\s]|[<>][^<>=\\s]*[./{][^<>]*$|(?:\\|\\|?|&&)[a-z][\\w-]*(?:\\s|$))");
+            + "(?:(?:[12&]?>>?|<|\\|[|&]?|&&|;)\\s+\\S|(?:[12&]>>?|>>|>&)[^>\\s]"
+            + "|[<>][^<>=\\s]*[./{][^<>]*$|(?:\\|\\|?|&&)[a-z./][\\w./-]*(?:\\s|$))");
 
     /** Programs that have operators of their own. */
     private static final Set<String> WITH_OPERATORS = Set.of("expr", "test", "[", "tr");
@@ -40,14 +40,29 @@ final class OperatorWarning {
     static Optional<String> of(List<Bytes> command) {
         List<String> words = command.stream().map(Bytes::latin1).toList();
         List<String> programs = programs(words);
-        if (programs.stream().anyMatch(WITH_OPERATORS::contains)) {
-            return Optional.empty();
-        }
+        boolean takesOperators = programs.stream().anyMatch(WITH_OPERATORS::contains);
         return IntStream.range(1, words.size())
-                .filter(i -> isOperator(words, i) && !takesSeparator(programs, words.get(i - 1)))
+                .filter(i -> isOperator(words, i) && !takesSeparator(programs, words.get(i - 1)) && !isSearchPattern(words, i))
+                .filter(i -> !takesOperators || WITH_OPERAND.matcher(words.get(i)).lookingAt())
                 .mapToObj(i -> command.get(i) + " is passed to " + command.getFirst() + " as an argument, because no shell runs the command; "
-                        + "to let one run it, quote the whole command: " + ShellQuoter.quote(Bytes.join(command)))
+                        + "to let one run it, quote the whole command, as in 'sort {} | uniq > {}.out'")
                 .findFirst();
+    }
+
+    /** Returns a pattern for grep, such as FASTA's {@code >}, that would overwrite the searched file if a shell parsed it. */
+    static Optional<Bytes> destructivePattern(List<Bytes> command) {
+        List<String> words = command.stream().map(Bytes::latin1).toList();
+        return IntStream.range(1, words.size())
+                .filter(i -> words.get(i).matches("\\^?>") && isSearchPattern(words, i))
+                .mapToObj(command::get)
+                .findFirst();
+    }
+
+    private static boolean isSearchPattern(List<String> words, int at) {
+        return words.subList(0, at).reversed().stream()
+                .dropWhile(word -> word.startsWith("-"))
+                .limit(1)
+                .anyMatch(word -> word.matches("(?:\\S*/)?(?:z?[ef]?grep|rg)"));
     }
 
     /** Returns the words that may name the program, without their folders. */

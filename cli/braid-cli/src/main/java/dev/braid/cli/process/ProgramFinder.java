@@ -66,6 +66,16 @@ public final class ProgramFinder {
         }
     }
 
+    /** Returns whether there is a file or directory of that name, executable or not. */
+    public boolean exists(Bytes name, Optional<Bytes> folder) {
+        try {
+            find(name, folder);
+            return true;
+        } catch (SpawnException e) {
+            return !e.isNotFound();
+        }
+    }
+
     private static Bytes check(Arena arena, Libc libc, Bytes file) throws SpawnException {
         if (isExecutable(arena, libc, file)) {
             return file;

@@ -56,7 +56,7 @@ public final class SpawnException extends Exception {
         return new SpawnException(exitStatus, message);
     }
 
-    public boolean isNotFound() {
+    boolean isNotFound() {
         return exitStatus == NOT_FOUND;
     }
 

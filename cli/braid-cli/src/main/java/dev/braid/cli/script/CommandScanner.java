@@ -3,6 +3,7 @@ package dev.braid.cli.script;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /** Splits a script into simple commands. Follows as much of bash's grammar as that takes, and leaves syntax errors to the shell. */
@@ -19,19 +20,26 @@ final class CommandScanner {
 
     private static final Pattern CLOSING_WORD = Pattern.compile("(?:fi|done|esac|})(?=[\\s;&|<>)]|$)");
     private static final Pattern ASSIGNMENT = Pattern.compile("(?s)[A-Za-z_]\\w*(?:\\[.*])?\\+?=.*");
-    private static final Pattern EXPANSION = Pattern.compile("[$`*?\\[{]");
+
+    /** Matches a word that may expand to no word at all. */
+    private static final Pattern VANISHING = Pattern.compile("(?s)(?:[$`]|\"\\$.*@)(?:[^/]*|.*[)}`\"])");
 
     /** Matches syntax of which an unquoted value could become a part. */
     private static final Pattern ABSORBING = Pattern.compile("\\$\\w*" + Markers.ANY + "|~(?!/)|(?<!\\$)\\{|[\\[\\\\]");
 
-    /** The place for one more argument of the last command, and the text that has to precede that argument. */
-    record ArgumentPosition(int offset, String separator) {}
+    /**
+     * The place for one more argument of the last command.
+     *
+     * @param vanishingFrom where the command starts if all its words may expand to nothing, as {@code $CMD} may
+     */
+    record ArgumentPosition(int offset, OptionalInt vanishingFrom) {}
 
     private final Cursor cursor;
     private final Findings findings;
     private final List<HereDocument> pendingDocuments = new ArrayList<>();
     private SimpleCommand command = new SimpleCommand();
     private Optional<ArgumentPosition> nextArgument = Optional.empty();
+    private OptionalInt vanishingFrom = OptionalInt.empty();
     private int openSubshells;
     private boolean isInCasePattern;
 
@@ -110,11 +118,7 @@ final class CommandScanner {
         }
         notePlainWord(source, target);
         boolean canAppend = !command.words().isEmpty() && (!source.isEmpty() || operator.equals("<") || operator.equals("<<<"));
-        if (!canAppend) {
-            nextArgument = Optional.empty();
-        } else if (source.isEmpty() || !mayVanish()) {
-            nextArgument = Optional.of(new ArgumentPosition(cursor.position(), " "));
-        }
+        nextArgument = canAppend ? Optional.of(new ArgumentPosition(cursor.position(), vanishingFrom)) : Optional.empty();
     }
 
     private void applyOperator(String operator) throws ScriptException {
@@ -128,7 +132,7 @@ final class CommandScanner {
                 isInCasePattern = false;
             }
             case ";;", ";&", ";;&" -> isInCasePattern = true;
-            case "|" -> command.input().addAll(previous.name().matches("echo|printf") ? previous.arguments() : List.of());
+            case "|" -> command.input().addAll(previous.output());
             default -> {}
         }
         if (!operator.matches("[;&\n]")) {
@@ -157,6 +161,11 @@ final class CommandScanner {
             command.assignments().add(text);
             notePlainWord(source, text);
         } else {
+            if (!VANISHING.matcher(source).matches()) {
+                vanishingFrom = OptionalInt.empty();
+            } else if (command.wouldRunNextWord()) {
+                vanishingFrom = OptionalInt.of(start);
+            }
             command.words().add(text);
             if (source.length() == 1) {
                 Markers.indexesIn(source).forEach(findings.wholeWords::add);
@@ -164,13 +173,8 @@ final class CommandScanner {
             if (!isLeading) {
                 notePlainWord(source, text);
             }
-            nextArgument = Optional.of(new ArgumentPosition(cursor.position(), mayVanish() ? "'' " : " "));
+            nextArgument = Optional.of(new ArgumentPosition(cursor.position(), vanishingFrom));
         }
-    }
-
-    /** If {@code $CMD} expanded to nothing, an appended argument would become the command. Empty quotes after it prevent that. */
-    private boolean mayVanish() {
-        return command.words().stream().allMatch(word -> EXPANSION.matcher(word).find());
     }
 
     /** Scans the rest of {@code [[…]]}, in which operators separate no commands. */

@@ -1,5 +1,6 @@
 package dev.braid.cli.script;
 
+import dev.braid.cli.text.ShellBuiltins;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,8 @@ import java.util.stream.Stream;
 final class EvaluationWarning {
 
     private static final Set<String> WRAPPERS = Set.of(
-            "docker", "env", "exec", "find", "flock", "kubectl", "nice", "nohup", "setsid", "srun", "stdbuf", "sudo", "time", "timeout", "xargs");
+            "docker", "env", "exec", "find", "flock", "kubectl", "nice", "nohup", "setsid", "srun", "stdbuf", "sudo",
+            "time", "timeout", "xargs");
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)");
     private static final Pattern IDENTIFIER = Pattern.compile("(?<![#\\w])([A-Za-z_]\\w*)");
@@ -38,18 +40,19 @@ final class EvaluationWarning {
                 .map(program -> "the script passes the input to " + program + " as code, so a hostile input can run commands; "
                         + remedy(program))
                 .or(() -> arithmetic.stream()
-                        .flatMap(text -> taintedNames(IDENTIFIER, text))
+                        .filter(text -> text.contains(SimpleCommand.DERIVED_VALUE) || usesTainted(IDENTIFIER, text))
                         .findFirst()
-                        .map(name -> "the script uses the input in arithmetic through the variable " + name
-                                + ", so a hostile input can run commands; use " + name + "=$(({})), which accepts only numbers"));
+                        .map(_ -> "the input reaches arithmetic through a variable or a command, so a hostile input can run commands; "
+                                + "put the placeholder directly in arithmetic, as in n=$(({})), which accepts only numbers"));
     }
 
     private Optional<String> evaluator(SimpleCommand command) {
         List<String> words = Stream.concat(Stream.of(command.name()), command.arguments().stream()).toList();
-        int candidates = WRAPPERS.contains(baseName(command.name())) ? words.size() : 1;
+        int candidates = WRAPPERS.contains(command.program()) ? words.size() : 1;
         for (int i = 0; i < candidates; i++) {
             String program = baseName(words.get(i));
-            if (code(program, words.subList(i + 1, words.size()), command.input()).stream().anyMatch(this::hasInput)) {
+            if ((i == 0 || !ShellBuiltins.contains(program))
+                    && code(program, words.subList(i + 1, words.size()), command.input()).stream().anyMatch(this::hasInput)) {
                 return Optional.of(program);
             }
         }
@@ -60,16 +63,19 @@ final class EvaluationWarning {
     private static List<String> code(String program, List<String> arguments, List<String> input) {
         return switch (program) {
             case "alias", "compgen", "eval", "trap", "watch" -> arguments;
-            case "ash", "bash", "dash", "ksh", "sh", "zsh" -> {
+            case "ash", "bash", "dash", "ksh", "mksh", "sh", "zsh" -> {
                 List<String> script = operands(arguments, "-\\w*[oO]").limit(1).toList();
-                yield script.isEmpty() ? input : valuesOf(arguments, "-\\w*c\\w*").isEmpty() ? List.of() : script;
+                yield script.isEmpty() || arguments.getFirst().equals("-s")
+                        ? input
+                        : valuesOf(arguments, "-\\w*c\\w*").isEmpty() ? List.of() : script;
             }
             case "ssh" -> {
                 List<String> remote = operands(arguments, "-[BbcDEeFIiJLlmOopQRSWw]").skip(1).toList();
                 yield remote.isEmpty() ? input : remote;
             }
             case "awk", "gawk", "mawk" -> arguments.contains("-f") ? List.of() : operands(arguments, "-[Fv]").limit(1).toList();
-            case "python", "python3", "su" -> valuesOf(arguments, "-c");
+            case "python", "python3" -> arguments.isEmpty() || arguments.contains("-") ? input : valuesOf(arguments, "-c");
+            case "su" -> arguments.stream().dropWhile(word -> !word.equals("-c")).toList();
             case "node", "perl", "Rscript", "ruby" -> valuesOf(arguments, "-\\w*[eE]");
             default -> List.of();
         };
@@ -86,7 +92,8 @@ final class EvaluationWarning {
     /** Returns the values of an option, unless a script file comes first, to which the option then belongs. */
     private static List<String> valuesOf(List<String> arguments, String option) {
         return IntStream.range(1, arguments.size())
-                .filter(i -> arguments.getFirst().startsWith("-") && arguments.get(i - 1).matches(option))
+                .takeWhile(i -> !arguments.get(i - 1).matches("[^-].*[./].*"))
+                .filter(i -> arguments.get(i - 1).matches(option))
                 .mapToObj(arguments::get)
                 .toList();
     }
@@ -94,18 +101,18 @@ final class EvaluationWarning {
     private static String remedy(String program) {
         return switch (program) {
             case "awk", "gawk", "mawk" -> "pass it as data, as in " + program + " -v name={}";
-            case "ash", "bash", "dash", "ksh", "sh", "zsh" -> "pass it as an argument, as in " + program + " -c '… \"$1\"' _ {}";
+            case "ash", "bash", "dash", "ksh", "mksh", "sh", "zsh" -> "pass it as an argument, as in " + program + " -c '… \"$1\"' _ {}";
             case "alias", "eval", "ssh", "su", "trap", "watch" -> "quote it with \"$(printf %q {})\"";
             default -> "pass it as an argument or in an environment variable";
         };
     }
 
     private boolean hasInput(String text) {
-        return Markers.indexesIn(text).anyMatch(isInput) || taintedNames(VARIABLE, text).findAny().isPresent();
+        return Markers.indexesIn(text).anyMatch(isInput) || text.contains(SimpleCommand.DERIVED_VALUE) || usesTainted(VARIABLE, text);
     }
 
-    private Stream<String> taintedNames(Pattern pattern, String text) {
-        return pattern.matcher(text).results().map(match -> match.group(1)).filter(tainted::contains);
+    private boolean usesTainted(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(match -> match.group(1)).anyMatch(tainted::contains);
     }
 
     private static String baseName(String file) {

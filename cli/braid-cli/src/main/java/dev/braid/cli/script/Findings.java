@@ -31,13 +31,19 @@ final class Findings {
     final List<String> arithmetic = new ArrayList<>();
     final List<Subscript> subscripts = new ArrayList<>();
 
-    /** Whether a quote or a bracket has no partner. The shell will report that. */
+    /** Whether a quote or a bracket has no partner. */
     boolean isUnbalanced;
 
     /** Whether a placeholder is in a here-document or a parameter expansion, where no quoting is safe in all shells. */
     boolean needsVariables;
 
     private int depth;
+
+    void requireBalanced() throws ScriptException {
+        if (isUnbalanced) {
+            throw new ScriptException("the script has an unmatched quote or bracket; close it, or use -q if the command is not a script");
+        }
+    }
 
     void enter() throws ScriptException {
         if (++depth > MAX_DEPTH) {

@@ -40,6 +40,9 @@ public final class ShellScript {
     private ShellScript(String marked) throws ScriptException {
         var cursor = new Cursor(marked);
         new CommandScanner(cursor, findings).scanScript();
+        if (Markers.occurIn(marked)) {
+            findings.requireBalanced();
+        }
         this.text = cursor.copy().toString();
         this.rules = new ValueRules(findings);
     }
@@ -60,13 +63,13 @@ public final class ShellScript {
     public static ShellScript parseAndAppend(String script) throws ScriptException {
         var findings = new Findings();
         Optional<CommandScanner.ArgumentPosition> position = new CommandScanner(new Cursor(script), findings).scanScript();
-        if (findings.isUnbalanced) {
-            throw new ScriptException("the script has an unmatched quote or bracket; close it, or use -q if the command is not a script");
-        }
+        findings.requireBalanced();
         CommandScanner.ArgumentPosition end = position.orElseThrow(() -> new ScriptException(
                 "the script does not end with a command that can take the input as an argument; put {} where the input belongs, "
                         + "or use -n0 to ignore it"));
-        return parse(List.of(script.substring(0, end.offset()) + end.separator(), script.substring(end.offset())));
+        var before = new StringBuilder(script.substring(0, end.offset()));
+        end.vanishingFrom().ifPresent(start -> before.insert(start, "''")); // keeps the input from taking the place of an empty $CMD
+        return parse(List.of(before + " ", script.substring(end.offset())));
     }
 
     /** Returns why the script must not run with these values; empty if it may. */
@@ -86,7 +89,7 @@ public final class ShellScript {
     public List<Bytes> arguments(Bytes shell, List<List<Bytes>> values) {
         Map<Bytes, String> variables = new LinkedHashMap<>();
         String body = render(values, (index, value) -> findings.inRanges.contains(index) && ValueRules.isNumber(value.latin1())
-                ? value.latin1()
+                ? value.latin1().strip()
                 : quoting(index).reference(variables.computeIfAbsent(value, _ -> VARIABLE_PREFIX + (variables.size() + 1))));
         List<Bytes> arguments = new ArrayList<>(List.of(new Bytes(prologue(List.copyOf(variables.values())) + body), shell));
         arguments.addAll(variables.keySet());
@@ -102,7 +105,7 @@ public final class ShellScript {
         }
         return Optional.of(new Bytes(render(values, (index, value) -> {
             boolean isPlain = findings.inPlainWords.contains(index) && PLAIN_VALUE.matcher(value.latin1()).matches();
-            return isPlain || needsDigits(index) ? value.latin1() : quoting(index).literal(value.latin1());
+            return isPlain || needsDigits(index) ? value.latin1().strip() : quoting(index).literal(value.latin1());
         })));
     }
 

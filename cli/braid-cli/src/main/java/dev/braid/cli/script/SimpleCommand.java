@@ -22,6 +22,9 @@ record SimpleCommand(List<String> assignments, List<String> words, List<String> 
     /** Replaces the parenthesis of {@code a=(…)}, to tell that from {@code a="(…)"}. */
     static final char ELEMENTS = 0;
 
+    /** Stands for a command substitution that prints a placeholder, as <code>$(basename {})</code> does. */
+    static final String DERIVED_VALUE = "\1";
+
     SimpleCommand() {
         this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
@@ -31,20 +34,34 @@ record SimpleCommand(List<String> assignments, List<String> words, List<String> 
         return call().findFirst().orElse("");
     }
 
+    /** Returns the name without its directory. */
+    String program() {
+        return name().substring(name().lastIndexOf('/') + 1);
+    }
+
+    /** Returns the words that the command visibly copies to its standard output, whole or in part. */
+    List<String> output() {
+        boolean copies = program().matches("basename|dirname|echo|printf|realpath") && words.stream().noneMatch(word -> word.contains("%q"));
+        return copies ? arguments() : List.of();
+    }
+
     List<String> arguments() {
         return call().skip(1).toList();
     }
 
     /** Returns whether one more word would be run as a command, as after {@code exec}. */
     boolean wouldRunNextWord() {
-        return PREFIXES.contains(name()) && arguments().stream().allMatch(word -> word.startsWith("-") || word.matches("(?s)\\w+=.*"));
+        return PREFIXES.contains(program()) && call().skip(1).allMatch(word -> word.startsWith("-") || word.matches("(?s)\\w+=.*"));
     }
 
-    /** Returns the assignments, including the ones that a declaration or a loop makes. */
+    /** Returns the assignments, including the ones that a declaration, a loop or {@code read} makes. */
     Stream<String> allAssignments() {
         List<String> arguments = arguments();
         if (name().equals("for")) {
             return arguments.stream().skip(2).map(value -> arguments.getFirst() + "=" + value);
+        }
+        if (name().equals("read")) {
+            return arguments.stream().flatMap(variable -> input.stream().map(value -> variable + "=" + value));
         }
         return Stream.concat(assignments.stream(), arguments.stream().filter(word -> DECLARATIONS.contains(name()) && word.contains("=")));
     }

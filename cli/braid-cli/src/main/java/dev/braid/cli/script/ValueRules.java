@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Restricts the values of placeholders that quoting cannot protect. Bash evaluates the operands of arithmetic, and the subscripts in
@@ -18,12 +20,16 @@ import java.util.stream.Collectors;
 final class ValueRules {
 
     private static final Pattern COMPARISON = Pattern.compile("-(?:eq|ne|lt|le|gt|ge)");
+    private static final Pattern HEX_VALUE = Pattern.compile("(?:16#|0[xX])" + Markers.ANY);
+    private static final Pattern CONVERSION = Pattern.compile("%[-+ #'\\d.l]*[a-zA-Z]");
     private static final Set<String> BUILTIN_INTEGERS = Set.of("HISTCMD", "OPTIND", "RANDOM", "SECONDS", "SRANDOM");
 
     /** From the strictest to the most lenient. */
     private enum Rule {
-        NUMBER("[-+]?(?:\\d+|0[xX]\\p{XDigit}+)", "is not a whole number, but the script uses it in arithmetic or a numeric test"),
+        NUMBER(" *[-+]?(?:\\d+|0[xX]\\p{XDigit}+) *", "is not a whole number, but the script uses it in arithmetic or a numeric test"),
+        HEX_DIGITS("\\p{XDigit}+", "is not a hexadecimal number, but the script uses it as one"),
         NAME("(?!-)[^\\[($`]*", "is not safe where the script expects a variable name or an array"),
+        NO_SUBSCRIPT("[^\\[$`]*", "is not safe where the script expects a number or the key of an array"),
         OPERAND("(?s)(?!-v).*", "would be read as the option -v of printf or test");
 
         private final Pattern allowed;
@@ -50,12 +56,12 @@ final class ValueRules {
         }
         for (Findings.Subscript subscript : findings.subscripts) {
             if (associativeArrays.contains(subscript.array())) {
-                require(Rule.NAME, subscript.text());
+                require(Rule.NO_SUBSCRIPT, subscript.text());
             } else {
                 arithmetic.add(subscript.text());
             }
         }
-        arithmetic.forEach(text -> require(Rule.NUMBER, text));
+        arithmetic.forEach(this::addArithmetic);
         findings.inRanges.forEach(index -> rules.put(index, Rule.NUMBER));
     }
 
@@ -79,16 +85,26 @@ final class ValueRules {
         return arithmetic;
     }
 
+    private void addArithmetic(String text) {
+        require(Rule.NUMBER, HEX_VALUE.matcher(text).replaceAll(""));
+        require(Rule.HEX_DIGITS, text);
+    }
+
     private void addCommand(SimpleCommand command) {
         List<String> arguments = command.arguments();
         switch (command.name()) {
-            case "let" -> arithmetic.addAll(arguments);
+            case "integer", "let" -> arithmetic.addAll(arguments);
             case "exit", "return", "shift" -> arguments.forEach(word -> require(Rule.NUMBER, word)); // arithmetic in zsh and ksh
+            case "repeat" -> arguments.stream().limit(1).forEach(arithmetic::add);
+            case "ulimit" -> arguments.forEach(word -> require(Rule.NO_SUBSCRIPT, word));
             case "[[" -> arithmetic.addAll(addTest(arguments));
             case "[", "test" -> addTest(arguments).forEach(word -> require(Rule.NUMBER, word));
             case "printf" -> addPrintf(arguments);
             case "getopts" -> arguments.stream().skip(1).limit(1).forEach(this::addName);
-            case "mapfile", "read", "readarray", "unset", "wait" -> arguments.forEach(this::addName);
+            case "read" -> IntStream.range(0, arguments.size())
+                    .filter(i -> i == 0 || !arguments.get(i - 1).matches("-[ers]*[dip]")) // a delimiter, a default or a prompt
+                    .forEach(i -> addName(arguments.get(i)));
+            case "mapfile", "readarray", "unset", "wait" -> arguments.forEach(this::addName);
             case String name when SimpleCommand.DECLARATIONS.contains(name) -> addDeclaration(arguments);
             default -> {}
         }
@@ -102,7 +118,7 @@ final class ValueRules {
             String next = words.get(i + 1);
             if (i > 0 && COMPARISON.matcher(word).matches()) {
                 operands.addAll(List.of(words.get(i - 1), next));
-            } else if (word.equals("-v")) {
+            } else if (word.equals("-v") || word.equals("-t")) {
                 addName(next);
             } else if (Markers.occurIn(word) && Markers.occurIn(next)) {
                 require(Rule.OPERAND, word);
@@ -117,6 +133,13 @@ final class ValueRules {
             addName(first.equals("-v") && words.size() > 1 ? words.get(1) : first);
         } else if (!first.isEmpty()) {
             require(Rule.OPERAND, first.substring(0, 1));
+            // Zsh and ksh evaluate the arguments of numeric conversions.
+            List<String> conversions = CONVERSION.matcher(first.replace("%%", "")).results().map(MatchResult::group).toList();
+            for (int i = 1; i < words.size() && !conversions.isEmpty(); i++) {
+                if (conversions.get((i - 1) % conversions.size()).matches(".*[diouxXeEfgG]")) {
+                    require(Rule.NO_SUBSCRIPT, words.get(i));
+                }
+            }
         }
     }
 

@@ -169,10 +169,11 @@ final class WordScanner {
     }
 
     private void scanSubstitution() throws ScriptException {
+        int earlier = findings.commands.size();
         findings.enter();
         new CommandScanner(cursor, findings).scanSubstitution();
         findings.leave();
-        text.append("()");
+        appendOutput(earlier);
     }
 
     /** Rewrites {@code `…`} as {@code $(…)} if it has a placeholder, so that values need no second level of escaping. */
@@ -188,6 +189,7 @@ final class WordScanner {
             body.append(cursor.take(1));
         }
         var inner = new Cursor(body.toString());
+        int earlier = findings.commands.size();
         findings.enter();
         new CommandScanner(inner, findings).scanScript();
         findings.leave();
@@ -196,7 +198,14 @@ final class WordScanner {
             cursor.copy().setLength(start);
             cursor.copy().append("$( ").append(script).append(script.contains("#") || script.contains("\n") ? "\n)" : " )");
         }
-        text.append("$()");
+        appendOutput(earlier);
+    }
+
+    /** Stands in for the output of the commands that a substitution has added. */
+    private void appendOutput(int earlierCommands) {
+        boolean isDerived = findings.commands.size() > earlierCommands
+                && findings.commands.getLast().output().stream().anyMatch(Markers::occurIn);
+        text.append(isDerived ? SimpleCommand.DERIVED_VALUE : "()");
     }
 
     private void scanParameter(Quoting context) throws ScriptException {
@@ -240,6 +249,9 @@ final class WordScanner {
         findings.enter();
         for (int depth = 0; (depth > 0 && cursor.hasMore()) || !isClosedBy(close); ) {
             depth += cursor.isAt(open) ? 1 : cursor.isAt(close) ? -1 : 0;
+            if (context == Quoting.UNSPLIT && open.equals("(") && cursor.peek(-1) == '-' && Markers.isMarker(cursor.peek(0))) {
+                cursor.copy().append(' '); // with a negative value, x-{} would be a decrement
+            }
             scanPart(context);
         }
         findings.leave();

@@ -23,6 +23,9 @@ public final class JobCommand {
 
     private static final Pattern LEADING_NAME = Pattern.compile("^\\s*(?:([^\\s|&;<>()=]+)[\\s|&;<>(]|\\w+=|[({$\"])");
 
+    /** Matches operators, options and relative paths, none of which people put into the name of a directory. */
+    private static final Pattern UNLIKE_A_PATH = Pattern.compile("[|<>;\\n]|&&|\\s(?:--?\\w|\\.{0,2}/)");
+
     /** Where the jobs run. */
     public enum Location {
         LOCAL,
@@ -98,6 +101,10 @@ public final class JobCommand {
         }
         CommandForm form = formFor(line, 1);
         form.warnings(line).forEach(this::warn);
+        if (form instanceof Template && possibleScript(line).isPresent() && startsWithCommand(line)) {
+            warn("the command looks like a script, but matches an existing path, so it is run as a program; "
+                    + "add -q if that is intended, or start the script with 'true;'");
+        }
         typed.programWarning().filter(_ -> form instanceof Template).ifPresent(this::warn);
         return checkText(typed.folder(), line.withProblem(form.problem(line)));
     }
@@ -148,25 +155,26 @@ public final class JobCommand {
     }
 
     /**
-     * Returns the first word after substitution, unless the input has made a path of a script. Otherwise, <code>'wc {}'</code> with the
-     * input {@code ./x} would execute a file that someone has planted in a directory named "wc .".
+     * Returns the first word after substitution, unless it is unmistakably a script. Otherwise, <code>'wc {}'</code> with the input
+     * {@code ./x} would execute a file that an archive has planted in a directory named "wc .".
      */
     private Optional<Bytes> programName(Line line, int slot) {
         Word first = firstWord(line);
-        boolean inputHasSlash = first.placeholders().stream().anyMatch(value -> Bytes.join(value.values(line, slot)).latin1().contains("/"));
-        return inputHasSlash && !first.texts().getFirst().matches("(?s).*\\s.*/.*") && startsWithCommand(line)
-                ? Optional.empty()
-                : Optional.of(Bytes.join(first.fill(line, slot)));
+        Bytes name = Bytes.join(first.fill(line, slot));
+        String typedText = String.join("_", first.texts());
+        boolean isPathOnlyByInput = name.latin1().contains("/") && !typedText.contains("/");
+        boolean isScript = !first.isFixed() && (isPathOnlyByInput || UNLIKE_A_PATH.matcher(typedText).find()) && startsWithCommand(line);
+        return isScript ? Optional.empty() : Optional.of(name);
     }
 
-    /** A file that lacks the execute permission counts too, for the better error message, unless the word makes sense as a script. */
+    /** A program that is missing from its directory, or is not executable, has to fail as a program instead of running as a script. */
     private boolean isProgram(Bytes name, Line line, int slot) {
-        try {
-            programs.find(name, folder(line, slot));
-            return true;
-        } catch (SpawnException e) {
-            return !e.isNotFound() && !startsWithCommand(line);
-        }
+        Optional<Bytes> folder = folder(line, slot);
+        String start = firstWord(line).texts().getFirst();
+        String directory = start.substring(0, start.lastIndexOf('/') + 1);
+        return programs.exists(name, folder)
+                ? programs.has(name, folder) || !startsWithCommand(line)
+                : directory.contains(" ") && programs.exists(new Bytes(directory), folder);
     }
 
     /** Returns whether the first word starts as a working script does: with an assignment, a group, or the name of a command. */

@@ -13,8 +13,11 @@ import java.util.stream.Stream;
 /** Tells the placeholders in a command from braces that mean something else. */
 public final class PlaceholderParser {
 
-    /** After these characters, braces have another meaning, as in <code>${1}</code>, <code>HEAD@{1}</code> and <code>[0-9]{2}</code>. */
-    static final String NOT_AFTER_OTHERS = "(?<![${@\\])])";
+    /**
+     * Matches where a placeholder may start. After some characters, braces have another meaning, as in <code>${1}</code>,
+     * <code>HEAD@{1}</code> and <code>[0-9]{2}</code>. The exceptions are <code>$(date){1}</code> and <code>{{1}..9}</code>.
+     */
+    static final String NOT_AFTER_OTHERS = "(?=\\{)(?:(?<![${@\\])])|(?<=\\$\\([^()]{1,200}\\))|(?<=\\{)(?=\\{\\w+}\\.\\.))";
 
     /** Matches the symbol of a {@link PathForm}. */
     static final String FORM = "\\.|/\\.?|//";
@@ -88,7 +91,7 @@ public final class PlaceholderParser {
             if (lastColumnEnd == match.start() - 1) {
                 return earlierColumns.getLast() != number;
             }
-            if (number > 0 && !earlierColumns.contains(number)) {
+            if (number > 1 && earlierColumns.stream().anyMatch(earlier -> earlier != number)) {
                 return true;
             }
         }

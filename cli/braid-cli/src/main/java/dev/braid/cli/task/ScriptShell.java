@@ -66,6 +66,11 @@ public sealed interface ScriptShell {
             return name().equals("bash");
         }
 
+        /** Returns whether Braid parses a script as this shell does, which writing values into it requires. */
+        boolean hasKnownGrammar() {
+            return isBash() || name().equals("sh") || name().equals("dash");
+        }
+
         boolean hasPosixSyntax() {
             return !NOT_POSIX.contains(name());
         }

@@ -65,7 +65,7 @@ final class ScriptTemplate implements CommandForm {
             return "# " + template.commandLine(line, slot); // pasting it must not run what Braid has refused to run
         }
         Optional<Bytes> readable = accepted.script().withLiterals(accepted.values(line, slot));
-        if (readable.isEmpty()) {
+        if (readable.isEmpty() || !shell.hasKnownGrammar()) {
             return ShellQuoter.quote(fill(line, slot));
         }
         Bytes script = readable.get();

@@ -3,6 +3,7 @@ package dev.braid.cli.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Quotes commands for a shell. */
@@ -11,11 +12,15 @@ public final class ShellQuoter {
     private static final String PLAIN = "%+,-./:=@_^";
     private static final String OPERATORS = ";&|<>()";
 
+    /** Matches the name of a program that a shell would take for an assignment. */
+    private static final Pattern LEADING_ASSIGNMENT = Pattern.compile("^\\w+\\+?=\\S*");
+
     private ShellQuoter() {}
 
     /** Returns the command on one line, with quotes around the arguments that need them. */
     public static String quote(List<Bytes> command) {
-        return command.stream().map(ShellQuoter::quote).collect(Collectors.joining(" "));
+        String line = command.stream().map(ShellQuoter::quote).collect(Collectors.joining(" "));
+        return LEADING_ASSIGNMENT.matcher(line).replaceFirst("'$0'");
     }
 
     /**

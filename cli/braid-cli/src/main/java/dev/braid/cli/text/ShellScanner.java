@@ -24,9 +24,13 @@ final class ShellScanner {
     /** Matches an escape sequence of {@code $'…'} at its backslash. */
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:x([0-9a-fA-F]{1,2})|([0-7]{1,3})|(.))", Pattern.DOTALL);
 
+    /** Bounds the recursion. Deeper expansions are read as ordinary text. */
+    private static final int MAX_NESTING = 100;
+
     private final String line;
     private final Receiver receiver;
     private int at;
+    private int nesting;
 
     private ShellScanner(String line, Receiver receiver) {
         this.line = line;
@@ -75,7 +79,7 @@ final class ShellScanner {
 
     /** Between double quotes, a backslash is text unless one of these characters follows, and expansions may have quotes of their own. */
     private void scanEscapedQuote() {
-        if (line.startsWith("$(", at) || line.startsWith("${", at)) {
+        if (nesting < MAX_NESTING && (line.startsWith("$(", at) || line.startsWith("${", at))) {
             skipExpansion();
             return;
         }
@@ -90,6 +94,7 @@ final class ShellScanner {
         int from = at;
         var inner = new ShellScanner(line, (_, _) -> {});
         inner.at = at + 2;
+        inner.nesting = nesting + 1;
         for (int depth = 1; depth > 0 && inner.at < line.length(); ) {
             char c = line.charAt(inner.at);
             depth += c == '(' || c == '{' ? 1 : c == ')' || c == '}' ? -1 : 0;

@@ -76,10 +76,8 @@ class QuotedCommandTest {
             {}                  → ./prog          → prog
             {}                  → ./my tools/a.sh → my tools/a.sh
             ./my tools/{}.sh    → a               → my tools/a.sh
-            test tools/{}.sh    → a/b             → test tools/a/b.sh
             my {}               → tools/a.sh      → my tools/a.sh
             ./bob's tool (v2)   → a               → bob's tool (v2)
-            a=b/{}              → c               → a=b/c
             """)
     void a_first_word_that_names_a_program_in_the_jobs_directory_is_that_program(String word, String input, String file) throws Exception {
         createProgram(file);
@@ -87,11 +85,42 @@ class QuotedCommandTest {
         assertThat(run(word, "$HOME  *", ":::", input)).isEqualTo(printed("program $HOME  *"));
     }
 
-    @Test
-    void an_input_cannot_turn_a_script_into_the_path_of_a_planted_program() throws Exception {
-        createProgram("echo ./x");
+    @ParameterizedTest
+    @CsvSource({"echo {}, ./x", "echo ./{}, x", "echo -E {}/x, ."})
+    void a_planted_program_does_not_replace_an_unmistakable_script(String script, String input) throws Exception {
+        createProgram(script.replace("{}", input));
 
-        assertThat(run("echo {}", ":::", "./x")).isEqualTo(printed("./x"));
+        assertThat(run(script, ":::", input)).isEqualTo(printed("./x"));
+    }
+
+    @Test
+    void a_path_that_starts_like_a_command_stays_a_program_with_a_warning() throws Exception {
+        createProgram("test tools/a/run");
+
+        Result result = run("test {}/run", "x", ":::", "tools/a");
+
+        assertThat(result.out()).isEqualTo("program x\n");
+        assertThat(result.err()).contains("it is run as a program");
+        assertThat(run("test tools/{}", ":::", "missing").err()).contains("there is no such file");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '´', textBlock = """
+            x=1; echo $((x-{}))                  → -3    → 4
+            echo $((16#{}))                      → ff    → 255
+            [ {} -gt 3 ] && echo {{1}..6}        → ´  5´ → 5 6
+            read -p {} x <<< y; echo $x          → a (1) → y
+            printf '%s %02d\\n' {} {#}            → $[    → $[ 01
+            echo $(echo a){/.}                   → d/b.c → ab
+            """)
+    void harmless_values_pass_the_checks(String script, String input, String output) throws Exception {
+        assertThat(run(script, ":::", input)).isEqualTo(printed(output));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"printf '%s %05d' x {}", "integer n={}", "repeat {} true", "ulimit -n {}", "[ -t {} ]", "exit {}"})
+    void builtins_that_evaluate_arithmetic_in_zsh_do_not_get_a_subscript(String script) throws Exception {
+        assertThat(run("--dry-run", "--shell", "zsh", script, ":::", HOSTILE).err()).contains("correct the input");
     }
 
     @Test
@@ -104,14 +133,14 @@ class QuotedCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {
         "echo a", "echo a;", "echo a ;¶¶", "echo a # comment", "echo a¶# comment¶", "echo a &", "echo a \\¶", "true && echo a 2>&1",
-        "echo a <<END¶text¶END¶", "e=echo; $e a", "e='echo a'; $e", "time echo a"
+        "echo a <<END¶text¶END¶", "e=echo; $e a", "e='echo a'; $e", "e='echo a '; $e $none", "time echo a"
     })
     void without_a_placeholder_the_input_is_an_argument_of_the_last_command(String script) throws Exception {
         assertThat(run(script, ":::", "pwd").out()).isEqualTo("a pwd\n");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"$none", "true; \"$@\"", "$(true) 2>&1", "A=1 $none `true`"})
+    @ValueSource(strings = {"$none", "true; \"$@\"", "$(true) 2>&1", "A=1 $none `true`", "exec $none", "command $none"})
     void the_input_does_not_replace_a_command_that_expands_to_nothing(String script) throws Exception {
         createProgram("prog");
 
@@ -139,6 +168,7 @@ class QuotedCommandTest {
             cat <<'A B'¶{}¶A B → use <<'EOF'
             cat <<{}           → cannot be the delimiter
             echo ${{}%.gz}     → assign it first
+            echo "a {}         → unmatched quote
             echo "a            → unmatched quote
             """)
     void a_placeholder_that_cannot_be_rewritten_is_refused(String script, String message) {
@@ -175,7 +205,8 @@ class QuotedCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {
         "eval echo {}", "eval echo", "sh -c 'echo {}'", "sudo -u me /bin/bash -ec \"ls {}\"", "ssh -p 22 host ls {}", "echo ls {} | sh",
-        "awk -F , '/{}/' f", "ssh host <<END¶ls {}¶END", "n={}; echo $((n + 1))", "f={}; eval \"ls $f\"", "python3 -c 'open(\"{}\")'"
+        "awk -F , '/{}/' f", "ssh host <<END¶ls {}¶END", "n={}; echo $((n + 1))", "f={}; eval \"ls $f\"", "python3 -c 'open(\"{}\")'",
+        "echo $(( $(basename {}) ))", "read n <<< {}; let n++", "sh -c \"ls `dirname {}`\"", "bash -s x <<< {}", "python3 - <<< {}"
     })
     void input_that_is_visibly_evaluated_causes_one_warning(String script) throws Exception {
         assertThat(run("--dry-run", script, ":::", "a", "b").err()).hasLineCount(1).contains("a hostile input can run commands");
@@ -184,7 +215,8 @@ class QuotedCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {
         "ssh -p 22 {} uptime", "sh -c 'echo \"$1\"' _ {}", "bash run.sh -c {}", "awk -v x={} '{ print x }' {}", "echo eval {}",
-        "eval echo {#}", "n=$(({})); echo $((n))", "f={}; eval 'ls \"$f\"'", "ssh host ls \"$(printf %q {})\""
+        "eval echo {#}", "n=$(({})); echo $((n))", "f={}; eval 'ls \"$f\"'", "ssh host ls \"$(printf %q {})\"",
+        "python3 -u tool.py -c {}", "timeout 5 ./tool eval {}"
     })
     void input_that_is_passed_as_data_causes_no_warning(String script) throws Exception {
         assertThat(run("--dry-run", script, ":::", "1").err()).isEmpty();
@@ -194,6 +226,7 @@ class QuotedCommandTest {
     @CsvSource(delimiter = '→', quoteCharacter = '´', textBlock = """
             gzip -c {} > {}.gz → a.log → gzip -c a.log > a.log.gz
             gzip -c {} > {}.gz → a b   → gzip -c 'a b' > 'a b'.gz
+            {}                 → A=b   → 'A=b'
             wc -l <            → a     → wc -l < a
             echo {}>f          → 2     → echo '2'>f
             cd {} && make      → a     → bash -c 'cd a && make'

@@ -1,6 +1,7 @@
 package dev.braid.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.run.Command.Result;
@@ -50,17 +51,26 @@ class ScriptLinesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"> {}.out", ">{}.out", "| wc -c", "|wc", "2>/dev/null", ">>log", "&& rm {}", "< {}", "{} > {}.out"})
+    @ValueSource(strings = {"> {}.out", ">{}.out", "| wc -c", "|wc", "|./tool", "2>/dev/null", ">>log", "&& rm {}", "< {}", "{} > {}.out"})
     void an_operator_with_its_operand_causes_the_same_warning(String argument) throws UsageException {
         assertThat(new Command().run("echo", "{}", argument, ":::", "a", "b").err())
                 .hasLineCount(1)
-                .contains(argument + " is passed to echo as an argument", "'echo {} " + argument + "'");
+                .contains(argument + " is passed to echo as an argument", "quote the whole command");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"<b>{}</b>", "</b>", ">seq1", ">=1.2", "a|b", "$1 > 3", ".a | length"})
     void text_that_only_resembles_an_operator_causes_none(String argument) throws UsageException {
         assertThat(new Command().run("echo", argument, ":::", "a").err()).isEmpty();
+    }
+
+    @Test
+    void a_pattern_for_grep_is_never_taken_for_a_redirection() throws Exception {
+        Path fasta = Files.writeString(folder.resolve("a.fa"), ">a\n");
+
+        assertThat(new Command().run("grep", "-c", ">", "{}", ":::", fasta.toString())).isEqualTo(new Result(0, "1\n", ""));
+        assertThatThrownBy(() -> new Command().run("LC_ALL=C", "grep", ">", "{}", ":::", fasta.toString())).hasMessageContaining("twice");
+        assertThat(fasta).hasContent(">a");
     }
 
     @Test

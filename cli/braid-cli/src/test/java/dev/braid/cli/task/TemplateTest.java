@@ -99,6 +99,8 @@ class TemplateTest {
             {user}@{2},       bob@h.org,       0
             {1} {2}@{1},      bob h.org@bob,   0
             {1} root@{2}:,    bob root@h.org:, 0
+            {1}{2} u@{2},     bobh.org u@h.org, 0
+            {2} main@{1},     h.org main@{1},  1
             {1}@{1},          bob@{1},         0
             {1}@{3},          bob@{3},         0
             {}@{1},           bob h.org@{1},   0

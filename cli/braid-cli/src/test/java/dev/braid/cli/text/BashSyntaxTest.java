@@ -66,4 +66,9 @@ class BashSyntaxTest {
         assertThat(ShellQuoter.unquote(Bytes.of(ShellQuoter.quote(command)))).isEqualTo(command);
         assertThat(ShellQuoter.unquote(Bytes.of("gzip  old\\ app.log \"a \\\"b\\\"\""))).extracting(Bytes::latin1).containsExactly("gzip", "old app.log", "a \"b\"");
     }
+
+    @Test
+    void deeply_nested_expansions_do_not_overflow_the_stack() {
+        assertThat(BashSyntax.findIn("a &> b " + "\"$(".repeat(30_000))).contains("&>");
+    }
 }
