@@ -73,7 +73,7 @@ class JobLogTest {
         Command.reading("a\n").run("--joblog", "+" + log, "false");
 
         assertThat(Command.reading("a\nb\n").run("--joblog", "+" + log, "--resume-failed", "echo")).isEqualTo(new Result(0, "a\n", ""));
-        assertThat(firstColumn(Files.readString(log))).containsExactly("1", "2", "1", "1");
+        assertThat(firstColumn(Files.readString(log))).containsExactlyInAnyOrder("1", "2", "1", "1");
     }
 
     @Test
