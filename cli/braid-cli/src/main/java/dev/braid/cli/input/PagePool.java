@@ -75,8 +75,8 @@ public final class PagePool {
             } catch (IOException e) {
                 if (blocks == 0 && !hasFreePage()) {
                     throw new IOException("a block does not fit into the " + (memoryBytes >> 20) + " MB of memory available for blocks,"
-                            + " or into " + directory + " (" + e.getMessage() + "); use smaller blocks, set TMPDIR to a directory"
-                            + " on a disk with free space, or use --pipe-part -a FILE", e);
+                            + " or into " + directory + " (" + e.getMessage() + "); use smaller blocks, set TMPDIR or --tmpdir to a"
+                            + " directory on a disk with free space, or use --pipe-part -a FILE", e);
                 }
                 awaitRelease();
             }

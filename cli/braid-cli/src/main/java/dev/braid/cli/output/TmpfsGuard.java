@@ -32,7 +32,7 @@ final class TmpfsGuard {
         long available = limits.isMemoryBacked(directory) ? limits.availableInContainer() : Long.MAX_VALUE;
         if (available < RESERVE_BYTES) {
             throw new IOException("files in " + directory + " count toward the container's memory limit, which is almost reached;"
-                    + " set TMPDIR to a directory on a disk, or use --line-buffer");
+                    + " set TMPDIR or --tmpdir to a directory on a disk, or use --line-buffer");
         }
         bytesUntilCheck = available == Long.MAX_VALUE ? Long.MAX_VALUE : CHECK_INTERVAL_BYTES;
     }

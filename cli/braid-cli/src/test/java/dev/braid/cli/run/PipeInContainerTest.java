@@ -51,7 +51,9 @@ class PipeInContainerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--dry-run cat, 0", "--unordered true, 0", "--keep-going --retries 2 false, 1", "false, 1", "'--halt soon,fail=1 false', 1"})
+    @CsvSource({
+        "--dry-run cat, 0", "--unordered true, 0", "--keep-going --retries 2 false, 1", "false, 1", "'--halt soon,fail=1 false', 1"
+    })
     void blocks_that_nobody_reads_do_not_stall_the_run(String options, int status) throws Exception {
         Result result = command("tmpfs").run(("--pipe -j4 --block 3M " + options).split(" ", -1));
 
