@@ -1,6 +1,7 @@
 // Runs in trouble, as Braid has recorded them: the first screen says what went wrong, and the page leads to the rest.
 
 import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { assertAccessible, awaitText, open } from './browser.js';
 
@@ -105,4 +106,47 @@ test('a task shows what it waited for, with the name of the pool as plain text',
   await awaitText(page, '#task dl', reason);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
   assert.deepEqual(page.errors, []);
+});
+
+/** Opens a report of `braid run`, or a comparison of two. Each element of `commands` has the fields of one run's command line. */
+function reportWithCommands(commands, options) {
+  const lines = commands.flatMap((fields, side) => [
+    ...commands.length > 1 ? [{ file: `${side}.jsonl` }] : [],
+    { braid: 1, at: 0 },
+    { run: 1, began: 0, name: 'braid run' },
+    { run: 1, ...fields },
+    { run: 1, now: 9, ended: [[1, 0, 0, 9, 0, 'a']] },
+    { run: 1, end: 9, outcome: 'completed', succeeded: 1, failed: 0, cancelled: 0 },
+  ]);
+  const data = `<script type="application/x-ndjson" class="braid-run">\n${lines.map(line => JSON.stringify(line)).join('\n')}\n</script>`;
+  writeFileSync(`${process.env.REPORTS}/commands.html`, readFileSync(`${process.env.REPORTS}/empty.html`, 'utf8') + data);
+  return report('commands', options);
+}
+
+test('the command of a run is shown as text and copied exactly, and a successful job explains why it has no output', async () => {
+  const command = `braid run echo ::: '<b>a  b</b>' '\u200b' ${'x'.repeat(5000)}`;
+  const options = { permissions: ['clipboard-read', 'clipboard-write'], viewport: { width: 360, height: 640 } };
+  const page = await reportWithCommands([{ command }], options);
+  assert.equal(await page.textContent('#commands code'), command.replace('\u200b', 'U+200B'));
+  assert.ok(await isInSight(page, '#commands'));
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
+  await page.click('#commands button');
+  await awaitText(page, '#commands button', 'Copied');
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), command);
+  await page.click('#tasks-table a');
+  await awaitText(page, '#task', 'omits the output of successful jobs');
+  assert.deepEqual(page.errors, []);
+});
+
+test('a comparison shows both commands only if they differ', async () => {
+  const command = 'braid run xz';
+  for (const [before, expected] of [
+    [{ command }, [command]],
+    [{ firstJob: 'gzip a' }, ['Before, first job', 'gzip a', 'After', command]],
+    [{}, ['After', command]],
+  ]) {
+    const page = await reportWithCommands([before, { command }]);
+    await awaitText(page, '#commands', command);
+    assert.deepEqual(await page.locator('#commands :is(small, code)').allTextContents(), expected);
+  }
 });

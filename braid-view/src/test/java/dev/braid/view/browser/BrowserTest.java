@@ -193,6 +193,7 @@ class BrowserTest {
                 .withTimeout(ofSeconds(1))
                 .forEach(names("query-%d", 4), query -> work(query, 900))));
         recordComparison();
+        reportWriter("empty");
 
         NodeTests.runInBrowser("troubles.test.js", Map.of("REPORTS", folder.toString()), line -> {});
     }

@@ -19,6 +19,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
@@ -207,7 +208,7 @@ class ViewsTest {
     }
 
     @Test
-    void a_user_of_the_live_page_can_cancel_the_run() throws Exception {
+    void a_user_of_the_live_page_sees_the_command_and_can_cancel_the_run() throws Exception {
         var address = new CompletableFuture<String>();
         var err = new ByteArrayOutputStream() {
             @Override
@@ -219,10 +220,15 @@ class ViewsTest {
                 }
             }
         };
+        List<String> received = new ArrayList<>();
         CompletableFuture<Integer> answer = address.thenApplyAsync(found -> {
             URI uri = URI.create(found);
             HttpRequest cancel = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + uri.getPort() + "/cancel/1?" + uri.getQuery())).POST(BodyPublishers.noBody()).build();
             try (HttpClient browser = HttpClient.newHttpClient()) {
+                HttpRequest events = HttpRequest.newBuilder(uri.resolve("/events?" + uri.getQuery())).build();
+                try (Stream<String> lines = browser.send(events, BodyHandlers.ofLines()).body()) {
+                    lines.takeWhile(line -> !line.contains("\"running\"")).forEach(received::add);
+                }
                 return browser.send(cancel, BodyHandlers.discarding()).statusCode();
             } catch (IOException | InterruptedException e) {
                 throw new IllegalStateException(e);
@@ -232,6 +238,7 @@ class ViewsTest {
         var result = Command.reading("1000\n2\n").err(err).run("--ui", "-j", "1", "sleep");
 
         assertThat(answer.get()).isEqualTo(200);
+        assertThat(received).anyMatch(line -> line.contains("\"command\":\"braid run --ui -j 1 sleep\""));
         assertThat(result.status()).isEqualTo(ExitStatus.FAILED);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("braid run: cancelled on the page: 0 done, 1 cancelled, 1 not started");
     }
