@@ -32,7 +32,7 @@ class CompatibilityIT {
     private static final Path PAGE = Shell.launcher().resolveSibling("docs").resolve("command.md");
 
     /** A row with two command lines, each as code in its own cell. */
-    private static final Pattern ROW = Pattern.compile("\\| `(.+?)` \\| `(.+)` \\|");
+    private static final Pattern ROW = Pattern.compile("\\| `([^`]+)` \\| `([^`]+)` \\|");
 
     /** The header above commands that Braid refuses in their original form. */
     private static final String REFUSED = "| refused | Braid |";
@@ -58,6 +58,7 @@ class CompatibilityIT {
             Map.entry("table.csv", "file,width\nholiday.jpg,50\ntwo cats.jpg,10\n"),
             Map.entry("urls.txt", "https://a.invalid/1\nhttps://a.invalid/2?x=y&z\n"),
             Map.entry("hosts.txt", "alpha\nbeta\n"),
+            Map.entry("logins.csv", "host,user\nalpha,ann\nbeta,bob\n"),
             Map.entry("commands.txt", "wc -c < app.log\necho two words | wc -w\n"),
             Map.entry("jobs.txt", """
                     Seq\tHost\tStarttime\tJobRuntime\tSend\tReceive\tExitval\tSignal\tCommand
@@ -138,7 +139,7 @@ class CompatibilityIT {
 
         assertThat(result.status()).as(result.err()).isEqualTo(2);
         assertThat(result.out()).isEmpty();
-        assertThat(result.err()).startsWith("braid run: ").contains("say ").hasLineCount(1);
+        assertThat(result.err()).startsWith("braid run: ").containsPattern("\\b(say|use) ").hasLineCount(1);
         assertThat(files(here)).isEqualTo(before);
     }
 

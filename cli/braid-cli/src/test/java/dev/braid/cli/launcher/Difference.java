@@ -4,7 +4,7 @@ package dev.braid.cli.launcher;
 enum Difference {
 
     REFUSED(Check.REFUSED, "use an option or a placeholder that Braid refuses, and it names another way"),
-    SHELL(Check.DIFFERENT, "need the shell that GNU parallel starts for each command"),
+    SHELL(Check.DIFFERENT, "need a shell although their first word is a plain name"),
     MEANING(Check.DIFFERENT, "use words that have another meaning here"),
     MACHINES(Check.NEVER_RUN, "run on other machines, or write to a database"),
     SCRIPT(Check.NEVER_RUN, "are scripts that GNU parallel interprets, or set variables of the shell"),
