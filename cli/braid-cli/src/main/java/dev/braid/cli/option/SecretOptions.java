@@ -52,7 +52,11 @@ public record SecretOptions(Optional<Bytes> file, boolean isDisabled) {
         return file;
     }
 
-    /** @throws UsageException if the secret cannot be used; only {@code --no-secret} or an absent default file means no secret */
+    /**
+     * Reads the secret. Only {@code --no-secret} or an absent default file means that there is none.
+     *
+     * @throws UsageException if the secret cannot be used
+     */
     public SecretSetting read(Console console) throws UsageException {
         if (namedFile().isPresent()) {
             if (isDisabled) {

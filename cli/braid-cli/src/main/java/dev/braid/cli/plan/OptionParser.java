@@ -17,7 +17,7 @@ import dev.braid.cli.plan.RunOptions.Resumption;
 import dev.braid.cli.plan.RunOptions.Retries;
 import dev.braid.cli.plan.RunOptions.TimeLimits;
 import dev.braid.cli.plan.RunOptions.ViewOptions;
-import dev.braid.cli.task.PlaceholderParser;
+import dev.braid.cli.template.PlaceholderParser;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.DurationText;
 import dev.braid.cli.text.SizeText;

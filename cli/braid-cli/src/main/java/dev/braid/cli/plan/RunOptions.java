@@ -2,8 +2,8 @@ package dev.braid.cli.plan;
 
 import dev.braid.Rate;
 import dev.braid.cli.cluster.ClusterOptions;
-import dev.braid.cli.task.Template;
-import dev.braid.cli.task.TypedCommand;
+import dev.braid.cli.template.Template;
+import dev.braid.cli.template.TypedCommand;
 import dev.braid.cli.text.Bytes;
 import java.time.Duration;
 import java.util.Optional;

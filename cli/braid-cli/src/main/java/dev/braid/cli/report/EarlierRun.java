@@ -7,7 +7,7 @@ import dev.braid.cli.input.Separator;
 import dev.braid.cli.input.StreamSource;
 import dev.braid.cli.os.FdFile;
 import dev.braid.cli.os.FdInput;
-import dev.braid.cli.task.CommandForm;
+import dev.braid.cli.template.CommandForm;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package dev.braid.cli.report;
 
 import dev.braid.cli.input.Line;
-import dev.braid.cli.task.CommandForm;
-import dev.braid.cli.task.Template;
+import dev.braid.cli.template.CommandForm;
+import dev.braid.cli.template.Template;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.ShellQuoter;
 import java.util.BitSet;

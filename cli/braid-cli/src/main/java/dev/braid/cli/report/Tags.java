@@ -1,7 +1,7 @@
 package dev.braid.cli.report;
 
 import dev.braid.cli.input.Line;
-import dev.braid.cli.task.Template;
+import dev.braid.cli.template.Template;
 import dev.braid.cli.text.Bytes;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.Line;
 import dev.braid.cli.output.OutputException;
 import dev.braid.cli.output.Screen;
-import dev.braid.cli.task.JobCommand;
+import dev.braid.cli.template.JobCommand;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

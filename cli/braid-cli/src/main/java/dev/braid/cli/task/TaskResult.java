@@ -2,6 +2,7 @@ package dev.braid.cli.task;
 
 import dev.braid.cli.input.Line;
 import dev.braid.cli.process.TerminationStatus;
+import dev.braid.cli.template.CommandForm;
 import dev.braid.cli.text.Bytes;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-/** Turns a line into a command and runs it as a process. */
+/** Runs the process of one job, and describes its result. */
 @NullMarked
 package dev.braid.cli.task;
 

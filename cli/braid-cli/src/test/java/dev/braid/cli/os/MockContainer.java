@@ -7,7 +7,7 @@ import java.nio.file.Path;
 /** A container made of mock proc and cgroup files, on an idle machine with unlimited memory. */
 public record MockContainer(Path root) implements MachineStatus {
 
-    /** @param fileSystem the type of the file system that all directories are on */
+    /** Creates a container in which all directories are on a file system of the given type. */
     public static MockContainer create(Path root, long limit, String fileSystem) throws IOException {
         return new MockContainer(root)
                 .with("self/cgroup", "0::/\n")

@@ -1,4 +1,4 @@
-package dev.braid.cli.task;
+package dev.braid.cli.template;
 
 import dev.braid.cli.text.Bytes;
 import java.util.Comparator;

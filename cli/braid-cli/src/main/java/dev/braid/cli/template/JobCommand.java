@@ -1,4 +1,4 @@
-package dev.braid.cli.task;
+package dev.braid.cli.template;
 
 import dev.braid.cli.input.Line;
 import dev.braid.cli.os.Environment;
@@ -37,10 +37,10 @@ public final class JobCommand {
      *
      * @param fallback runs if the machine does not have the program of {@code preferred}
      */
-    record Launch(CommandForm preferred, Optional<CommandForm> fallback) {
+    public record Launch(CommandForm preferred, Optional<CommandForm> fallback) {
 
         /** Returns the form that has run, given the file that was executed. */
-        CommandForm formOf(Bytes file, Line line, int slot) {
+        public CommandForm formOf(Bytes file, Line line, int slot) {
             return fallback.filter(_ -> !file.latin1().endsWith(preferred.fill(line, slot).getFirst().latin1())).orElse(preferred);
         }
     }
@@ -130,14 +130,15 @@ public final class JobCommand {
     }
 
     /** Returns what to start for a line. */
-    Launch launch(CommandForm predicted, Line line, int slot) {
+    public Launch launch(CommandForm predicted, Line line, int slot) {
         if (location == Location.LOCAL || possibleScript(line).isEmpty() || programName(line, slot).isEmpty()) {
             return new Launch(predicted, Optional.empty());
         }
         return new Launch(program, script.filter(form -> form.problem(line).isEmpty()).map(form -> form));
     }
 
-    Optional<Bytes> folder(Line line, int slot) {
+    /** Returns the job's directory; empty for the working directory. */
+    public Optional<Bytes> folder(Line line, int slot) {
         return typed.folder().map(folder -> folder.fillText(line, slot));
     }
 

@@ -1,4 +1,4 @@
-package dev.braid.cli.task;
+package dev.braid.cli.template;
 
 import java.util.Arrays;
 
