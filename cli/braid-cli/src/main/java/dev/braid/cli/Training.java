@@ -29,6 +29,8 @@ public final class Training {
             "run --jsonl --unordered --task-timeout 1m echo {} {#} {%}",
             "run --line-buffer --timeout 1m echo",
             "run --dry-run echo",
+            "run -t x={};echo_\"$x\"_$(({#}))|cat",
+            "run -t echo_a",
             "run echo ::: a b",
             "run --help",
             "run --no-such-option",
