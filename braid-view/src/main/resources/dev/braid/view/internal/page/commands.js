@@ -8,7 +8,7 @@ const MOST_COMMANDS = 3;
 
 export const commandOfRun = run => run.command || run.firstJob;
 
-/** Shows the commands of `runs`, preceded by those of `oldRuns` if a comparison has different ones. */
+/** Shows the commands of `runs`, after the commands of `oldRuns` if they differ. */
 export function showCommands(runs, oldRuns) {
   const [before, after] = [oldRuns, runs].map(all => new Map(all.filter(commandOfRun).map(run => [commandOfRun(run), run])));
   const isChanged = oldRuns.length && (before.size !== after.size || [...before.keys()].some(command => !after.has(command)));

@@ -58,7 +58,7 @@ export class Run {
   id;
   name;
   command;  // the command line of `braid run`, if known
-  firstJob;  // otherwise that of its first job
+  firstJob;  // otherwise its first job's command
   namesakes;  // { count } of the runs with this name
   ordinal;  // its place among them, from 1
   began;

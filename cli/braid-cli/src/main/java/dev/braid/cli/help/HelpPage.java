@@ -47,7 +47,7 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             new Definition("::: LINE…", "use these lines"),
                             new Definition(":::: FILE…", """
                                     read lines from these files. Several inputs yield every combination of their lines; :::+ and ::::+
-                                    pair their lines with those of the previous input""")),
+                                    pair their lines with the previous input""")),
                     Definitions.ofOptions(Section.INPUT.options()),
                     new Paragraph("""
                             Input may be UTF-8, or UTF-16 with a byte order mark, and lines may end with LF, CRLF or CR. Empty lines are

@@ -98,7 +98,9 @@ public final class RunCommand {
             }
             try (RecordFiles files = RecordFiles.open(options, command, screen);
                     Input input = input(command, files)) {
-                return options.isDryRun() ? new DryRun(command, jobs(options.pace().jobs()), screen).run(input) : run(command, input, files);
+                return options.isDryRun()
+                        ? new DryRun(command, jobs(options.pace().jobs()), screen).run(input)
+                        : run(command, input, files);
             }
         } catch (SpawnException e) {
             console.printError("braid run: " + e.getMessage());
@@ -162,7 +164,8 @@ public final class RunCommand {
                         message -> screen.printError("braid run: " + message), views::ranAt);
     }
 
-    private int runLines(JobCommand command, Input input, ProcessRunner processRunner, Report report, RecordFiles files, RunCanceller canceller) {
+    private int runLines(
+            JobCommand command, Input input, ProcessRunner processRunner, Report report, RecordFiles files, RunCanceller canceller) {
         Trace trace = views.record(
                 TraceLoader.load(name -> console.variable(name).text(), arguments.stream().map(Bytes::text).toList(), console::printError), input);
         LineRunner runner = new LineRunner(command, processRunner, trace, report::open);

@@ -95,7 +95,7 @@ final class VerifiedBlocks implements LineSource {
             hasWork |= !earlier.isDone(number);
         }
         // Without sizes, the only sign of the same -j is that the log ends at the last block. If no block is left, the log may just as
-        // well be that of an interrupted run with more blocks.
+        // well come from an interrupted run with more blocks.
         if (layout.isRelative() && logged.lacksSizes() && !(parts.isCountFinal() && hasWork)) {
             throw new UsageException("cannot resume: the job log has no block sizes, and a negative --block depends on -j; if the earlier "
                     + "run had the same -j and file, use --block " + parts.partSize() + ", otherwise start a new job log");

@@ -16,7 +16,8 @@ final class CommandScanner {
 
     /** Matches a reserved word that a command follows. */
     private static final Pattern OPENING_WORD = Pattern.compile(
-            "(?:if|then|elif|else|while|until|do|coproc(?: +\\w+ +\\{)?|time(?: +-p)?|function\\s+[^\\s(]+|for\\s+\\w+\\s+do|[{!])(?=[\\s(;]|$)");
+            "(?:if|then|elif|else|while|until|do|coproc(?: +\\w+ +\\{)?|time(?: +-p)?"
+                    + "|function\\s+[^\\s(]+|for\\s+\\w+\\s+do|[{!])(?=[\\s(;]|$)");
 
     private static final Pattern CLOSING_WORD = Pattern.compile("(?:fi|done|esac|})(?=[\\s;&|<>)]|$)");
     private static final Pattern ASSIGNMENT = Pattern.compile("(?s)[A-Za-z_]\\w*(?:\\[.*])?\\+?=.*");

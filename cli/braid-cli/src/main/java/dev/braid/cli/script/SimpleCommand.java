@@ -41,7 +41,8 @@ record SimpleCommand(List<String> assignments, List<String> words, List<String> 
 
     /** Returns the words that the command visibly copies to its standard output, whole or in part. */
     List<String> output() {
-        boolean copies = program().matches("basename|dirname|echo|printf|realpath") && words.stream().noneMatch(word -> word.contains("%q"));
+        boolean copies = program().matches("basename|dirname|echo|printf|realpath")
+                && words.stream().noneMatch(word -> word.contains("%q"));
         return copies ? arguments() : List.of();
     }
 

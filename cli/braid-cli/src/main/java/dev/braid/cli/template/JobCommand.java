@@ -60,8 +60,9 @@ public final class JobCommand {
         this.programs = programs;
         this.printWarning = printWarning;
         Template template = typed.template();
-        boolean isFunction = location == Location.LOCAL
-                && template.fixedProgram().filter(name -> Environment.hasFunction(name) && !programs.has(name, Optional.empty())).isPresent();
+        boolean isFunction = location == Location.LOCAL && template.fixedProgram()
+                .filter(name -> Environment.hasFunction(name) && !programs.has(name, Optional.empty()))
+                .isPresent();
         this.program = isFunction ? template.callingFunction() : template;
         this.script = typed.shell().map(shell -> new ScriptTemplate(template, new ScriptShell.Chosen(shell)));
     }
@@ -148,7 +149,8 @@ public final class JobCommand {
 
     private Optional<ScriptTemplate> certainScript(Line sample) {
         boolean isKnownNow = program.fixedProgram().filter(this::canLookUpNow).isPresent();
-        return possibleScript(sample).filter(_ -> (isKnownNow || startsWithCommand(sample)) && formFor(sample, 1) instanceof ScriptTemplate);
+        return possibleScript(sample)
+                .filter(_ -> (isKnownNow || startsWithCommand(sample)) && formFor(sample, 1) instanceof ScriptTemplate);
     }
 
     private boolean canLookUpNow(Bytes name) {

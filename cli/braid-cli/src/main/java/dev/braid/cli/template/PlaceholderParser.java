@@ -26,7 +26,7 @@ public final class PlaceholderParser {
     private static final Pattern PLACEHOLDER = Pattern.compile(
             "\\{}|(?<!\\$)\\{[#%]}|" + NOT_AFTER_OTHERS + "\\{(?<position>-?[1-9]\\d{0,8})?(?<form>" + FORM + ")?}");
 
-    /** Matches placeholders that only GNU parallel has: Perl expressions and those of its option {@code --plus}. */
+    /** Matches placeholders that only GNU parallel has: Perl expressions and the ones that {@code --plus} adds. */
     private static final Pattern FOREIGN = Pattern.compile(
             NOT_AFTER_OTHERS + "\\{(?:=.*?=|\\+/|\\+\\.{1,3}|/?\\.{2,3}|0[#%]|##|%%?\\.[^}\\s]*)}", Pattern.DOTALL);
 

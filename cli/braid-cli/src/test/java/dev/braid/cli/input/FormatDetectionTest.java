@@ -38,7 +38,7 @@ class FormatDetectionTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void CR_is_detected_after_decoding(String charset) {
-        byte[] text = "\ufeff上\r\ufeff不\r".getBytes(Charset.forName(charset)); // in UTF-16, these characters contain the bytes of LF and CR
+        byte[] text = "\ufeff上\r\ufeff不\r".getBytes(Charset.forName(charset)); // in UTF-16, these contain LF and CR bytes
 
         assertThat(rows(LIST, new ByteArrayInputStream(text))).containsExactly("上", "不");
     }

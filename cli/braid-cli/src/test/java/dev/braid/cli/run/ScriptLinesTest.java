@@ -47,7 +47,8 @@ class ScriptLinesTest {
         Result result = new Command().run(("echo {} " + arguments + " ::: a b").split(" "));
 
         assertThat(result.out()).hasLineCount(2).startsWith("a " + arguments);
-        assertThat(result.err()).hasLineCount(1).contains(" is passed to echo as an argument, because no shell runs the command; to let one run it, quote");
+        assertThat(result.err()).hasLineCount(1)
+                .contains(" is passed to echo as an argument, because no shell runs the command; to let one run it, quote");
     }
 
     @ParameterizedTest

@@ -19,8 +19,8 @@ class ScriptQuotingPropertyTest {
     private static final int INPUTS = 4;
     private static final List<String> FRAGMENTS = List.of(
             "$(touch hit)", "`touch hit`", "; touch hit;", "'; touch hit; '", "\"; touch hit; \"", "\ntouch hit\n", "\nEND\ntouch hit",
-            "a[$(touch hit)]", "> hit", "'", "\"", "\\", "  ", "\t", "/*", "~", "$HOME", "{}", "{a,b}", "}", ")", "#", "!!", "&", "-n", "%s",
-            "jörg", "a", "2", "x=y");
+            "a[$(touch hit)]", "> hit", "'", "\"", "\\", "  ", "\t", "/*", "~", "$HOME", "{}", "{a,b}", "}", ")", "#", "!!", "&", "-n",
+            "%s", "jörg", "a", "2", "x=y");
 
     @ParameterizedTest
     @ValueSource(strings = {"bash", "sh"})
@@ -32,7 +32,8 @@ class ScriptQuotingPropertyTest {
             RandomScript.Code script = scripts.next();
             List<String> inputs = Stream.generate(() -> input(random)).limit(INPUTS).toList();
             String list = String.join("\0", inputs) + "\0";
-            var expected = new Result(0, inputs.stream().map(input -> script.value().replace("{}", input)).collect(Collectors.joining()), "");
+            String output = inputs.stream().map(input -> script.value().replace("{}", input)).collect(Collectors.joining());
+            var expected = new Result(0, output, "");
 
             Result run = Command.reading(list).run("-0", "--wd", directory.toString(), "--shell", shell, script.source());
             String shown = Command.reading(list).run("-0", "--dry-run", "--shell", shell, script.source()).out();
