@@ -83,7 +83,6 @@ final class VerifiedBlocks implements LineSource {
     }
 
     private void verifyParts(FilePartSource parts, BlockLayout layout) throws UsageException {
-        boolean hasWork = false;
         for (long number = 1; number <= logged.lastNumber(); number++) {
             Line block = parts.next();
             if (block == null) {
@@ -92,11 +91,8 @@ final class VerifiedBlocks implements LineSource {
             if (logged.contradicts(number, note(block))) {
                 throw new UsageException(differs(block));
             }
-            hasWork |= !earlier.isDone(number);
         }
-        // Without sizes, the only sign of the same -j is that the log ends at the last block. If no block is left, the log may just as
-        // well come from an interrupted run with more blocks.
-        if (layout.isRelative() && logged.lacksSizes() && !(parts.isCountFinal() && hasWork)) {
+        if (layout.isRelative() && logged.lacksSizes()) {
             throw new UsageException("cannot resume: the job log has no block sizes, and a negative --block depends on -j; if the earlier "
                     + "run had the same -j and file, use --block " + parts.partSize() + ", otherwise start a new job log");
         }

@@ -56,7 +56,6 @@ class StoredSamplesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "parts-without-sizes.log, -j4 --pipepart --block -1, 516, 1000",
         "parts-without-sizes.log, -j2 --pipepart --block 974, 516, 1000",
         "pipe-without-sizes.log, --pipe -N2, 5, 10"
     })
@@ -72,10 +71,11 @@ class StoredSamplesTest {
     @CsvSource({
         "parts-without-sizes.log, -j2 --pipepart --block -1, the job log has block 4",
         "parts-without-sizes.log, --pipepart --block 2000, the job log has block 4",
+        "parts-without-sizes.log, -j4 --pipepart --block -1, use --block 974",
         "parts-without-sizes.log, -j8 --pipepart --block -1, use --block 487",
         "pipe-without-sizes.log, --pipe -L4 -N2, omit -L"
     })
-    void a_log_without_block_sizes_is_refused_if_its_blocks_probably_differ(String log, String options, String message) {
+    void a_log_without_block_sizes_is_refused_if_its_blocks_may_differ(String log, String options, String message) {
         assertThatThrownBy(() -> resume(log, options, 1000)).isInstanceOf(UsageException.class).hasMessageContaining(message);
     }
 
