@@ -79,7 +79,7 @@ class ClusterIT {
                 chmod +x 'echo at/member' 'caller/echo at/caller'
                 cd caller
                 braid run -j1 --cluster $member --joblog log 'echo at/{}' ::: member caller '$(id)'
-                cut -f 9 log""");
+                sort -n log | cut -f 9""");
 
         assertThat(result).isEqualTo(new Result(0, """
                 program

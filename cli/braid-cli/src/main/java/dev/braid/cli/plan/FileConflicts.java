@@ -55,7 +55,7 @@ public final class FileConflicts {
     private void addInputs() throws UsageException {
         for (Bytes file : options.sources().files()) {
             if (!FileStatus.hasContent(file) && FileIdentity.isSame(file, StreamFiles.nameOf(console.out()))) {
-                throw new UsageException(file + ": the shell has emptied this input for standard output; redirect to another file");
+                throw new UsageException(file + ": this input is empty, and standard output is redirected to it; use another file");
             }
             files.add(new UsedFile(file, "lines are read from it"));
         }

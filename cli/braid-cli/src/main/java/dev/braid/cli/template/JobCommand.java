@@ -102,7 +102,7 @@ public final class JobCommand {
         }
         CommandForm form = formFor(line, 1);
         form.warnings(line).forEach(this::warn);
-        if (form instanceof Template && possibleScript(line).isPresent() && startsWithCommand(line)) {
+        if (location == Location.LOCAL && form instanceof Template && possibleScript(line).isPresent() && startsWithCommand(line)) {
             warn("the command looks like a script, but matches an existing path, so it is run as a program; "
                     + "add -q if that is intended, or start the script with 'true;'");
         }

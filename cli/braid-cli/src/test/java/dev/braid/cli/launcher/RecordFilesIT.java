@@ -24,7 +24,7 @@ class RecordFilesIT {
             braid run --joblog f echo < f                   | lines are read from it
             braid run --jsonl --report f echo ::: a >> f    | standard output
             braid run --report /dev/stdout echo ::: a >> f  | standard output
-            braid run -a g echo > g                         | the shell has emptied
+            braid run -a g echo > g                         | this input is empty
             """)
     void a_redirected_file_is_not_overwritten(String command, String message) throws Exception {
         Path file = Files.writeString(directory.resolve("f"), "kept\n");
