@@ -42,6 +42,11 @@ abstract class ChunkStream extends InputStream {
         return count;
     }
 
+    @Override
+    public final int available() {
+        return end - position;
+    }
+
     private boolean isAtEnd() throws IOException {
         if (position == end) {
             readChunk();

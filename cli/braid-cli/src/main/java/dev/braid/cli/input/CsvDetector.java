@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Detects the separator of a table. It takes one character at a time, so that the result does not depend on read sizes, and asks for few
- * rows, because no job starts before it has decided.
+ * Detects the separator of a table. It asks for few rows, because no job starts before it has decided.
  *
  * <p>A table whose header has no separator has one column. Otherwise the separator is the one that gives all rows the same width, or
  * else the only one that occurs. Values such as URLs often contain a semicolon or a bar, so without a header any separator but the comma
- * must occur in every sampled row; failing that, the table is plain CSV.
+ * must occur in most sampled rows; failing that, the table is plain CSV.
  */
 final class CsvDetector {
 
@@ -49,6 +48,11 @@ final class CsvDetector {
         return sample.length() < MAX_SAMPLE_BYTES && !(CsvSyntax.isLineEnd(c) && isEnough(rows));
     }
 
+    /** Returns whether the rows so far allow a decision, even if more rows would give a better one. */
+    boolean canDecide() {
+        return candidates.stream().allMatch(candidate -> candidate.rows > 0) && choose().isPresent();
+    }
+
     /** Ends the sample and returns its syntax; empty if it is ambiguous. */
     Optional<CsvSyntax> finish() {
         if (hasSeparatorLine()) {
@@ -77,7 +81,7 @@ final class CsvDetector {
     }
 
     private boolean isEnough(int rows) {
-        if (hasSeparatorLine() || (rows > 0 && startsWithOneColumn())) {
+        if (hasSeparatorLine() || (rows > 0 && header.isPresent() && startsWithOneColumn())) {
             return true;
         }
         List<Candidate> regular = regularCandidates();
@@ -85,16 +89,16 @@ final class CsvDetector {
     }
 
     private Optional<CsvSyntax> choose() {
-        if (startsWithOneColumn()) {
-            return Optional.of(header.isPresent() ? CsvSyntax.ONE_COLUMN : CsvSyntax.COMMA);
+        if (header.isPresent() && startsWithOneColumn()) {
+            return Optional.of(CsvSyntax.ONE_COLUMN);
         }
         List<Candidate> regular = regularCandidates();
         List<Candidate> possible = regular.isEmpty() ? candidates.stream().filter(candidate -> candidate.maxWidth > 1).toList() : regular;
-        if (possible.size() > 1) {
-            return Optional.empty();
+        if (possible.size() != 1) {
+            return possible.isEmpty() ? Optional.of(CsvSyntax.COMMA) : Optional.empty();
         }
         Candidate only = possible.getFirst();
-        return Optional.of(only.minWidth > 1 || isTrusted(only) ? only.syntax : CsvSyntax.COMMA);
+        return Optional.of(2 * only.splitRows > only.rows || isTrusted(only) ? only.syntax : CsvSyntax.COMMA);
     }
 
     private boolean startsWithOneColumn() {
@@ -115,6 +119,7 @@ final class CsvDetector {
         private final CsvSyntax syntax;
         private final CsvSyntax.Scanner scanner;
         private int rows;
+        private int splitRows;
         private int firstWidth;
         private int minWidth = Integer.MAX_VALUE;
         private int maxWidth;
@@ -147,6 +152,7 @@ final class CsvDetector {
                 firstWidth = rows == 0 ? width : firstWidth;
                 minWidth = Math.min(minWidth, width);
                 maxWidth = Math.max(maxWidth, width);
+                splitRows += width > 1 ? 1 : 0;
                 rows++;
             }
             width = 1;

@@ -67,8 +67,9 @@ final class CsvStream extends ChunkStream {
         }
         var detector = new CsvDetector(header);
         for (int c = text.read(); c >= 0; c = text.read()) {
-            // Even with a given syntax, the first line may be one that names the separator.
-            if (!detector.add((char) c) || (syntax.isPresent() && CsvSyntax.isLineEnd((char) c))) {
+            // Even with a given syntax, the first line may name the separator. A stream that pauses must not delay its first job.
+            if (!detector.add((char) c)
+                    || (CsvSyntax.isLineEnd((char) c) && (syntax.isPresent() || (text.available() == 0 && detector.canDecide())))) {
                 break;
             }
         }

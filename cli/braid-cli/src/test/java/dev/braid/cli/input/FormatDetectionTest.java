@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Line ends and column separators are detected from the content alone, and with little lookahead. */
+/** Line ends and column separators are detected with little lookahead. */
 class FormatDetectionTest {
 
     private static final LineFormat LIST = new LineFormat.Whole(Separator.NEWLINE_OR_CR);
@@ -31,7 +31,6 @@ class FormatDetectionTest {
         assertThat(rows(LIST, stream("a\rb\rc\n", readSize))).containsExactly("a\rb\rc");
         assertThat(rows(LIST, stream("a\r\nb\rc", readSize))).containsExactly("a", "b\rc");
         assertThat(rows(TABLE, stream("1,5;a\n2;b", readSize))).containsExactly("1,5 a", "2 b");
-        assertThat(rows(TABLE, stream("a;b\nc;d\ne\n", readSize))).containsExactly("a;b", "c;d", "e");
         assertThat(rows(TABLE, stream("sep=:\ra:\"b\rc\"\r", readSize))).containsExactly("a b\rc");
     }
 
@@ -57,9 +56,9 @@ class FormatDetectionTest {
         assertAvailableAfter(LIST, Header.NONE, "a\n");
         assertAvailableAfter(LIST, Header.NONE, "a\r".repeat(1_100_000));
         assertAvailableAfter(TABLE, Header.NONE, "a\n");
-        assertAvailableAfter(TABLE, Header.NONE, "a,b\n".repeat(2));
-        assertAvailableAfter(TABLE, Header.NONE, "a;b\n".repeat(10));
-        assertAvailableAfter(TABLE, Header.FIRST_LINE, "a;b\n".repeat(2));
+        assertAvailableAfter(TABLE, Header.NONE, "a,b\n");
+        assertAvailableAfter(TABLE, Header.NONE, "a;b\n");
+        assertAvailableAfter(TABLE, Header.FIRST_LINE, "a;b\n");
         assertAvailableAfter(new LineFormat.Table(Optional.of(new CsvSyntax(';'))), Header.NONE, "a;b\n");
     }
 

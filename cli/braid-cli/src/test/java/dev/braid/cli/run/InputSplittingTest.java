@@ -24,7 +24,7 @@ class InputSplittingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"c a;b", "c a\tb", "c a|b", "a;b c", "a\tb c", "a|b d|e c"})
+    @ValueSource(strings = {"c a;b", "c a\tb", "c a|b", "a;b c", "a\tb c", "a|b c d"})
     void one_column_without_a_header_stays_whole_with_one_warning(String values) throws UsageException {
         for (String list : new String[] {"", " ::: " + values}) {
             Result result = run(values.replace(' ', '\n'), "--csv echo {1}" + list);
@@ -35,8 +35,9 @@ class InputSplittingTest {
     }
 
     @Test
-    void rows_may_be_short_if_the_separator_is_a_comma_or_named_or_in_the_header() throws UsageException {
+    void rows_may_be_short_if_the_separator_is_a_comma_or_frequent_or_named_or_in_the_header() throws UsageException {
         assertThat(run("a\nb,c\n", "--csv printf [%s]")).isEqualTo(new Result(0, "[a][b][c]", ""));
+        assertThat(run("# title\na\tb\nc\td\n", "--csv printf [%s]")).isEqualTo(new Result(0, "[# title][a][b][c][d]", ""));
         assertThat(run("a,b\nc\n", "--csv printf [%s]")).isEqualTo(new Result(0, "[a][b][c]", ""));
         assertThat(run("a\nb;c\n", "--csv --colsep ; printf [%s]")).isEqualTo(new Result(0, "[a][b][c]", ""));
         assertThat(run("x;y\na\nb;c\n", "--csv --header : printf [%s]")).isEqualTo(new Result(0, "[a][b][c]", ""));
