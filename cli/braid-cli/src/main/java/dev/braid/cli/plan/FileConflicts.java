@@ -100,7 +100,7 @@ public final class FileConflicts {
         if (existing == FileContent.OTHER) { // the previous run's output may be an argument, as with ::: *
             requireOther(option, file, commandFiles());
         }
-        files.add(new UsedFile(file, "it is that of " + option));
+        files.add(new UsedFile(file, "it is already used by " + option));
     }
 
     private List<UsedFile> streams() {

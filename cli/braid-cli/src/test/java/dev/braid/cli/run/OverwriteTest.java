@@ -64,15 +64,15 @@ class OverwriteTest {
             run --joblog @b echo ::: a                        | JSON lines
             run --joblog @hard -a @list echo                  | lines are read from it
             run --joblog +@soft echo :::: @list               | lines are read from it
-            run --joblog @new --report @./new echo ::: a      | that of --joblog
-            run --report @dangling --trace @new echo ::: a    | that of --report
-            run --joblog @new --results @new/ echo ::: a      | that of --joblog
+            run --joblog @new --report @./new echo ::: a      | already used by --joblog
+            run --report @dangling --trace @new echo ::: a    | already used by --report
+            run --joblog @new --results @new/ echo ::: a      | already used by --joblog
             run --joblog @script @script ::: a                | the command
             run --report=@script sh @script ::: a             | the command
             run --trace @hard cat ::: @list                   | the command
             run --results @out -a @list echo                  | lines are read from it
             run --results @out cat ::: @out/1/stdout          | the command
-            run --results @out --joblog @out/1/stderr echo    | that of --joblog
+            run --results @out --joblog @out/1/stderr echo    | already used by --joblog
             run --joblog @old -a @old.waiting/1.out echo      | lines are read from it
             run --joblog @dangling --results @list/x echo     | cannot be created
             """)

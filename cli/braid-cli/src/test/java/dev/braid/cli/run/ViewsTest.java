@@ -181,7 +181,7 @@ class ViewsTest {
                 .isInstanceOf(UsageException.class)
                 .hasMessage("--report " + link + ": lines are read from it; name another file");
         assertThatThrownBy(() -> Command.reading("1\n").run("--report", page.toString(), "--trace", page.toString(), "echo"))
-                .hasMessage("--trace " + page + ": it is that of --report; name another file");
+                .hasMessage("--trace " + page + ": it is already used by --report; name another file");
         assertThatThrownBy(() -> report(lines, lines)).isInstanceOf(UsageException.class);
         assertThat(lines).hasContent("a\n");
         assertThat(Command.reading("1\n").run("--report", "/dev/null", "--joblog", "/dev/null", "true").status()).isZero();
