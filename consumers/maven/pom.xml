@@ -10,7 +10,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- The oldest version that docs/telemetry.md names. -->
+    <!-- The oldest version that docs/observability/tracing.md names. -->
     <opentelemetry.version>1.49.0</opentelemetry.version>
   </properties>
 

@@ -16,7 +16,7 @@ import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.junit.jupiter.api.Test
 
-/** A cancel passes between coroutines and Braid as docs/from-kotlin.md says. */
+/** A cancel passes between coroutines and Braid as docs/migrating/kotlin.md says. */
 class CoroutinesTest {
 
     @Test

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test
 import org.junit.jupiter.params.ParameterizedTest
 import org.junit.jupiter.params.provider.MethodSource
 
-/** The programs on docs/from-kotlin.md are those in the folder `programs`, without their packages, and print what the page says. */
+/** The programs on docs/migrating/kotlin.md are those in the folder `programs`, without their packages, and print what the page says. */
 class FromKotlinPageTest {
 
     class Program(val code: String, val printed: String) {
@@ -41,7 +41,7 @@ class FromKotlinPageTest {
         /** Each program with the next text on the page. */
         @JvmStatic
         fun programsOnThePage(): List<Program> {
-            val page = File("../docs/from-kotlin.md").readText()
+            val page = File("../docs/migrating/kotlin.md").readText()
             return Regex("```kotlin\n(.*?)```", RegexOption.DOT_MATCHES_ALL).findAll(page)
                 .filter { it.groupValues[1].contains("fun main(") }
                 .map { Program(it.groupValues[1], page.substring(it.range.last).substringAfter("```text\n").substringBefore("```")) }

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * }</pre>
  *
  * <p>The first thousand tasks of a run have an observation each, which is current while their function runs; during the others, that of the
- * run is current. {@code docs/telemetry.md} lists the names.
+ * run is current. {@code docs/observability/tracing.md} lists the names.
  *
  * <p>For OpenTelemetry alone, {@code Tracing} of {@code braid-opentelemetry} says more: it also chooses which of a million tasks have a span.
  * Immutable; one object serves any number of policies.

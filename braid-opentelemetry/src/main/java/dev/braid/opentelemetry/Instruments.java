@@ -11,7 +11,7 @@ import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import java.util.List;
 
 /**
- * The instruments of all runs. {@code docs/metrics.md} lists them; the metrics of Micrometer are the same. Their attributes are those of
+ * The instruments of all runs. {@code docs/observability/metrics.md} lists them; the metrics of Micrometer are the same. Their attributes are those of
  * spans, and two more.
  */
 record Instruments(

@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /**
  * Measures runs and tasks: their durations, numbers and outcomes. One object serves any number of policies; thread-safe.
- * {@code docs/metrics.md} lists the metrics.
+ * {@code docs/observability/metrics.md} lists the metrics.
  *
  * <pre>{@code
  * static final Metrics METRICS = Metrics.of(GlobalOpenTelemetry.get());

@@ -47,7 +47,7 @@ import java.util.function.LongSupplier;
  * <p>An exception is logged as a warning if the call is expected to handle it, as for an optional part, and otherwise as an error. If the
  * call throws it after all, the warning is followed by an error.
  *
- * <p>Immutable; one object serves any number of policies. {@code docs/telemetry.md} lists all attributes.
+ * <p>Immutable; one object serves any number of policies. {@code docs/observability/tracing.md} lists all attributes.
  */
 public final class Tracing implements Observer {
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The examples of docs/telemetry-logs.md. */
+/** The examples of docs/observability/logging.md. */
 class LogsPageTest {
 
     private static final Pattern CODE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
@@ -27,7 +27,7 @@ class LogsPageTest {
     void the_code_on_the_page_is_compiled() throws IOException {
         String source = words(Files.readString(Path.of("src/test/java/dev/braid/slf4j/LogsPageTest.java")));
 
-        assertThat(CODE.matcher(Files.readString(Path.of("../docs/telemetry-logs.md"))).results())
+        assertThat(CODE.matcher(Files.readString(Path.of("../docs/observability/logging.md"))).results())
                 .isNotEmpty()
                 .extracting((MatchResult code) -> words(code.group(1)))
                 .allSatisfy(code -> assertThat(source).contains(code));

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 
-/** The code that docs/telemetry-outgoing.md quotes. */
+/** The code that docs/observability/outgoing-calls.md quotes. */
 final class OutgoingExamples {
 
     private OutgoingExamples() {}

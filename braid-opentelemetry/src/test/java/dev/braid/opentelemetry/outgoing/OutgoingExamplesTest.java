@@ -30,7 +30,7 @@ class OutgoingExamplesTest {
         String sources = normalized(Files.readString(
                 Path.of("src/test/java/dev/braid/opentelemetry/outgoing", OutgoingExamples.class.getSimpleName() + ".java")));
 
-        assertThat(CODE.matcher(Files.readString(Path.of("../docs/telemetry-outgoing.md"))).results())
+        assertThat(CODE.matcher(Files.readString(Path.of("../docs/observability/outgoing-calls.md"))).results())
                 .hasSizeGreaterThan(2)
                 .extracting((MatchResult code) -> normalized(code.group(1)))
                 .allSatisfy(code -> assertThat(sources).contains(code));

@@ -19,7 +19,7 @@ class QuotesTest {
     private static final Pattern CODE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
     @ParameterizedTest
-    @ValueSource(strings = {"recipes.md", "go.md", "pipelines.md", "spring.md", "quarkus.md", "cluster.md"})
+    @ValueSource(strings = {"recipes.md", "migrating/go.md", "pipelines.md", "spring.md", "quarkus.md", "cluster.md"})
     void the_code_on_a_page_is_compiled(String page) throws IOException {
         List<String> shown = blocks(Path.of("../../docs", page))
                 .filter(code -> !code.contains("void main()")) // a program to copy, which SnippetsTest runs

@@ -37,13 +37,13 @@ class SnippetsTest {
     private static final List<String> PAGES = List.of(
             "README.md",
             "docs/guide.md",
-            "docs/from-executor-service.md",
-            "docs/from-structured-task-scope.md",
-            "docs/from-reactor.md",
-            "docs/go.md");
+            "docs/migrating/executor-service.md",
+            "docs/migrating/structured-task-scope.md",
+            "docs/migrating/reactor.md",
+            "docs/migrating/go.md");
 
     /** The page that also quotes parts of the examples, which {@link QuotesTest} checks. */
-    private static final String QUOTING = "docs/go.md";
+    private static final String QUOTING = "docs/migrating/go.md";
 
     /** Programs that give Braid a timeout or a hedge. They run in virtual time, which does not pass just because the machine is slow. */
     private static final Pattern TIMED = Pattern.compile("import dev\\.braid.*\\.with(Timeout|TaskTimeout|Hedge)\\(", Pattern.DOTALL);

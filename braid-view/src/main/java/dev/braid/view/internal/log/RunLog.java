@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 
 /**
- * Writes runs as lines of JSON, which the page reads. The first line has the version of this format; {@code docs/view.md} says what each field
+ * Writes runs as lines of JSON, which the page reads. The first line has the version of this format; {@code docs/observability/visualizing.md} says what each field
  * means.
  */
 public final class RunLog implements RunView {

@@ -7,7 +7,7 @@ import static io.opentelemetry.api.common.AttributeKey.stringKey;
 import io.opentelemetry.api.common.AttributeKey;
 import java.util.List;
 
-/** The names of span attributes. {@code docs/telemetry-command.md} explains them. */
+/** The names of span attributes. {@code docs/observability/command-tracing.md} explains them. */
 final class AttributeNames {
 
     // From the semantic conventions

@@ -93,7 +93,7 @@ class ParallelFetchTest {
 
     @VirtualTimeTest(schedules = SCHEDULES)
     void the_program_prints_what_the_page_on_go_shows() throws Exception {
-        String shown = Snippet.of(Path.of("../../docs/go.md")).getFirst().printed();
+        String shown = Snippet.of(Path.of("../../docs/migrating/go.md")).getFirst().printed();
 
         var printed = new ByteArrayOutputStream();
         PrintStream out = System.out;

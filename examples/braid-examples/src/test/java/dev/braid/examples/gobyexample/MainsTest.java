@@ -51,7 +51,7 @@ class MainsTest {
 
     @Test
     void each_program_is_on_the_page() throws IOException {
-        String page = Files.readString(Path.of("../../docs/go.md"));
+        String page = Files.readString(Path.of("../../docs/migrating/go.md"));
 
         assertThat(programs()).hasSizeGreaterThan(15).allSatisfy(name -> assertThat(page).contains("gobyexample/" + name + ".java"));
     }

@@ -46,7 +46,7 @@ final class Telemetry {
                 "telemetry",
                 "Cost of observers",
                 "Each task adds one to a number. Spans pass through the SDK's batch processor, whose queue is long enough for all of them,"
-                        + " to an exporter that discards them. *A few spans* is the [default](../../../docs/telemetry.md#which-tasks-have-a-span) of"
+                        + " to an exporter that discards them. *A few spans* is the [default](../../../docs/observability/tracing.md#which-tasks-have-a-span) of"
                         + " `Tracing`.",
                 List.of(
                         row("observed", "with different observers", tasks, Telemetry::observers, List.of()),

@@ -35,7 +35,7 @@ final class WatchedRuns {
         return new Section(
                 "watched",
                 "Cost of being watched",
-                "Each task sleeps for 1 ms. The [views](../../../docs/view.md) record each of them.",
+                "Each task sleeps for 1 ms. The [views](../../../docs/observability/visualizing.md) record each of them.",
                 List.of(new Row(
                         "watched",
                         "%,d tasks of 1 ms, limit %d".formatted(tasks, LIMIT),
