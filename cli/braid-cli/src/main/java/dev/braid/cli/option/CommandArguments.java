@@ -116,7 +116,7 @@ public final class CommandArguments {
             return implicit;
         }
         if (index == args.size()) {
-            throw new UsageException(typed + ": a value is missing; say for example " + option.example());
+            throw new UsageException(typed + ": requires a value, as in " + option.example());
         }
         return args.get(index++).latin1();
     }
@@ -128,15 +128,15 @@ public final class CommandArguments {
     private static UsageException unknown(String arg, String typed) {
         Optional<String> alternative = UnsupportedOptions.alternative(typed.replaceFirst("^--?", ""));
         if (alternative.isPresent()) {
-            return new UsageException(typed + ": Braid has no such option; " + alternative.get());
+            return new UsageException(typed + ": unsupported option; " + alternative.get());
         }
         if (!arg.startsWith("--")) {
-            return new UsageException(arg + ": there is no option " + typed + "; braid run --help lists all options");
+            return new UsageException(arg + ": unknown option " + typed + "; braid run --help lists all options");
         }
         Optional<String> suggestion = Subcommand.RUN.similarOption(typed);
-        return new UsageException(arg + ": there is no such option"
-                + suggestion.map(word -> "; did you mean " + word + "? A").orElse("; braid run --help lists all options. A")
-                + " command that begins with - needs -- before it");
+        return new UsageException(arg + ": unknown option"
+                + suggestion.map(word -> "; did you mean " + word + "?").orElse("; braid run --help lists all options.")
+                + " Put -- before a command that starts with -");
     }
 
     /** Returns the options in the order in which they were typed. */

@@ -24,7 +24,7 @@ public final class MemberAddress {
             int port = match.matches() ? Integer.parseInt(match.group(1)) : 0;
             if (port < 1 || port > MAX_PORT) {
                 throw new UsageException(prefix + (address.isEmpty() ? "''" : address)
-                        + ": not the address of a member; say for example 10.0.0.5:5701, and put a comma between several");
+                        + ": invalid member address; use HOST:PORT, such as 10.0.0.5:5701, or a comma-separated list");
             }
         }
         return addresses;

@@ -41,7 +41,7 @@ public record OptionValues(Map<String, Bytes> values, List<String> operands) {
                 continue;
             }
             if (equals < 0 && i + 1 == args.size()) {
-                throw new UsageException(name + ": a value is missing; say for example " + option.example());
+                throw new UsageException(name + ": requires a value, as in " + option.example());
             }
             values.put(option.name(), equals < 0 ? args.get(++i) : new Bytes(args.get(i).latin1().substring(equals + 1)));
         }
@@ -54,7 +54,7 @@ public record OptionValues(Map<String, Bytes> values, List<String> operands) {
                 return option;
             }
         }
-        throw new UsageException(arg + ": there is no such option; " + command.similarOption(name)
+        throw new UsageException(arg + ": unknown option; " + command.similarOption(name)
                 .map(word -> "did you mean " + word + "?")
                 .orElse("braid " + command.word() + " --help lists all options"));
     }

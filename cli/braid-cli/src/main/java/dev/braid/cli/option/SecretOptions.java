@@ -47,7 +47,7 @@ public record SecretOptions(Optional<Bytes> file, boolean isDisabled) {
     /** Returns the named file, if any. An empty name usually comes from an unset shell variable, and must not select the default. */
     public Optional<Bytes> namedFile() throws UsageException {
         if (file.isPresent() && file.get().latin1().isEmpty()) {
-            throw new UsageException(FILE + " '': the file name is empty; use for example " + FILE + " " + EXAMPLE);
+            throw new UsageException(FILE + " '': the file name is empty; specify a file, as in " + FILE + " " + EXAMPLE);
         }
         return file;
     }
@@ -60,7 +60,7 @@ public record SecretOptions(Optional<Bytes> file, boolean isDisabled) {
     public SecretSetting read(Console console) throws UsageException {
         if (namedFile().isPresent()) {
             if (isDisabled) {
-                throw new UsageException(FILE + " and " + NONE + ": these options contradict each other; leave one of them out");
+                throw new UsageException(FILE + " and " + NONE + ": these options contradict each other; use only one");
             }
             return readNamed(file.get());
         }

@@ -322,7 +322,7 @@ class CommandIT {
     void a_wrong_command_line_is_explained_and_nothing_is_run() throws Exception {
         assertThat(shell.run("braid run --jbos 3 touch made ::: x")).satisfies(result -> {
             assertThat(result.status()).isEqualTo(2);
-            assertThat(result.err()).startsWith("braid run: --jbos: there is no such option; did you mean --jobs?");
+            assertThat(result.err()).startsWith("braid run: --jbos: unknown option; did you mean --jobs?");
         });
         assertThat(shell.run("braid rnu")).isEqualTo(new Result(2, "", "braid: rnu: there is no such command; say braid run, or braid --help for an overview\n"));
         assertThat(shell.run("braid").status()).isEqualTo(2);

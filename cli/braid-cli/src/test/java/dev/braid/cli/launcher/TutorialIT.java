@@ -149,7 +149,7 @@ class TutorialIT {
         Run braid = run(example, "braid");
 
         assertThat(braid.outcome().isRefused()).as("%s is in the list as refused\n%s", example.key(), example.script()).isTrue();
-        assertThat(braid.errors()).as("another way instead of %s", example.key()).doesNotContain("there is no such option");
+        assertThat(braid.errors()).as("another way instead of %s", example.key()).doesNotContain("unknown option;");
     }
 
     /** Runs an example with GNU parallel and with Braid, in this order of the results. */

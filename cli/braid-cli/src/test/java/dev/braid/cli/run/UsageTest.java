@@ -30,13 +30,13 @@ class UsageTest {
             -j many echo                  | -j many: not a number of processes; say for example 8, 0 for as many as possible, or 50% of the processors
             --jobs=1.5 echo               | --jobs 1.5: not a number of processes
             -P x echo                     | -P x: not a number of processes
-            --cluster 10.0.0.5 echo       | --cluster 10.0.0.5: not the address of a member; say for example 10.0.0.5:5701, and put a comma between several
-            --cluster a:1,b:0 echo        | --cluster b:0: not the address of a member
+            --cluster 10.0.0.5 echo       | --cluster 10.0.0.5: invalid member address; use HOST:PORT, such as 10.0.0.5:5701, or a comma-separated list
+            --cluster a:1,b:0 echo        | --cluster b:0: invalid member address
             --member-tag gpu echo         | --member-tag gpu: only members of a cluster have tags; add --cluster HOST:PORT
             --cluster a:1 --lb echo       | --cluster and --lb: members send outputs when their processes have ended; leave out --lb, or say --unordered
             --cluster a:1 -j 50% echo     | -j 50%: with --cluster it must be a number; without -j, members use all their slots
-            -j                            | -j: a value is missing; say for example -j 8
-            --timeout                     | --timeout: a value is missing; say for example --timeout 30s
+            -j                            | -j: requires a value, as in -j 8
+            --timeout                     | --timeout: requires a value, as in --timeout 30s
             --timeout soon echo           | --timeout soon: not a duration; say for example 30, 1.5s, 500ms, 2m or 1h
             --timeout 0 echo              | --timeout 0: it must be longer than zero
             --task-timeout -1 echo        | --task-timeout -1: not a duration
@@ -68,26 +68,26 @@ class UsageTest {
             --jsonl --line-buffer echo    | --jsonl and --line-buffer: each JSON object
             --resume echo                 | --resume: the job log of the earlier run is missing; add --joblog FILE
             --resume-failed echo          | --resume-failed: the job log of the earlier run is missing; add --joblog FILE
-            --jobz=3 echo                 | --jobz=3: there is no such option; did you mean --jobs? A command that begins with - needs -- before it
-            --keepgoing echo              | --keepgoing: there is no such option; did you mean --keep-going?
-            --line-bufer echo             | --line-bufer: there is no such option; did you mean --line-buffer?
-            --xyzzy echo                  | --xyzzy: there is no such option; braid run --help lists all options. A command
+            --jobz=3 echo                 | --jobz=3: unknown option; did you mean --jobs? Put -- before a command that starts with -
+            --keepgoing echo              | --keepgoing: unknown option; did you mean --keep-going?
+            --line-bufer echo             | --line-bufer: unknown option; did you mean --line-buffer?
+            --xyzzy echo                  | --xyzzy: unknown option; braid run --help lists all options. Put -- before a command
             --jobs= echo                  | --jobs '': not a number of processes
-            -krZ echo                     | -krZ: there is no option -Z; braid run --help lists all options
-            -0ny                          | -0ny: there is no option -y; braid run --help lists all options
-            -y echo                       | -y: there is no option -y; braid run --help lists all options
+            -krZ echo                     | -krZ: unknown option -Z; braid run --help lists all options
+            -0ny                          | -0ny: unknown option -y; braid run --help lists all options
+            -y echo                       | -y: unknown option -y; braid run --help lists all options
             --keep-going=yes echo         | --keep-going=yes: --keep-going takes no value
             -n 2 echo                     | -n 2: Braid runs one process for each line; to pass several lines to one process, say xargs -P, or for {1} {2} paste
             -n3 echo                      | -n 3: Braid runs one process for each line
             --pipe -N0 wc                 | -N 0: must be the number of records in a block
             --pipe-part -a /tmp -N9 wc    | -N 9: must be the number of records in a block, and needs --pipe
-            --version                     | --version: Braid has no such option; say braid --version
+            --version                     | --version: unsupported option; use braid --version
             --max-args 2 echo             | --max-args 2: Braid runs one process for each line
             -L2 echo                      | -L 2: Braid runs one process for each line
-            -X echo                       | -X: Braid has no such option; Braid runs one process for each line; to pass several lines to one process, say xargs -P
-            -km echo                      | -m: Braid has no such option; Braid runs one process for each line
-            --latest-line echo            | --latest-line: Braid has no such option; say --line-buffer
-            --pipe --fifo wc              | --fifo: Braid has no such option; say --pipe, or --pipe-part -a FILE, with a command that reads its standard input
+            -X echo                       | -X: unsupported option; Braid runs one job per line; to pass several lines to one process, use xargs -P
+            -km echo                      | -m: unsupported option; Braid runs one job per line
+            --latest-line echo            | --latest-line: unsupported option; use --line-buffer
+            --pipe --fifo wc              | --fifo: unsupported option; use --pipe, or --pipe-part -a FILE, with a command that reads standard input
             --pipe                        | --pipe: a command is missing that reads its standard input; say for example braid run --pipe wc -l
             --pipe wc ::: a               | --pipe: needs one input: standard input, or -a FILE
             --pipe-part wc                | --pipe-part: needs one file; say -a FILE
@@ -105,7 +105,7 @@ class UsageTest {
             --cluster a:1 --wd / echo     | --wd /: with --cluster, a process runs in the folder of its member
             --wd ... echo                 | --wd ...: Braid creates no temporary folder for each line; say for example --wd work/{#}
             --jsonl -u echo               | --jsonl and -u: each JSON object
-            --sshlogin=host echo          | --sshlogin: Braid has no such option; say braid run -a hosts ssh {} COMMAND
+            --sshlogin=host echo          | --sshlogin: unsupported option; use braid run -a hosts ssh {} COMMAND
             -d ab echo                    | -d ab: must be the one byte that ends each line; say for example , or '\\t' or '\\0'
             -0 -d , echo                  | -0 and -d: both set the byte that ends a line; leave one of them out
             --colsep ( echo               | --colsep (: not a regular expression: Unclosed group
