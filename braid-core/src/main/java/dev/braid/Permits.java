@@ -81,7 +81,7 @@ public final class Permits {
     public static Permits adaptive(int least, int most) {
         if (least < 1 || least > most) {
             throw new IllegalArgumentException("Permits.adaptive(" + least + ", " + most
-                    + "): the least must be at least 1, and the most not less than that");
+                    + "): the minimum must be at least 1 and must not exceed the maximum");
         }
         return new Permits(PermitRequest.of(PermitPool.adaptive(least, most)));
     }
@@ -93,7 +93,7 @@ public final class Permits {
      */
     public Permits withName(String name) {
         if (Objects.requireNonNull(name, "name").isBlank()) {
-            throw new IllegalArgumentException("Permits.withName(\"" + name + "\"): a name must not be blank");
+            throw new IllegalArgumentException("Permits.withName(\"" + name + "\"): the name must not be blank");
         }
         return new Permits(request.withName(name));
     }
@@ -108,7 +108,7 @@ public final class Permits {
         int largest = request.pool().largest();
         if (weight < 1 || weight > largest) {
             throw new IllegalArgumentException(
-                    "Permits.weighing(" + weight + "): a weight must be within 1 to " + largest + ", the largest size of the pool");
+                    "Permits.weighing(" + weight + "): the weight must be between 1 and " + largest + ", the largest size of the pool");
         }
         return new Permits(request.withCost(new Cost.Fixed(weight)));
     }
@@ -157,7 +157,7 @@ public final class Permits {
         }
         if (request.pool().isAdaptive()) {
             throw new IllegalStateException("Permits.resize(" + permits + "): " + this
-                    + " find their own number; use Permits.of for one that you set");
+                    + " are adaptive and cannot be resized; use Permits.of to set the size yourself");
         }
         request.pool().resize(permits);
     }

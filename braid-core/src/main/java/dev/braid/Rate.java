@@ -94,7 +94,7 @@ public final class Rate {
      */
     public Rate burst(int attempts) {
         if (attempts < 1) {
-            throw new IllegalArgumentException("Rate.burst(" + attempts + "): a burst must be at least 1");
+            throw new IllegalArgumentException("Rate.burst(" + attempts + "): the burst must be at least 1");
         }
         return new Rate(request.limiter().withBurst(attempts), request.cost());
     }
@@ -130,7 +130,7 @@ public final class Rate {
      */
     public void settle(long cost) {
         if (cost < 0) {
-            throw new IllegalArgumentException("Rate.settle(" + cost + "): a cost must not be negative; pass the attempt's whole cost,"
+            throw new IllegalArgumentException("Rate.settle(" + cost + "): the cost must not be negative; pass the attempt's whole cost,"
                     + " not the difference from its estimate");
         }
         if (!RateContext.trySettle(request.limiter(), cost)) {

@@ -55,7 +55,7 @@ public final class Retry {
      */
     public static Retry times(int times) {
         if (times < 0) {
-            throw new IllegalArgumentException("Retry.times(" + times + "): the number must not be negative; use 0 for no retry");
+            throw new IllegalArgumentException("Retry.times(" + times + "): the number must not be negative; use 0 for no retries");
         }
         return new Retry(RetryRule.ofTimes(times));
     }
@@ -93,7 +93,7 @@ public final class Retry {
         Durations.requirePositive(first, "delay", "Retry.backoff");
         if (!(factor >= 1 && factor < Double.POSITIVE_INFINITY)) {
             throw new IllegalArgumentException(
-                    "Retry.backoff(" + first + ", " + factor + "): the factor must be at least 1, and finite");
+                    "Retry.backoff(" + first + ", " + factor + "): the factor must be finite and at least 1");
         }
         return new Retry(rule.with(new Backoff.Exponential(Durations.nanos(first), factor, longestNanos)));
     }
@@ -136,7 +136,7 @@ public final class Retry {
     public <T> Retry delayFrom(Class<T> type, Function<? super T, Optional<Duration>> delay) {
         Objects.requireNonNull(type, "type");
         Objects.requireNonNull(delay, "delay");
-        String problem = "the function of Retry.delayFrom returned null; return an empty Optional for no delay";
+        String problem = "the function passed to Retry.delayFrom returned null; return an empty Optional for no delay";
         return new Retry(rule.withDelayFrom(answer ->
                 type.isInstance(answer) ? Objects.requireNonNull(delay.apply(type.cast(answer)), problem) : Optional.empty()));
     }
@@ -150,7 +150,7 @@ public final class Retry {
      */
     public Retry jitter(double fraction) {
         if (!(fraction >= 0 && fraction <= 1)) {
-            throw new IllegalArgumentException("Retry.jitter(" + fraction + "): the fraction must be within 0 to 1");
+            throw new IllegalArgumentException("Retry.jitter(" + fraction + "): the fraction must be between 0 and 1");
         }
         return new Retry(rule.withJitter(fraction));
     }
@@ -227,7 +227,7 @@ public final class Retry {
             Objects.requireNonNull(type, "type");
         }
         if (types.length == 0) {
-            throw new IllegalArgumentException("Retry." + method + "(): name at least one type of exception");
+            throw new IllegalArgumentException("Retry." + method + "(): pass at least one exception type");
         }
         List<Class<? extends Throwable>> all = List.of(types);
         String names = all.stream().map(Class::getSimpleName).collect(Collectors.joining(", "));

@@ -28,11 +28,11 @@ public final class RetryBudget {
     public static RetryBudget of(double fraction, int most) {
         if (!(fraction >= 0 && fraction <= 1)) {
             throw new IllegalArgumentException(
-                    "RetryBudget.of(" + fraction + ", " + most + "): the fraction must be within 0 to 1");
+                    "RetryBudget.of(" + fraction + ", " + most + "): the fraction must be between 0 and 1");
         }
         if (most < 1) {
             throw new IllegalArgumentException(
-                    "RetryBudget.of(" + fraction + ", " + most + "): a budget must hold at least 1 retry");
+                    "RetryBudget.of(" + fraction + ", " + most + "): the budget must hold at least 1 retry");
         }
         return new RetryBudget(new RetryTokens(fraction, most));
     }

@@ -77,19 +77,20 @@ class AdaptivePermitsTest {
     void an_attempt_may_weigh_as_much_as_the_largest_size() throws InterruptedException {
         assertThat(calls.withPermits(permits.weighing(MOST)).map(List.of(1, 2), task -> permits.inUse())).containsExactly(MOST, MOST);
         assertThatThrownBy(() -> permits.weighing(MOST + 1))
-                .hasMessage("Permits.weighing(101): a weight must be within 1 to 100, the largest size of the pool");
+                .hasMessage("Permits.weighing(101): the weight must be between 1 and 100, the largest size of the pool");
     }
 
     @Test
     void invalid_sizes_are_rejected_with_their_value() {
         assertThatThrownBy(() -> Permits.adaptive(0, 5))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("Permits.adaptive(0, 5): the least must be at least 1, and the most not less than that");
+                .hasMessage("Permits.adaptive(0, 5): the minimum must be at least 1 and must not exceed the maximum");
         assertThatThrownBy(() -> Permits.adaptive(6, 5))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("Permits.adaptive(6, 5): the least must be at least 1, and the most not less than that");
+                .hasMessage("Permits.adaptive(6, 5): the minimum must be at least 1 and must not exceed the maximum");
         assertThatThrownBy(() -> permits.withName("search").resize(5))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("Permits.resize(5): permits \"search\" find their own number; use Permits.of for one that you set");
+                .hasMessage("Permits.resize(5): permits \"search\" are adaptive and cannot be resized;"
+                        + " use Permits.of to set the size yourself");
     }
 }

@@ -41,7 +41,7 @@ class BadInputTest {
     void a_limit_below_one_is_rejected() {
         assertThatThrownBy(() -> FanOut.limit(0))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("FanOut.limit(0): a limit must be at least 1; use FanOut.unlimited() for none");
+                .hasMessage("FanOut.limit(0): the limit must be at least 1; use FanOut.unlimited() for no limit");
         assertThatThrownBy(() -> FanOut.unlimited().withLimit(-3))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("FanOut.withLimit(-3)");
@@ -68,7 +68,7 @@ class BadInputTest {
             assertThatThrownBy(() -> timeout.apply(wrong))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("(" + wrong + ")")
-                    .hasMessageEndingWith("must be longer than zero");
+                    .hasMessageEndingWith("must be positive");
         }
     }
 
@@ -138,10 +138,10 @@ class BadInputTest {
                 .hasMessageContaining("quorum(0");
         assertThatThrownBy(() -> policy.quorum(3, List.of(1, 2), this::run))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("3 successes are wanted of 2 tasks");
+                .hasMessageContaining("3 successes are required, but the number of tasks is 2");
         assertThatThrownBy(() -> policy.firstSuccess(List.<Integer>of(), this::run))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("1 success is wanted of 0 tasks");
+                .hasMessageContaining("1 success is required, but the number of tasks is 0");
         assertThat(ran).hasValue(0);
     }
 
@@ -218,7 +218,7 @@ class BadInputTest {
     void the_message_quotes_a_blank_name(String blank) {
         assertThatThrownBy(() -> FanOut.limit(1).withName(blank))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("FanOut.withName(\"" + blank + "\"): a name must not be blank");
+                .hasMessage("FanOut.withName(\"" + blank + "\"): the name must not be blank");
     }
 
     @Test
@@ -264,7 +264,7 @@ class BadInputTest {
         for (ThrowingCallable call : calls) {
             assertThatThrownBy(call)
                     .isInstanceOf(NullPointerException.class)
-                    .hasMessage("task 3 is null: the iterator returned no task");
+                    .hasMessage("task 3 is null; the iterator must not return null");
         }
     }
 

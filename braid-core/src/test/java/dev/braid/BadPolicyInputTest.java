@@ -86,7 +86,7 @@ class BadPolicyInputTest {
             assertThatThrownBy(() -> method.policy.apply(problems))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageStartingWith(method.name + "(" + problems)
-                    .hasMessageEndingWith("must be longer than zero");
+                    .hasMessageEndingWith("must be positive");
         }
     }
 
@@ -241,19 +241,20 @@ class BadPolicyInputTest {
         for (int weight : new int[] {0, -1, Integer.MIN_VALUE, 4}) {
             assertThatThrownBy(() -> Permits.of(3).weighing(weight))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("Permits.weighing(" + weight + "): a weight must be within 1 to 3, the largest size of the pool");
+                    .hasMessage("Permits.weighing(" + weight + "): the weight must be between 1 and 3, the largest size of the pool");
         }
         for (double none : new double[] {Double.NaN, -0.5, 1.5, Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY}) {
-            assertThatThrownBy(() -> RETRY.jitter(none)).hasMessage("Retry.jitter(" + none + "): the fraction must be within 0 to 1");
+            assertThatThrownBy(() -> RETRY.jitter(none)).hasMessage("Retry.jitter(" + none + "): the fraction must be between 0 and 1");
             assertThatThrownBy(() -> ONE.toleratingFraction(none))
-                    .hasMessageStartingWith("FanOut.toleratingFraction(" + none + "): a fraction must be from 0 to 1");
-            assertThatThrownBy(() -> RetryBudget.of(none, 1)).hasMessageContaining("(" + none + ", 1): the fraction must be within 0 to 1");
+                    .hasMessageStartingWith("FanOut.toleratingFraction(" + none + "): the fraction must be between 0 and 1");
+            assertThatThrownBy(() -> RetryBudget.of(none, 1))
+                    .hasMessageContaining("(" + none + ", 1): the fraction must be between 0 and 1");
         }
         for (int none : new int[] {0, -1, Integer.MIN_VALUE}) {
             assertThatThrownBy(() -> Rate.of(none, ofSeconds(1)))
                     .hasMessageStartingWith("Rate.of(" + none + ", PT1S): there must be at least 1");
             assertThatThrownBy(() -> Rate.of(1, ofSeconds(1)).burst(none))
-                    .hasMessage("Rate.burst(" + none + "): a burst must be at least 1");
+                    .hasMessage("Rate.burst(" + none + "): the burst must be at least 1");
             assertThatThrownBy(() -> Permits.of(none)).hasMessage("Permits.of(" + none + "): there must be at least 1 permit");
             assertThatThrownBy(() -> ONE.withLimitPer(task -> 1, none)).hasMessageStartingWith("FanOut.withLimitPer(…, " + none + "): ");
         }

@@ -131,7 +131,7 @@ class CallFormsTest {
             assertThatThrownBy(() -> CALLS.withTaskTimeout(Duration.ofMillis(1))
                             .all(() -> 1, () -> untilCancelled().length(), Integer::sum))
                     .isInstanceOf(TaskTimeoutException.class)
-                    .hasMessage("task calls/1 exceeded its time-out of 1 ms");
+                    .hasMessage("task calls/1 exceeded its timeout of 1 ms");
         });
     }
 

@@ -81,7 +81,7 @@ class CostTest {
             FanOut policy = FanOut.limit(1).withPermits(pool).withRate(bucket());
 
             assertThatThrownBy(() -> policy.forEach(List.of(-3), simulation::note))
-                    .hasMessage("Rate.weighing: the cost function returned -3; a cost must not be negative, and 0 is free");
+                    .hasMessage("Rate.weighing: the cost function returned -3; the cost must not be negative, and 0 is free");
             assertThatThrownBy(() -> policy.forEach(List.of("text"), simulation::note))
                     .hasMessageStartingWith("Rate.weighing: the cost function does not accept a java.lang.String");
             assertThatThrownBy(() -> pool.weighing(VALUE).run(() -> simulation.note("call"))).hasMessageContaining("weighing(_ -> cost)");

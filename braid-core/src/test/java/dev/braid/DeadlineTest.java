@@ -136,7 +136,7 @@ class DeadlineTest {
 
         assertThat(thrown)
                 .isInstanceOf(DeadlineExceededException.class)
-                .hasMessageStartingWith("fan-out: the surrounding deadline passed with 0 of 3 tasks done")
+                .hasMessageStartingWith("fan-out: the enclosing deadline passed with 0 of 3 tasks done")
                 .hasMessageEndingWith("2 not started");
         clock.join();
     }
@@ -176,7 +176,7 @@ class DeadlineTest {
         if (outcomes.get(1) instanceof Outcome.Failure<Integer>(Throwable exception, _)) {
             assertThat(exception)
                     .isInstanceOf(TaskTimeoutException.class)
-                    .hasMessage("task crawl/1 (1) exceeded its time-out of 2 s");
+                    .hasMessage("task crawl/1 (1) exceeded its timeout of 2 s");
             assertThat(exception.getSuppressed()).hasSize(2).hasAtLeastOneElementOfType(InterruptedException.class);
         }
         clock.join();

@@ -167,7 +167,7 @@ class DetachedContextTest {
     void a_shield_with_a_time_out_of_zero_is_rejected() {
         assertThatThrownBy(() -> Context.shielded(Duration.ZERO))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("Context.shielded(PT0S): the timeout must be longer than zero");
+                .hasMessage("Context.shielded(PT0S): the timeout must be positive");
     }
 
     // Time-outs for clients
@@ -214,6 +214,6 @@ class DetachedContextTest {
         assertThatThrownBy(() -> context.remainingAtMost(ofSeconds(1))).isInstanceOf(CancelledException.class);
         assertThatThrownBy(() -> Context.current().remainingAtMost(Duration.ZERO))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("Context.remainingAtMost(PT0S): the time must be longer than zero");
+                .hasMessage("Context.remainingAtMost(PT0S): the time must be positive");
     }
 }

@@ -312,7 +312,7 @@ class HandlingDiscardedTest {
         assertThat(forks.getFirst().get()).isSameAs(asked.get());
         assertThatThrownBy(forks.getLast()::get)
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageMatching("Fork.get of a fork of .*: the scope has thrown an exception, and this result was discarded with it.*");
+                .hasMessageMatching("Fork.get of a fork of .*: the scope threw an exception, so this result was discarded.*");
         assertThatThrownBy(forks.getLast()::outcome).hasMessageStartingWith("Fork.outcome of ");
     }
 
@@ -476,7 +476,7 @@ class HandlingDiscardedTest {
         assertThatThrownBy(() -> failing.map(List.of(1, 2, -1), HandlingDiscardedTest::itemBeforeFailure)).hasMessage("disk on fire");
 
         assertThat(discardedTasks()).containsExactly(1, 2);
-        assertThat(log.messages()).hasSize(2).allMatch("an action for discarded results failed"::equals);
+        assertThat(log.messages()).hasSize(2).allMatch("a handler for discarded results failed"::equals);
     }
 
     @Test

@@ -339,11 +339,11 @@ class HedgeTest {
     void a_delay_that_is_not_positive_is_rejected() {
         for (Duration wrong : List.of(Duration.ZERO, ofNanos(-1))) {
             assertThatThrownBy(() -> HEDGED.withHedge(wrong))
-                    .hasMessage("FanOut.withHedge(" + wrong + "): the delay must be longer than zero");
+                    .hasMessage("FanOut.withHedge(" + wrong + "): the delay must be positive");
             assertThatThrownBy(() -> Hedge.after(wrong))
-                    .hasMessage("Hedge.after(" + wrong + "): the delay must be longer than zero");
+                    .hasMessage("Hedge.after(" + wrong + "): the delay must be positive");
             assertThatThrownBy(() -> Hedge.afterP95(wrong))
-                    .hasMessage("Hedge.afterP95(" + wrong + "): the delay must be longer than zero");
+                    .hasMessage("Hedge.afterP95(" + wrong + "): the delay must be positive");
         }
     }
 

@@ -67,7 +67,7 @@ class LateForkTest {
                 .get()
                 .isInstanceOf(CancelledException.class)
                 .extracting("message")
-                .isEqualTo("crawl has ended");
+                .isEqualTo("crawl has finished");
         assertThat(fork.get().outcome()).isInstanceOf(Outcome.Cancelled.class);
         assertThat(ran.getCount()).as("the fork has not run").isEqualTo(1);
     }
@@ -209,7 +209,7 @@ class LateForkTest {
                 }
             });
         } catch (IllegalStateException e) {
-            assertThat(e).hasMessageContaining("the scope has ended");
+            assertThat(e).hasMessageContaining("the scope has finished");
         } catch (InterruptedException e) {
             throw new AssertionError("nobody interrupts", e);
         }

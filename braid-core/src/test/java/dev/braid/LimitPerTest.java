@@ -275,7 +275,7 @@ class LimitPerTest {
             assertThatThrownBy(() -> FanOut.limit(1).withLimitPer((Integer task) -> task, wrong))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessage("FanOut.withLimitPer(…, " + wrong
-                            + "): a limit must be at least 1; let the key function return null for tasks without one");
+                            + "): the limit must be at least 1; to exempt a task, return null from the key function");
         }
         assertThatThrownBy(() -> FanOut.limit(1).withLimitPer(none, 1))
                 .isInstanceOf(NullPointerException.class)
@@ -317,7 +317,7 @@ class LimitPerTest {
 
         assertThatThrownBy(() -> policy.quorum(4, List.of(1, 2, 3).iterator(), task -> task))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("of only 3 tasks");
+                .hasMessageContaining("but the number of tasks is 3");
     }
 
     /** Not the number of attempts of the previous task on the same thread. */

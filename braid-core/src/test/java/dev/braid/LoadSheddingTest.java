@@ -28,7 +28,7 @@ class LoadSheddingTest {
                 assertThat(outcome.attempts()).isEqualTo(1);
                 assertThat(((Outcome.Failure<?>) outcome).exception())
                         .isInstanceOf(QueueFullException.class)
-                        .hasMessageStartingWith("the queue for permits of database (2 in use, " + bound + " waiting) is full");
+                        .hasMessageStartingWith("the queue for database permits (2 in use, " + bound + " waiting) is full");
             });
             assertThat(pool.rejected()).isEqualTo(8 - bound);
             assertThat(pool.tryRun(() -> assertThat(pool.inUse()).isEqualTo(1))).isTrue();

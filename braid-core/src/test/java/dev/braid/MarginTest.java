@@ -49,7 +49,7 @@ class MarginTest {
                     return task;
                 }))))
                 .isInstanceOf(DeadlineExceededException.class)
-                .hasMessageStartingWith("page: the surrounding deadline, less a margin of 50 ms, passed with 0 of 1 tasks done");
+                .hasMessageStartingWith("page: the enclosing deadline, minus a margin of 50 ms, passed with 0 of 1 tasks done");
     }
 
     @Test

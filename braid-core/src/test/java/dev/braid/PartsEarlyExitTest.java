@@ -126,7 +126,7 @@ class PartsEarlyExitTest {
     void after_the_call_it_is_rejected() throws Exception {
         Parts escaped = PAGE.parts(page -> page);
 
-        assertThatThrownBy(escaped::cancelOptional).isInstanceOf(IllegalStateException.class).hasMessageContaining("has ended");
+        assertThatThrownBy(escaped::cancelOptional).isInstanceOf(IllegalStateException.class).hasMessageContaining("has finished");
     }
 
     @Test

@@ -305,7 +305,7 @@ class PartsTest {
                     return page.optional("price", () -> 2).or(3);
                 }))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("Parts.optional(\"price\", …): there is a part of this name already; give each part a name of its own");
+                .hasMessage("Parts.optional(\"price\", …): a part with this name already exists; give each part a unique name");
     }
 
     @Test

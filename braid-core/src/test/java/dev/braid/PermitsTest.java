@@ -459,9 +459,9 @@ class PermitsTest {
 
     // Permits held around a nested run
 
-    private static final String HELD = "permits \"database\": 2 of 5 held by a task around this call already; if all tasks held"
-            + " some and waited for more, none would ever end. Take them either in that task or in this call, or give this call permits of"
-            + " its own";
+    private static final String HELD = "permits \"database\": 2 of 5 already held by an enclosing task; tasks that hold permits"
+            + " while waiting for more can deadlock. Acquire them either in that task or in this call, or use a separate pool"
+            + " for this call";
 
     @Test
     void P8_a_nested_run_that_needs_permits_its_task_holds_is_rejected_before_it_starts() {
@@ -579,8 +579,8 @@ class PermitsTest {
         for (int wrong : new int[] {0, -1, 5, Integer.MAX_VALUE}) {
             assertThatThrownBy(() -> permits.weighing(wrong))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("Permits.weighing(" + wrong + "): a weight must be within 1 to 4, the largest size of the pool");
+                    .hasMessage("Permits.weighing(" + wrong + "): the weight must be between 1 and 4, the largest size of the pool");
         }
-        assertThatThrownBy(() -> permits.withName(" ")).hasMessage("Permits.withName(\" \"): a name must not be blank");
+        assertThatThrownBy(() -> permits.withName(" ")).hasMessage("Permits.withName(\" \"): the name must not be blank");
     }
 }

@@ -29,7 +29,7 @@ class PolicyTextTest {
                 option(policy -> policy.withMargin(ofMillis(100)), "margin 100 ms"),
                 option(policy -> policy.withTaskTimeout(ofMillis(500)), "task timeout 500 ms"),
                 option(policy -> policy.withHedge(ofMillis(20)), "hedge after 20 ms"),
-                option(policy -> policy.withHedge(Hedge.afterP95(ofMillis(20))), "hedge after the 95th percentile, at first 20 ms"),
+                option(policy -> policy.withHedge(Hedge.afterP95(ofMillis(20))), "hedge after the 95th percentile, initially 20 ms"),
                 option(policy -> policy.withPermits(Permits.of(8).withName("backend")), "permits \"backend\""),
                 option(policy -> policy.withRate(Rate.of(100, ofSeconds(1)).burst(10)), "rate 100 per 1 s, burst 10"),
                 option(policy -> policy.withRate(Rate.slidingWindow(5_000, Duration.ofHours(1))), "rate 5000 within any 3600 s"),
@@ -44,7 +44,7 @@ class PolicyTextTest {
                 option(FanOut::threadPerTask, "thread per task"),
                 option(FanOut::withoutInterrupts, "without interrupts"),
                 option(FanOut::interruptingBlock, "interrupting block"),
-                option(policy -> policy.withCleanUpTime(ofSeconds(2)), "clean-up time 2 s"),
+                option(policy -> policy.withCleanUpTime(ofSeconds(2)), "cleanup time 2 s"),
                 option(policy -> policy.withGrace(ofSeconds(9)), "grace 9 s"),
                 option(policy -> policy.handlingDiscarded(String.class, _ -> {}), "handling discarded results (String)"),
                 option(policy -> policy.handlingUnstarted(String.class, _ -> {}), "handling unstarted tasks (String)"),
@@ -99,6 +99,6 @@ class PolicyTextTest {
                         + " unless FileNotFoundException");
         assertThat(FanOut.unlimited().withRetry(retry).toString()).contains(retry.toString());
         assertThat(Retry.times(1).decorrelated(ofMillis(5), ofSeconds(1)).on(e -> e.getCause() == null))
-                .hasToString("1 retry, backoff at random from 5 ms to 1 s, on some exceptions");
+                .hasToString("1 retry, backoff randomized from 5 ms to 1 s, on some exceptions");
     }
 }

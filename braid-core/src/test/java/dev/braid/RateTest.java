@@ -383,7 +383,7 @@ class RateTest {
 
         assertThatThrownBy(() -> window.burst(17))
                 .isInstanceOf(UnsupportedOperationException.class)
-                .hasMessage("Rate.burst(17): a sliding window of 17 lets as many attempts begin at once; use burst with Rate.of");
+                .hasMessage("Rate.burst(17): a sliding window of 17 already allows a burst of that size; use burst only with Rate.of");
     }
 
     @Test
@@ -394,13 +394,13 @@ class RateTest {
             assertThatThrownBy(() -> Rate.slidingWindow(wrong, ofSeconds(1)))
                     .hasMessage("Rate.slidingWindow(" + wrong + ", PT1S): there must be at least 1 permit");
             assertThatThrownBy(() -> Rate.of(1, ofSeconds(1)).burst(wrong))
-                    .hasMessage("Rate.burst(" + wrong + "): a burst must be at least 1");
+                    .hasMessage("Rate.burst(" + wrong + "): the burst must be at least 1");
         }
         for (Duration wrong : List.of(Duration.ZERO, ofSeconds(-1))) {
             assertThatThrownBy(() -> Rate.of(1, wrong))
-                    .hasMessage("Rate.of(" + wrong + "): the period must be longer than zero");
+                    .hasMessage("Rate.of(" + wrong + "): the period must be positive");
             assertThatThrownBy(() -> Rate.slidingWindow(1, wrong))
-                    .hasMessage("Rate.slidingWindow(" + wrong + "): the period must be longer than zero");
+                    .hasMessage("Rate.slidingWindow(" + wrong + "): the period must be positive");
         }
     }
 }

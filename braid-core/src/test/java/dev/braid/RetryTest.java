@@ -241,7 +241,7 @@ class RetryTest {
         assertThat(thrown).hasMessage("attempt 1");
         assertThat(thrown.getSuppressed())
                 .extracting(Throwable::getMessage)
-                .contains("not tried again after attempt 1: a wait of 60 s would outlast the deadline");
+                .contains("not retried after attempt 1: a wait of 60 s would outlast the deadline");
     }
 
     @Test
@@ -264,7 +264,7 @@ class RetryTest {
 
         assertThatThrownBy(() -> with(retry).call(() -> failing(9).apply(1)))
                 .isInstanceOf(NullPointerException.class)
-                .hasMessage("the function of Retry.delayFrom returned null; return an empty Optional for no delay");
+                .hasMessage("the function passed to Retry.delayFrom returned null; return an empty Optional for no delay");
     }
 
     // What is retried
@@ -519,7 +519,7 @@ class RetryTest {
         assertThat(thrown).isInstanceOf(IOException.class).hasMessage("attempt 1");
         assertThat(thrown.getSuppressed())
                 .extracting(Throwable::getMessage)
-                .contains("not tried again after attempt 1: a wait of 2 s would outlast the deadline");
+                .contains("not retried after attempt 1: a wait of 2 s would outlast the deadline");
         assertThat(manualHost.pendingTimers()).isZero();
     }
 
@@ -562,7 +562,7 @@ class RetryTest {
         assertThat(thrown).hasMessage("attempt 3");
         assertThat(thrown.getSuppressed())
                 .extracting(Throwable::getMessage)
-                .contains("not tried again after attempt 3: the retry budget is used up");
+                .contains("not retried after attempt 3: the retry budget is exhausted");
     }
 
     // Observers
@@ -623,20 +623,20 @@ class RetryTest {
         }
         for (double factor : new double[] {0.99, 0, -2, Double.NaN, Double.POSITIVE_INFINITY}) {
             assertThatThrownBy(() -> retry.backoff(ofMillis(1), factor))
-                    .hasMessage("Retry.backoff(PT0.001S, " + factor + "): the factor must be at least 1, and finite");
+                    .hasMessage("Retry.backoff(PT0.001S, " + factor + "): the factor must be finite and at least 1");
         }
         for (double fraction : new double[] {-0.1, 1.1, Double.NaN}) {
             assertThatThrownBy(() -> retry.jitter(fraction))
-                    .hasMessage("Retry.jitter(" + fraction + "): the fraction must be within 0 to 1");
+                    .hasMessage("Retry.jitter(" + fraction + "): the fraction must be between 0 and 1");
             assertThatThrownBy(() -> RetryBudget.of(fraction, 1))
-                    .hasMessage("RetryBudget.of(" + fraction + ", 1): the fraction must be within 0 to 1");
+                    .hasMessage("RetryBudget.of(" + fraction + ", 1): the fraction must be between 0 and 1");
         }
         assertThatThrownBy(() -> RetryBudget.of(0.1, 0))
-                .hasMessage("RetryBudget.of(0.1, 0): a budget must hold at least 1 retry");
+                .hasMessage("RetryBudget.of(0.1, 0): the budget must hold at least 1 retry");
         assertThatThrownBy(() -> retry.backoff(ofSeconds(2), 2, ofSeconds(1)))
                 .hasMessage("Retry.backoff: the longest delay, PT1S, must not be shorter than the first, PT2S");
-        assertThatThrownBy(retry::on).hasMessage("Retry.on(): name at least one type of exception");
-        assertThatThrownBy(retry::unless).hasMessage("Retry.unless(): name at least one type of exception");
+        assertThatThrownBy(retry::on).hasMessage("Retry.on(): pass at least one exception type");
+        assertThatThrownBy(retry::unless).hasMessage("Retry.unless(): pass at least one exception type");
     }
 
     @Test

@@ -51,7 +51,7 @@ class ScopeAttemptsTest {
 
         assertThatThrownBy(() -> policy.scopeRun(scope -> scope.forkRun(() -> policy.scopeRun(inner -> inner.forkRun(() -> {})))))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageStartingWith("permits \"database\": 1 of 2 held by a task around this call already");
+                .hasMessageStartingWith("permits \"database\": 1 of 2 already held by an enclosing task");
     }
 
     @Test

@@ -22,14 +22,14 @@ class ScopeMisuseTest {
 
         assertThatThrownBy(() -> ended.fork(() -> 1))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("Scope.fork of crawl: the scope has ended; a scope must not be used after its block");
+                .hasMessage("Scope.fork of crawl: the scope has finished; do not use a scope after its block has exited");
         assertThatThrownBy(() -> ended.forkRun(() -> {}))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageStartingWith("Scope.forkRun of crawl: the scope has ended");
-        assertThatThrownBy(ended::join).isInstanceOf(IllegalStateException.class).hasMessageContaining("has ended");
+                .hasMessageStartingWith("Scope.forkRun of crawl: the scope has finished");
+        assertThatThrownBy(ended::join).isInstanceOf(IllegalStateException.class).hasMessageContaining("has finished");
         assertThatThrownBy(() -> ended.joinOutcomes(List.of()))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("has ended");
+                .hasMessageContaining("has finished");
         assertThat(ended.cancel(new CancelledException("late"))).isFalse();
     }
 
@@ -46,8 +46,8 @@ class ScopeMisuseTest {
             assertThatThrownBy(fork::get)
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageStartingWith("Fork.get of a fork of crawl (")
-                    .hasMessageEndingWith("the scope has not been joined since the fork; call scope.join() first, or ask"
-                            + " after the scope");
+                    .hasMessageEndingWith("the scope has not been joined since the fork; call scope.join() first, or wait"
+                            + " until the scope has finished");
             assertThatThrownBy(fork::outcome)
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageStartingWith("Fork.outcome of ");
@@ -70,7 +70,7 @@ class ScopeMisuseTest {
         assertThatThrownBy(() -> CRAWL.scopeRun(scope -> scope.forkRun(scope::join)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("Scope.join of crawl: called by a task of the scope, which would wait for itself; only the block that"
-                        + " opened the scope joins it");
+                        + " opened the scope may join it");
         assertThatThrownBy(() -> CRAWL.scopeRun(scope -> scope.forkRun(() -> CRAWL.forEach(List.of(1), i -> scope.join()))))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("would wait for itself");
@@ -92,8 +92,8 @@ class ScopeMisuseTest {
         assertThat(thrown).hasSize(3).allSatisfy(it -> assertThat(it)
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("stranger")
-                .hasMessageEndingWith("which is neither in the scope's block nor in one of its tasks; fork from these, or open a scope"
-                        + " there"));
+                .hasMessageEndingWith("which is neither in the scope's block nor in one of its tasks; fork from the block or a task,"
+                        + " or open a new scope"));
     }
 
     @Test

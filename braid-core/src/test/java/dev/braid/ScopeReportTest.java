@@ -126,8 +126,8 @@ class ScopeReportTest {
         texts.add(scopeAfterBlock.toString());
 
         assertThat(texts).containsExactly(
-                "scope crawl (open): 3 forked, 1 ended, 1 running, 1 not started",
-                "scope crawl (cancelled: java.io.IOException: disk on fire): 3 forked, 2 ended, 0 running, 1 not started",
-                "scope crawl (ended): 3 forked, 2 ended, 0 running, 1 not started");
+                "scope crawl (open): 3 forked, 1 finished, 1 running, 1 not started",
+                "scope crawl (cancelled: java.io.IOException: disk on fire): 3 forked, 2 finished, 0 running, 1 not started",
+                "scope crawl (finished): 3 forked, 2 finished, 0 running, 1 not started");
     }
 }

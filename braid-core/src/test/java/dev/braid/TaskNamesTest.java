@@ -158,7 +158,7 @@ class TaskNamesTest {
 
         assertThatThrownBy(() -> host.call(() -> FETCH.withTaskTimeout(ofMillis(500)).map(List.of("tea"), task -> waitUntil(host, task))))
                 .isInstanceOf(TaskTimeoutException.class)
-                .hasMessage("task fetch/0 (tea) exceeded its time-out of 500 ms")
+                .hasMessage("task fetch/0 (tea) exceeded its timeout of 500 ms")
                 .satisfies(thrown -> assertThat(List.of(thrown.getStackTrace()))
                         .extracting(StackTraceElement::getMethodName)
                         .contains("await", "waitUntil"));

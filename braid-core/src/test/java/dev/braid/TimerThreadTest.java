@@ -97,7 +97,7 @@ class TimerThreadTest {
         Throwable thrown = catchThrowable(() -> host.run(() ->
                 Context.current().withTimeout(ofSeconds(1)).run(() -> named.forEach(List.of(new Job()), job -> job.work(this::timeOut)))));
 
-        assertThat(thrown).hasMessageContainingAll("the surrounding deadline", "job-1");
+        assertThat(thrown).hasMessageContainingAll("the enclosing deadline", "job-1");
     }
 
     @ParameterizedTest

@@ -200,7 +200,7 @@ class ToleratingTest {
         assertThatThrownBy(() -> FanOut.limit(1).tolerating(wrong))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("FanOut.tolerating(" + wrong
-                        + "): a number of failures must be at least 0; use toleratingAll() for any number");
+                        + "): the number of failures must not be negative; use toleratingAll() for any number");
     }
 
     @ParameterizedTest
@@ -209,7 +209,7 @@ class ToleratingTest {
         assertThatThrownBy(() -> FanOut.limit(1).toleratingFraction(wrong))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("FanOut.toleratingFraction(" + wrong
-                        + "): a fraction must be from 0 to 1; use tolerating(…) for a number");
+                        + "): the fraction must be between 0 and 1; use tolerating(…) for a count");
     }
 
     private static int failing(int task, int... failing) throws IOException {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WaitMessagesTest {
 
     private static final FanOut CALLS = FanOut.unlimited().withName("waiting-call").withTimeout(ofSeconds(2));
-    private static final String FOR_PERMITS = "waiting for permits of database (2 in use, 1 waiting)";
+    private static final String FOR_PERMITS = "waiting for database permits (2 in use, 1 waiting)";
 
     private final Permits pool = Permits.of(2).withName("database");
 

@@ -130,7 +130,7 @@ class DiagnosisTest {
 
     @Test
     void clients_see_what_a_task_is_waiting_for() throws Exception {
-        String reason = "waiting for permits of ledger (1 in use, 1 waiting)";
+        String reason = "waiting for ledger permits (1 in use, 1 waiting)";
         RunsMXBean client = JMX.newMXBeanProxy(SERVER, name, RunsMXBean.class);
 
         Map<Long, String> reasons = FanOut.unlimited().withPermits(Permits.of(1).withName("ledger")).firstSuccess(List.of(1, 2), _ -> {

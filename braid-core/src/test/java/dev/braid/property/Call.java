@@ -297,7 +297,7 @@ final class Call {
         long actual = nanos(Context.current().deadline());
         long computed = host.spent(); // other threads may have computed after the attempt's time began and before its function was called
         require(actual <= attempt.due() && actual >= attempt.due() - computed,
-                "P9 a task sees the soonest of the surrounding deadlines", attempt.task(), actual, attempt.due());
+                "P9 a task sees the soonest of the enclosing deadlines", attempt.task(), actual, attempt.due());
     }
 
     void attemptEnds(Attempt attempt, @Nullable Integer value, @Nullable Throwable thrown) {

@@ -50,7 +50,7 @@ final class ResultChecks {
 
     private static boolean isRejection(@Nullable Throwable thrown) {
         return thrown instanceof IllegalStateException
-                && String.valueOf(thrown.getMessage()).contains("held by a task around this call");
+                && String.valueOf(thrown.getMessage()).contains("held by an enclosing task");
     }
 
     // Results

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What a cancelled task throws in its clean-up is not lost: the exception of the call shows it, or the log (P2). */
 class CleanUpFailureSpecTest {
 
-    private static final String LOGGED = "a cancelled task has thrown an error";
+    private static final String LOGGED = "a cancelled task threw an error";
 
     @RegisterExtension
     final LogRecorder log = new LogRecorder();

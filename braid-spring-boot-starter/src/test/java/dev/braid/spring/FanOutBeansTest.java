@@ -167,7 +167,7 @@ class FanOutBeansTest {
                 .getFailure()
                 .rootCause()
                 .hasMessageContaining("braid.fan-out.crawl.limit")
-                .hasMessageContaining("a limit must be at least 1"));
+                .hasMessageContaining("the limit must be at least 1"));
     }
 
     @Test

@@ -49,7 +49,7 @@ public sealed interface Backoff {
 
         @Override
         public String toString() {
-            return "at random from " + Durations.text(first) + " to " + Durations.text(longest);
+            return "randomized from " + Durations.text(first) + " to " + Durations.text(longest);
         }
     }
 }

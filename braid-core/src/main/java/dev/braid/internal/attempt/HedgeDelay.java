@@ -23,6 +23,6 @@ public record HedgeDelay(Latencies latencies, long initial) {
 
     @Override
     public String toString() {
-        return "hedge after " + (latencies == Latencies.NONE ? "" : "the 95th percentile, at first ") + Durations.text(initial);
+        return "hedge after " + (latencies == Latencies.NONE ? "" : "the 95th percentile, initially ") + Durations.text(initial);
     }
 }

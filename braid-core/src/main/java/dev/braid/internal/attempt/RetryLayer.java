@@ -69,7 +69,7 @@ public final class RetryLayer extends WorkerFunction {
             pause = ask(() -> retry.pauseNanos(attempt, previous, worker.context().host().random()), worker, attempt, earlier);
             String refusal = refusal(worker.context(), pause);
             if (refusal != null) {
-                earlier.add(new NoRetry("not tried again after attempt " + number + ": " + refusal));
+                earlier.add(new NoRetry("not retried after attempt " + number + ": " + refusal));
                 return result(attempt, earlier);
             }
             worker.endRecordedAttempt();
@@ -163,7 +163,7 @@ public final class RetryLayer extends WorkerFunction {
                 && deadline - context.host().nanoTime() <= pause) {
             return "a wait of " + Durations.text(pause) + " would outlast the deadline";
         }
-        return retry.budget() != null && !retry.budget().withdraw() ? "the retry budget is used up" : null;
+        return retry.budget() != null && !retry.budget().withdraw() ? "the retry budget is exhausted" : null;
     }
 
     private static void await(TaskWorker worker, long pause, List<Throwable> earlier) throws Exception {

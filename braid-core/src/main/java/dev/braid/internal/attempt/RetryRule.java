@@ -136,7 +136,7 @@ public record RetryRule(
             text.add("on some results");
         }
         if (delayFrom != null) {
-            text.add("delays from answers");
+            text.add("delays from responses");
         }
         if (budget != null) {
             text.add("within a budget");

@@ -77,7 +77,7 @@ final class TimedAttempt extends CancellableTask implements Expiring {
 
         @Override
         public String text() {
-            return "task " + task + " exceeded its time-out of " + Durations.text(Durations.nanos(timeout));
+            return "task " + task + " exceeded its timeout of " + Durations.text(Durations.nanos(timeout));
         }
 
         @Override

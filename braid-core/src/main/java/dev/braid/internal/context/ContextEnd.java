@@ -14,7 +14,7 @@ public record ContextEnd(@Nullable Throwable cause, long nanos, boolean expired)
     static final ContextEnd NOT_CANCELLED = new ContextEnd(null, 0, false);
 
     private static final ContextEnd NO_MEMORY =
-            new ContextEnd(new OutOfMemoryError("cancelled with no memory left to say why"), 0, false);
+            new ContextEnd(new OutOfMemoryError("cancelled, with no memory left to record the cause"), 0, false);
 
     static ContextEnd cancelled(Throwable cause, long nanos) {
         return of(cause, nanos, false);

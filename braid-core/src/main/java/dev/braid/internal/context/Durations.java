@@ -23,7 +23,7 @@ public final class Durations {
     /** Returns the duration if it is positive; throws otherwise. {@code name} and {@code method} are for the message. */
     public static Duration requirePositive(Duration duration, String name, String method) {
         if (!Objects.requireNonNull(duration, name).isPositive()) {
-            throw new IllegalArgumentException(method + "(" + duration + "): the " + name + " must be longer than zero");
+            throw new IllegalArgumentException(method + "(" + duration + "): the " + name + " must be positive");
         }
         return duration;
     }

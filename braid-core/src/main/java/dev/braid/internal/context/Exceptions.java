@@ -109,7 +109,7 @@ public final class Exceptions {
 
     /** Wraps an {@link InterruptedException} that Braid did not cause, and that must not be taken for an interrupt of the caller. */
     public static FanOutException foreignInterrupt(String subject, Throwable interrupt) {
-        return fanOutException(subject + " ended with an InterruptedException though Braid did not interrupt it", interrupt);
+        return fanOutException(subject + " threw an InterruptedException although Braid did not interrupt it", interrupt);
     }
 
     /** Returns the exception itself if it is unchecked; otherwise an unchecked wrapper. */

@@ -113,7 +113,7 @@ public final class Failures {
     public static void logErrors(String run, List<Throwable> thrown, @Nullable Throwable except) {
         for (Throwable each : thrown) {
             if (holdsError(each, except)) {
-                BraidLog.log(Level.WARNING, run + ": a cancelled task has thrown an error, which the call does not", each);
+                BraidLog.log(Level.WARNING, run + ": a cancelled task threw an error that the call cannot propagate", each);
             }
         }
     }

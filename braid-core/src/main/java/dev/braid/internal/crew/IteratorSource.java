@@ -91,7 +91,7 @@ public final class IteratorSource implements ElementSource {
                 }
                 Object task = iterator.next();
                 if (task == null) {
-                    throw new NullPointerException("task " + pulled + " is null: the iterator returned no task");
+                    throw new NullPointerException("task " + pulled + " is null; the iterator must not return null");
                 }
                 pulled++;
                 return task;

@@ -104,7 +104,7 @@ final class Invocation<V extends @Nullable Object> {
     /** Returns the first result, and cancels the other tasks. */
     V any() throws InterruptedException, ExecutionException, TimeoutException {
         if (futures.isEmpty()) {
-            throw new IllegalArgumentException("invokeAny: there is no task");
+            throw new IllegalArgumentException("invokeAny: at least one task is required");
         }
         Future<V> winner = null;
         try {

@@ -90,7 +90,7 @@ final class SubmissionGate {
             } catch (BaseCancelledException e) {
                 Throwable cause = e.context.cause().orElseThrow();
                 throw new RejectedExecutionException(
-                        policy.label() + ": the base context of the executor was cancelled: " + SafeText.of(cause), cause);
+                        policy.label() + ": the executor's base context was cancelled: " + SafeText.of(cause), cause);
             }
         }
         current.update();

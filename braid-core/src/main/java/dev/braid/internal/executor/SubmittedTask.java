@@ -138,7 +138,7 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
 
         @Override
         protected Throwable deadlineCause() {
-            String progress = hasStarted() ? "while the task was running" : "before the task began";
+            String progress = hasStarted() ? "while the task was running" : "before the task started";
             return Exceptions.deadlineExceeded(policy.label() + ": the deadline passed " + progress);
         }
 

@@ -97,7 +97,7 @@ public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable O
             control()
                     .fail(new IllegalArgumentException(
                             form + ": " + needed + (needed == 1 ? " success is" : " successes are")
-                                    + " needed, of only " + taskCount() + " tasks"));
+                                    + " required, but the number of tasks is " + taskCount()));
         }
         all.forEach(control()::fail);
     }

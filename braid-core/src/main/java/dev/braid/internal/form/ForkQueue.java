@@ -81,7 +81,7 @@ public final class ForkQueue<R extends @Nullable Object, X extends Exception> im
     @SuppressWarnings("unchecked") // the result of a fork of this queue
     public R next() throws InterruptedException {
         if (!hasNext()) {
-            throw new NoSuchElementException("CompletionQueue.next of " + scope.label() + ": all forks have ended; call hasNext() first");
+            throw new NoSuchElementException("CompletionQueue.next of " + scope.label() + ": no forks are left; call hasNext() first");
         }
         ForkTask<?, ?> fork = Objects.requireNonNull(next);
         next = null;

@@ -204,7 +204,7 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
         State last = joinsBefore >= scope.joins() ? State.WAITING : state;
         if (!last.isEnded()) {
             throw new IllegalStateException("Fork." + method + " of " + this + ": the scope has not been joined since the fork; call"
-                    + " scope.join() first, or ask after the scope");
+                    + " scope.join() first, or wait until the scope has finished");
         }
         return last;
     }
@@ -212,8 +212,8 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
     @SuppressWarnings({"unchecked", "NullAway"}) // written as an R
     private R value(String method) {
         if (!scope.results().deliver(end)) {
-            throw new IllegalStateException("Fork." + method + " of " + this + ": the scope has " + scope.whyDiscarded()
-                    + ", and this result was discarded with it, as FanOut.handlingDiscarded demands; ask for it in the scope's block");
+            throw new IllegalStateException("Fork." + method + " of " + this + ": the scope " + scope.whyDiscarded()
+                    + ", so this result was discarded (see FanOut.handlingDiscarded); retrieve it inside the scope's block");
         }
         return (R) end;
     }

@@ -145,11 +145,11 @@ public final class Forms {
 
     private static void requirePossible(String form, int k, OptionalLong size) {
         if (k < 1) {
-            throw new IllegalArgumentException("FanOut." + form + "(" + k + ", …): a quorum must be at least 1");
+            throw new IllegalArgumentException("FanOut." + form + "(" + k + ", …): the quorum must be at least 1");
         }
         if (size.isPresent() && size.getAsLong() < k) {
             throw new IllegalArgumentException("FanOut." + form + ": " + k + " " + (k == 1 ? "success is" : "successes are")
-                    + " wanted of " + size.getAsLong() + " tasks; give at least " + k);
+                    + " required, but the number of tasks is " + size.getAsLong() + "; pass at least " + k);
         }
     }
 

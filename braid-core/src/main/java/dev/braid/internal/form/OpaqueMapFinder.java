@@ -104,7 +104,7 @@ final class OpaqueMapFinder<K, V> implements ResultMap.Finder<K, V> {
             candidates.removeIf(candidate -> !isSameText(candidate, key));
             if (candidates.size() != 1) {
                 throw new IllegalStateException("the map of tasks has the same task under several keys, and " + SafeText.of(key)
-                        + " may mean any of them; ask for a key exactly as it is in that map");
+                        + " could match any of them; use the key exactly as it appears in that map");
             }
         }
         return index.get(candidates.getFirst());

@@ -136,7 +136,7 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         Throwable cause = (scope.givesPartial() ? scope.context().cause() : Objects.requireNonNull(ended).cause()).orElseThrow();
         throw cause instanceof DeadlineExceededException exceeded
                 ? Exceptions.copyOf(exceeded)
-                : Exceptions.cancelledBy(scope.label() + ": there is no part " + name, cause);
+                : Exceptions.cancelledBy(scope.label() + ": there is no result for part " + name, cause);
     }
 
     /** Waits for the part, and returns whether it succeeded. */

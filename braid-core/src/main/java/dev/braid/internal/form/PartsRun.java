@@ -81,8 +81,8 @@ public final class PartsRun implements Parts {
     private <R extends @Nullable Object> PartFork<R> begin(String method, PartFork<R> part, TaskCallable<? extends R, ?> call) {
         Objects.requireNonNull(call, "call");
         if (parts.putIfAbsent(part.name(), part) != null) {
-            throw new IllegalArgumentException(method + "(\"" + part.name() + "\", …): there is a part of this name already;"
-                    + " give each part a name of its own");
+            throw new IllegalArgumentException(method + "(\"" + part.name() + "\", …): a part with this name already exists;"
+                    + " give each part a unique name");
         }
         try {
             scope.<String, R>fork(method, part.name(), _ -> call.call(), part); // the name is the task's element, so that messages show it

@@ -206,7 +206,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     }
 
     String whyDiscarded() {
-        return discardsUnasked ? "ended early" : "thrown an exception";
+        return discardsUnasked ? "stopped early" : "threw an exception";
     }
 
     /** Called when a completion queue's fork finishes. Its result is discarded at the end of the scope unless the block takes it. */
@@ -317,7 +317,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     private void cancelDropped(Object fork) {
         run.onForkDropped((ForkTask<?, ?>) fork);
         Throwable cause = context.ownCause();
-        ((ForkTask<?, ?>) fork).onDropped(cause == null ? Exceptions.cancelled(label(), " has ended") : cause);
+        ((ForkTask<?, ?>) fork).onDropped(cause == null ? Exceptions.cancelled(label(), " has finished") : cause);
         ((ForkTask<?, ?>) fork).announceEnd();
     }
 
@@ -507,7 +507,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         }
         throw isInside()
                 ? new IllegalStateException(method + " of " + label() + ": called by a task of the scope, which would wait for"
-                        + " itself; only the block that opened the scope joins it")
+                        + " itself; only the block that opened the scope may join it")
                 : calledFromOutsideException(method);
     }
 
@@ -518,18 +518,18 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         int running = run.progress().runningTasks();
         long forked = forks.sizeSoFar().orElse(0);
         Throwable cause = context.ownCause();
-        String state = joins == ENDED ? "ended" : cause == null ? "open" : "cancelled: " + SafeText.of(cause);
-        return "scope " + label() + " (" + state + "): " + forked + " forked, " + ended + " ended, " + running + " running, "
+        String state = joins == ENDED ? "finished" : cause == null ? "open" : "cancelled: " + SafeText.of(cause);
+        return "scope " + label() + " (" + state + "): " + forked + " forked, " + ended + " finished, " + running + " running, "
                 + Math.max(0, forked - ended - running) + " not started";
     }
 
     private IllegalStateException endedException(String method) {
         return new IllegalStateException(method + " of " + label()
-                + ": the scope has ended; a scope must not be used after its block");
+                + ": the scope has finished; do not use a scope after its block has exited");
     }
 
     private IllegalStateException calledFromOutsideException(String method) {
         return new IllegalStateException(method + " of " + label() + ": called by " + Thread.currentThread()
-                + ", which is neither in the scope's block nor in one of its tasks; fork from these, or open a scope there");
+                + ", which is neither in the scope's block nor in one of its tasks; fork from the block or a task, or open a new scope");
     }
 }

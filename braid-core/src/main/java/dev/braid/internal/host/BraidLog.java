@@ -19,7 +19,7 @@ public final class BraidLog {
 
     private static void write(Level level, String text, @Nullable Throwable thrown) {
         if (thrown != null && !isFormattable(thrown)) {
-            write(level, text + " (a " + thrown.getClass().getName() + " that cannot be written)", null);
+            write(level, text + " (a " + thrown.getClass().getName() + " that cannot be printed)", null);
             return;
         }
         try {

@@ -103,7 +103,7 @@ final class ComputingThreads {
                 throw error;
             }
             if (thrown != null) {
-                throw new IllegalStateException(name + ": a platform thread has failed", thrown);
+                throw new IllegalStateException(name + ": a platform thread failed", thrown);
             }
             return true;
         }

@@ -124,7 +124,7 @@ final class Scheduler {
         try {
             action.run();
         } catch (Throwable thrown) {
-            BraidLog.log(Level.ERROR, "a background action of Braid failed", thrown);
+            BraidLog.log(Level.ERROR, "an internal Braid background action failed", thrown);
         } finally {
             onActionFinished();
         }

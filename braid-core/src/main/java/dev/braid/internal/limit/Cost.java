@@ -45,7 +45,7 @@ public sealed interface Cost {
             }
             if (cost < 0) {
                 throw new IllegalArgumentException(
-                        method + ": the cost function returned " + cost + "; a cost must not be negative, and 0 is free");
+                        method + ": the cost function returned " + cost + "; the cost must not be negative, and 0 is free");
             }
             return Math.min(cost, MAX);
         }

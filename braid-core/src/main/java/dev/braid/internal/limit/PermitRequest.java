@@ -61,8 +61,8 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
         for (HoldingContext around = context.holder(); around != null; around = around.enclosingHolder()) {
             if (around instanceof PermitContext holder && holder.holds(pool)) {
                 throw new IllegalStateException(this + ": " + holder.weight() + " of " + pool.total()
-                        + " held by a task around this call already; if all tasks held some and waited for more, none would ever end."
-                        + " Take them either in that task or in this call, or give this call permits of its own");
+                        + " already held by an enclosing task; tasks that hold permits while waiting for more can deadlock."
+                        + " Acquire them either in that task or in this call, or use a separate pool for this call");
             }
         }
     }
@@ -77,7 +77,7 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
     }
 
     private String describe(int waiting) {
-        return (name.isEmpty() ? "permits" : "permits of " + name) + " (" + pool.held() + " in use, " + waiting + " waiting)";
+        return (name.isEmpty() ? "permits" : name + " permits") + " (" + pool.held() + " in use, " + waiting + " waiting)";
     }
 
     @Override

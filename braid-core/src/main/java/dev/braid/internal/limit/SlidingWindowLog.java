@@ -79,7 +79,7 @@ public final class SlidingWindowLog implements RateAlgorithm {
     @Override
     public RateAlgorithm withBurst(int tokens) {
         throw new UnsupportedOperationException("Rate.burst(" + tokens + "): a sliding window of " + permits
-                + " lets as many attempts begin at once; use burst with Rate.of");
+                + " already allows a burst of that size; use burst only with Rate.of");
     }
 
     @Override

@@ -68,10 +68,10 @@ public final class GuardedObserver {
     }
 
     void reportBlocked(String run, StackTraceElement[] stack) {
-        Throwable place = new Throwable("where it blocks");
+        Throwable place = new Throwable("the observer is blocked here");
         place.setStackTrace(stack);
         long seconds = ObserverWatchdog.PERIOD.toSeconds();
-        report(run, "has not returned from a call for " + seconds + " s; it is interrupted, and not called any more", place);
+        report(run, "has not returned from a call for " + seconds + " s; it is being interrupted and will not be called again", place);
     }
 
     private void report(String run, String problem, @Nullable Throwable thrown) {

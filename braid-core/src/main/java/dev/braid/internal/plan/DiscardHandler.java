@@ -75,7 +75,7 @@ public final class DiscardHandler {
         try {
             Context.shielded().run(() -> action.accept(value));
         } catch (Throwable thrown) {
-            BraidLog.log(Level.WARNING, "an action for " + objects + " failed", thrown);
+            BraidLog.log(Level.WARNING, "a handler for " + objects + " failed", thrown);
             if (thrown instanceof InterruptedException) {
                 Thread.currentThread().interrupt(); // the interrupt is not Braid's, because the shield defers those
             }

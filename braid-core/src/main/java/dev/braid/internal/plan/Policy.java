@@ -56,7 +56,7 @@ public final class Policy implements FanOut {
     private Policy limitedTo(String method, int limit) {
         if (limit < 1) {
             throw new IllegalArgumentException(
-                    method + "(" + limit + "): a limit must be at least 1; use FanOut.unlimited() for none");
+                    method + "(" + limit + "): the limit must be at least 1; use FanOut.unlimited() for no limit");
         }
         return new Policy(plan.with(plan.limits().withLimit(limit)));
     }
@@ -64,7 +64,7 @@ public final class Policy implements FanOut {
     @Override
     public FanOut withName(String name) {
         if (Objects.requireNonNull(name, "name").isBlank()) {
-            throw new IllegalArgumentException("FanOut.withName(\"" + name + "\"): a name must not be blank");
+            throw new IllegalArgumentException("FanOut.withName(\"" + name + "\"): the name must not be blank");
         }
         return new Policy(plan.named(name));
     }
@@ -72,7 +72,7 @@ public final class Policy implements FanOut {
     @Override
     public FanOut withWindow(int window) {
         if (window < 1) {
-            throw new IllegalArgumentException("FanOut.withWindow(" + window + "): a window must be at least 1");
+            throw new IllegalArgumentException("FanOut.withWindow(" + window + "): the window must be at least 1");
         }
         return new Policy(plan.with(plan.limits().withWindow(window)));
     }
@@ -203,7 +203,7 @@ public final class Policy implements FanOut {
     public FanOut tolerating(int failures) {
         if (failures < 0) {
             throw new IllegalArgumentException("FanOut.tolerating(" + failures
-                    + "): a number of failures must be at least 0; use toleratingAll() for any number");
+                    + "): the number of failures must not be negative; use toleratingAll() for any number");
         }
         return with(new Tolerance.Count(failures));
     }
@@ -212,7 +212,7 @@ public final class Policy implements FanOut {
     public FanOut toleratingFraction(double fraction) {
         if (!(fraction >= 0 && fraction <= 1)) { // also rejects NaN
             throw new IllegalArgumentException(
-                    "FanOut.toleratingFraction(" + fraction + "): a fraction must be from 0 to 1; use tolerating(…) for a number");
+                    "FanOut.toleratingFraction(" + fraction + "): the fraction must be between 0 and 1; use tolerating(…) for a count");
         }
         return with(new Tolerance.Fraction(BigDecimal.valueOf(fraction)));
     }
@@ -233,7 +233,7 @@ public final class Policy implements FanOut {
         Objects.requireNonNull(key, "key");
         if (limit < 1) {
             throw new IllegalArgumentException("FanOut.withLimitPer(…, " + limit
-                    + "): a limit must be at least 1; let the key function return null for tasks without one");
+                    + "): the limit must be at least 1; to exempt a task, return null from the key function");
         }
         var anyKey = (Function<Object, ? extends @Nullable Object>) key; // a task of another type is rejected when it is claimed
         return new Policy(plan.with(plan.elements().withLimitPerKey(new KeyLimit.PerKey(anyKey, limit))));

@@ -96,7 +96,7 @@ public final class ContextSnapshot {
         } catch (Exception e) {
             throw Exceptions.fanOutException(
                     plan.label() + ": propagator " + SafeText.of(propagator)
-                            + " could not capture the values of the caller; nothing was run: " + SafeText.of(e),
+                            + " could not capture the caller's values; nothing was run: " + SafeText.of(e),
                     e);
         }
     }
@@ -189,7 +189,7 @@ public final class ContextSnapshot {
             return Objects.requireNonNull(part.snapshot.set(), "set() returned null");
         } catch (Exception e) {
             throw Exceptions.fanOutException(
-                    "propagator " + SafeText.of(part.source) + " could not set what it had captured; the task was not run: "
+                    "propagator " + SafeText.of(part.source) + " could not set the captured values; the task was not run: "
                             + SafeText.of(e),
                     e);
         }

@@ -134,7 +134,7 @@ final class RunContext extends ContextNode implements LiveRun.Member {
     private Supplier<String> describeDeadline() {
         if (hasEnclosingDeadline) {
             long margin = parentDeadlineNanos() - deadlineNanos();
-            return () -> "the surrounding deadline" + (margin == 0 ? "" : ", less a margin of " + Durations.text(margin) + ",");
+            return () -> "the enclosing deadline" + (margin == 0 ? "" : ", minus a margin of " + Durations.text(margin) + ",");
         }
         Duration timeout = progress.plan().run().timeout();
         return () -> timeout == null ? "the deadline" : "deadline of " + Durations.text(Durations.nanos(timeout));

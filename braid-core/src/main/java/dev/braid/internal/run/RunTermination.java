@@ -141,7 +141,7 @@ public final class RunTermination implements FanIn.Control {
 
     @Override
     public boolean cancelRest() {
-        return context.cancel(new CancelledException(plan.label() + " has its answer"));
+        return context.cancel(new CancelledException(plan.label() + " already has its result"));
     }
 
     /** Cancels the run because the caller was interrupted while it waited. */

@@ -95,7 +95,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         if (worker.isCancelled() || context.isCauseOf(thrown)) {
             termination.addThrownByCancelled(thrown);
         } else if (thrown instanceof InterruptedException) {
-            termination.fail(Exceptions.foreignInterrupt(name() + ": the source of tasks", thrown));
+            termination.fail(Exceptions.foreignInterrupt(name() + ": the task source", thrown));
         } else {
             termination.fail(thrown);
         }

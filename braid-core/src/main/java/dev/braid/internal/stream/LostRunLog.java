@@ -33,10 +33,10 @@ public final class LostRunLog {
     /** Records that a run was lost, and its tasks cancelled. */
     void add(ReaderForm form, String run) {
         String readers = form.name() + "s of " + run;
-        String key = counts.containsKey(readers) || counts.size() < MAX_NAMES ? readers : form.name() + "s of other names";
+        String key = counts.containsKey(readers) || counts.size() < MAX_NAMES ? readers : form.name() + "s of other runs";
         if (counts.merge(key, 0L, (before, _) -> before + 1) == 0) {
             scheduleReport(key, form);
-            log("a {0} of {1} was neither read to its end nor closed, and its tasks have been cancelled; {2}", form.name(), run, form.advice());
+            log("a {0} of {1} was neither fully consumed nor closed, so its tasks were cancelled; {2}", form.name(), run, form.advice());
         }
     }
 
@@ -50,7 +50,7 @@ public final class LostRunLog {
         }
         long lost = Objects.requireNonNull(counts.replace(key, 0L)); // only this timer removes the key
         scheduleReport(key, form);
-        host.execute(() -> log("{0} more {1} were lost in the last minute; {2}", lost, key, form.advice()));
+        host.execute(() -> log("{0} more {1} were leaked in the last minute; {2}", lost, key, form.advice()));
     }
 
     private static void log(String format, Object... values) {

@@ -90,7 +90,7 @@ public final class StreamRun {
         LocalRun<?> lost = run;
         if (lost != null && !lost.isConcluded()) {
             // The cleaner thread must not wait for tasks, observers, closing actions or the logging back end.
-            SystemHost.INSTANCE.execute(() -> ContextClassLoader.run(loader, () -> abort(lost, " was lost")));
+            SystemHost.INSTANCE.execute(() -> ContextClassLoader.run(loader, () -> abort(lost, " was leaked")));
             SystemHost.INSTANCE.execute(() -> LostRunLog.INSTANCE.add(form, name));
         }
     }

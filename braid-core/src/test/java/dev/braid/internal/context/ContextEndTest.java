@@ -121,7 +121,7 @@ class ContextEndTest {
 
         assertThat(heard).singleElement().isInstanceOf(CancelledException.class).satisfies(cause -> assertThat(cause)
                 .hasNoCause()
-                .hasMessage("fan-out has its answer"));
+                .hasMessage("fan-out already has its result"));
         assertThat(kept().cause()).containsSame(heard.getFirst());
     }
 

@@ -84,7 +84,7 @@ class ObserverWatchdogTest {
         assertThat(interrupted).as("P5").containsExactly(false, false, false);
         assertThat(calls).as("not any more").hasValue(1);
         watchdog.join();
-        assertThat(logged.messages()).singleElement().asString().contains("slowpoke", "crawl", "not called any more");
+        assertThat(logged.messages()).singleElement().asString().contains("slowpoke", "crawl", "will not be called again");
 
         policy.withName("again").map(List.of(1), task -> task);
         assertThat(calls).as("not in other runs either").hasValue(1);
@@ -232,7 +232,7 @@ class ObserverWatchdogTest {
         host.advance(ObserverWatchdog.PERIOD.multipliedBy(2));
         thread.join();
 
-        assertThat(logged.messages()).singleElement().asString().contains("NamelessObserver", "crawl", "not called any more");
+        assertThat(logged.messages()).singleElement().asString().contains("NamelessObserver", "crawl", "will not be called again");
         host.advance(ObserverWatchdog.PERIOD);
         assertThat(host.pendingTimers()).as("no caller is left to check").isZero();
     }

@@ -168,7 +168,7 @@ class StuckTaskTest {
         caller.join();
 
         assertThat(events).containsExactly("interrupted", "slowpoke stuck", "other stuck", "other ended", "over");
-        assertThat(logged.messages()).anySatisfy(message -> assertThat(message).contains("slowpoke", "not called any more"));
+        assertThat(logged.messages()).anySatisfy(message -> assertThat(message).contains("slowpoke", "will not be called again"));
     }
 
     @Test

@@ -293,7 +293,7 @@ class ContextSnapshotTest {
         assertThatThrownBy(() -> policy.map(Stream.of(1).onClose(() -> closed.set(true)), task -> events.add("task")))
                 .isInstanceOf(FanOutException.class)
                 .hasCause(broken)
-                .hasMessage("crawl: propagator bad could not capture the values of the caller; nothing was run:"
+                .hasMessage("crawl: propagator bad could not capture the caller's values; nothing was run:"
                         + " java.lang.IllegalStateException: broken");
         assertThat(closed).isTrue();
         closed.set(false);
@@ -310,7 +310,7 @@ class ContextSnapshotTest {
 
         List<Outcome<Boolean>> outcomes = policy.outcomes(List.of(1), task -> events.add("task"));
 
-        assertFailedWith(outcomes.getFirst(), "could not set what it had captured; the task was not run");
+        assertFailedWith(outcomes.getFirst(), "could not set the captured values; the task was not run");
         assertThat(events).containsExactly("capture a", "capture c", "set a", "set bad", "restore a");
     }
 

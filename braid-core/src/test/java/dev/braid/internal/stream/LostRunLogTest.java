@@ -35,18 +35,18 @@ class LostRunLogTest {
         lose(500, "crawl");
         lose(1, "search");
         assertThat(loggedSince(0)).containsExactly(
-                "a stream of crawl was neither read to its end nor closed, and its tasks have been cancelled; open it in try-with-resources",
-                "a stream of search was neither read to its end nor closed, and its tasks have been cancelled; open it in try-with-resources");
+                "a stream of crawl was neither fully consumed nor closed, so its tasks were cancelled; open it in try-with-resources",
+                "a stream of search was neither fully consumed nor closed, so its tasks were cancelled; open it in try-with-resources");
 
         host.advance(LostRunLog.PERIOD);
         assertThat(loggedSince(2)).containsExactly(
-                "499 more streams of crawl were lost in the last minute; open it in try-with-resources");
+                "499 more streams of crawl were leaked in the last minute; open it in try-with-resources");
 
         lose(3, "crawl");
         assertThat(loggedSince(3)).isEmpty();
         host.advance(LostRunLog.PERIOD);
         assertThat(loggedSince(3)).containsExactly(
-                "3 more streams of crawl were lost in the last minute; open it in try-with-resources");
+                "3 more streams of crawl were leaked in the last minute; open it in try-with-resources");
     }
 
     @Test
@@ -70,6 +70,6 @@ class LostRunLogTest {
         host.advance(LostRunLog.PERIOD);
 
         assertThat(loggedSince(LostRunLog.MAX_NAMES + 1)).containsExactly(
-                "983 more streams of other names were lost in the last minute; open it in try-with-resources");
+                "983 more streams of other runs were leaked in the last minute; open it in try-with-resources");
     }
 }

@@ -93,12 +93,12 @@ class RunsInActuatorTest {
         Permits database = Permits.of(1).withName("database");
 
         String runs = FanOut.unlimited().withPermits(database).firstSuccess(List.of(1, 2), _ -> {
-            while (!FanOut.running().toString().contains("waiting for permits")) {
+            while (!FanOut.running().toString().contains("waiting for database permits")) {
                 Context.sleep(Duration.ofMillis(1));
             }
             return server.get("/actuator/fanout").body();
         });
 
-        assertThat(runs).containsOnlyOnce("\"waitingFor\":\"waiting for permits of database (1 in use, 1 waiting)\"");
+        assertThat(runs).containsOnlyOnce("\"waitingFor\":\"waiting for database permits (1 in use, 1 waiting)\"");
     }
 }
