@@ -110,7 +110,7 @@ public abstract class Engine {
         for (K key : keys) {
             String owner = memberOwning(Objects.requireNonNull(key, "key"));
             if (owner == null) {
-                throw new EngineException("the key " + SafeText.brief(key) + " has no owner, because the cluster has no member");
+                throw new EngineException("the key " + SafeText.brief(key) + " has no owner because the cluster has no members");
             }
             groups.computeIfAbsent(owner, _ -> new ArrayList<>()).add(key);
         }

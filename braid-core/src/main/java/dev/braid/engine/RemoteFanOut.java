@@ -151,7 +151,8 @@ public final class RemoteFanOut {
      */
     public RemoteFanOut withJoinTimeout(Duration timeout) {
         if (Objects.requireNonNull(timeout, "timeout").isNegative()) {
-            throw new IllegalArgumentException("RemoteFanOut.withJoinTimeout(" + timeout + "): the time must not be negative; zero returns at once");
+            throw new IllegalArgumentException(
+                    "RemoteFanOut.withJoinTimeout(" + timeout + "): the timeout must not be negative; use zero to return without waiting");
         }
         return with(forms.options().withJoinTimeout(Durations.nanos(timeout)));
     }

@@ -40,7 +40,7 @@ final class ClientConnection {
             if (connected.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 return client;
             }
-            problem = "no answer for " + PATIENCE_SECONDS + " s; check that a member runs there, and that "
+            problem = "no response within " + PATIENCE_SECONDS + " s; check that a member is running there and that "
                     + (isDerived ? "it was started with the same secret" : "its cluster has this name")
                     + (secret == null ? "; if the member has a cluster secret, connect with that secret" : "");
         } catch (InterruptedException e) {

@@ -85,7 +85,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
         } catch (InvalidConfigurationException e) {
             // the application has configured it otherwise
         } catch (RuntimeException e) {
-            LOG.log(Level.DEBUG, "the executor " + EXECUTOR + " keeps its configuration", e);
+            LOG.log(Level.DEBUG, "could not configure the executor " + EXECUTOR + "; using its existing configuration", e);
         }
     }
 
@@ -143,7 +143,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     private static HazelcastEngine of(HazelcastInstance hazelcast, MemberProfile profile, String given) {
         if (!isMember(hazelcast)) {
             throw new IllegalArgumentException(
-                    "HazelcastEngine.of(…, " + given + "): a client runs no tasks; leave out the slots, and set them at the members");
+                    "HazelcastEngine.of(…, " + given + "): a client runs no tasks; configure slots on the members instead");
         }
         MemberServer.setProfile(hazelcast, profile);
         return new HazelcastEngine(hazelcast, false);
@@ -189,7 +189,8 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
 
     private static HazelcastEngine open(String name, @Nullable ClusterSecret secret, String... addresses) {
         if (addresses.length == 0) {
-            throw new IllegalArgumentException("HazelcastEngine.connect(): needs the address of a member, such as 10.0.0.5:5701");
+            throw new IllegalArgumentException(
+                    "HazelcastEngine.connect(): pass the address of at least one member, such as 10.0.0.5:5701");
         }
         return new HazelcastEngine(ClientConnection.open(name, secret, List.of(addresses)), true);
     }
@@ -261,7 +262,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
         return new EngineException(
                 text.contains(ClassNotFoundException.class.getName())
                         ? "does not have Braid on its class path; add braid-hazelcast there"
-                        : "cannot read the requests of Braid: " + text,
+                        : "cannot read Braid's requests: " + text,
                 thrown);
     }
 
@@ -298,7 +299,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
      */
     public void drain(Duration timeout) throws InterruptedException {
         if (!isMember(hazelcast)) {
-            throw new IllegalStateException(this + ": a client runs no tasks that could be drained");
+            throw new IllegalStateException(this + ": a client runs no tasks, so it cannot be drained; call this on a member");
         }
         MemberServer.drain(hazelcast, timeout);
     }
@@ -311,7 +312,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
      */
     public void resume() {
         if (!isMember(hazelcast)) {
-            throw new IllegalStateException(this + ": a client runs no tasks, so it cannot resume; call this at the drained member");
+            throw new IllegalStateException(this + ": a client runs no tasks, so it cannot resume; call this on the drained member");
         }
         MemberServer.resume(hazelcast);
     }

@@ -98,8 +98,9 @@ record MemberServer(MemberProfile profile, @Nullable ClassLoader classes, TaskSe
 
     private static void warnOfShutdownHook(HazelcastInstance member) {
         if (new HazelcastProperties(member.getConfig()).getBoolean(ClusterProperty.SHUTDOWNHOOK_ENABLED)) {
-            LOG.log(Level.WARNING, "the member " + member.getName() + " has Hazelcast's shutdown hook on, so SIGTERM interrupts its tasks"
-                    + " before a drain lets them end, and they run again elsewhere; set " + ClusterProperty.SHUTDOWNHOOK_ENABLED.getName()
+            LOG.log(Level.WARNING, "the member " + member.getName() + " has Hazelcast's shutdown hook enabled, so SIGTERM interrupts its"
+                    + " tasks before it can be drained, and they are rerun elsewhere; set "
+                    + ClusterProperty.SHUTDOWNHOOK_ENABLED.getName()
                     + " to false in its configuration, and shut it down after HazelcastEngine.drain");
         }
     }

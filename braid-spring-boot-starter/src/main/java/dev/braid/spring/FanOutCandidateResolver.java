@@ -55,16 +55,16 @@ final class FanOutCandidateResolver extends ContextAnnotationAutowireCandidateRe
         boolean hasPrimary = Stream.of(policies)
                 .anyMatch(name -> beans.containsBeanDefinition(name) && beans.getMergedBeanDefinition(name).isPrimary());
         if (policies.length > 1 && !hasPrimary && logged.add(place.toString())) {
-            LOG.warn(place.getMember().getDeclaringClass().getName() + ": no policy has the name of the parameter \"" + parameter
-                    + "\", so it gets \"" + FanOutRegistrar.DEFAULT + "\"; there are " + List.of(policies));
+            LOG.warn(place.getMember().getDeclaringClass().getName() + ": no policy matches the parameter name \"" + parameter
+                    + "\", so \"" + FanOutRegistrar.DEFAULT + "\" is injected; available policies: " + List.of(policies));
         }
     }
 
     @Override
     public @Nullable Object getLazyResolutionProxyIfNecessary(DependencyDescriptor place, @Nullable String beanName) {
         if (place.getDependencyType() == FanOut.class && isLazy(place)) {
-            throw new IllegalStateException("@Lazy FanOut in " + place + ": FanOut is a sealed interface, so there are no proxies for it;"
-                    + " leave out @Lazy, or inject an ObjectProvider<FanOut>");
+            throw new IllegalStateException("@Lazy FanOut in " + place + ": FanOut is a sealed interface and cannot be proxied;"
+                    + " remove @Lazy, or inject an ObjectProvider<FanOut>");
         }
         return super.getLazyResolutionProxyIfNecessary(place, beanName);
     }

@@ -95,7 +95,7 @@ final class FanOutFactory {
             return beans.getBean(name, Permits.class);
         } catch (NoSuchBeanDefinitionException e) {
             throw new IllegalArgumentException(
-                    "there are no permits with this name; set " + BraidProperties.PERMITS + "." + name + " to their number", e);
+                    "there is no permit pool with this name; set " + BraidProperties.PERMITS + "." + name + " to its size", e);
         }
     }
 
@@ -162,7 +162,8 @@ final class FanOutFactory {
 
     private static <P, V> P required(String property, @Nullable V value, Function<V, P> setter) {
         if (value == null) {
-            throw new InvalidConfigurationPropertyValueException(property, null, "set it, or leave out the properties beside it");
+            throw new InvalidConfigurationPropertyValueException(
+                    property, null, "this property is required; set it, or remove the others in its group");
         }
         return valid(property, value, setter);
     }

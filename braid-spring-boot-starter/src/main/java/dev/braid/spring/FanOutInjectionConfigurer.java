@@ -29,8 +29,8 @@ final class FanOutInjectionConfigurer implements BeanFactoryPostProcessor, BeanP
     @Override
     public Object postProcessAfterInitialization(Object bean, String beanName) {
         if (AopUtils.isAopProxy(bean) && FanOut.class.isAssignableFrom(AopUtils.getTargetClass(bean))) {
-            throw new IllegalStateException("an aspect applies to the FanOut \"" + beanName + "\", but FanOut is a sealed interface, so there"
-                    + " are no proxies for it; exclude it from the pointcut: && !within(dev.braid..*)");
+            throw new IllegalStateException("an aspect applies to the FanOut \"" + beanName + "\", but FanOut is a sealed interface"
+                    + " and cannot be proxied; exclude it from the pointcut: && !within(dev.braid..*)");
         }
         return bean;
     }

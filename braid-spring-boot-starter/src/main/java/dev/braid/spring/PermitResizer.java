@@ -33,7 +33,7 @@ final class PermitResizer implements ApplicationListener<EnvironmentChangeEvent>
                         .bind(ConfigurationPropertyName.adapt(property, '.'), Bindable.of(Integer.class))
                         .ifBound(beans.getBean(name, Permits.class)::resize);
             } catch (RuntimeException e) { // the other listeners must hear of the change
-                LOG.error(property + "=" + environment.getProperty(property) + ": the size stays as it was: " + e.getMessage());
+                LOG.error(property + "=" + environment.getProperty(property) + ": the pool was not resized: " + e.getMessage());
             }
         }
     }

@@ -18,8 +18,8 @@ final class RetryAfterDelays {
     /** Returns the rule with these delays; throws if the application has none of these clients. */
     static Retry addTo(Retry retry) {
         if (!isPresent("org.springframework.web.client.RestClientResponseException")) {
-            throw new IllegalArgumentException("the header is read from the exceptions of Spring's HTTP clients, and there are none on the class"
-                    + " path; add spring-boot-starter-restclient, or leave this property out");
+            throw new IllegalArgumentException("the header is read from the exceptions of Spring's HTTP clients, which are not on the"
+                    + " class path; add spring-boot-starter-restclient, or remove this property");
         }
         Retry blocking = OfRestClient.addTo(retry);
         return isPresent("org.springframework.web.reactive.function.client.WebClientResponseException")

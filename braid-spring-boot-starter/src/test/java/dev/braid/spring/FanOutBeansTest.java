@@ -354,6 +354,6 @@ class FanOutBeansTest {
                 .getFailure()
                 .rootCause()
                 .hasMessageContaining("braid.fan-out.crawl.permits")
-                .hasMessageContaining("set braid.permits.databse to their number"));
+                .hasMessageContaining("set braid.permits.databse to its size"));
     }
 }

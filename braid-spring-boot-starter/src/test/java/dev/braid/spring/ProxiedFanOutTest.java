@@ -51,7 +51,7 @@ class ProxiedFanOutTest {
         application.withUserConfiguration(service).run(context -> assertThat(context)
                 .getFailure()
                 .rootCause()
-                .hasMessageContaining("leave out @Lazy, or inject an ObjectProvider<FanOut>"));
+                .hasMessageContaining("remove @Lazy, or inject an ObjectProvider<FanOut>"));
     }
 
     @Aspect

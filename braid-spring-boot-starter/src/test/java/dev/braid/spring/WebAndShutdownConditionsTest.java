@@ -47,9 +47,9 @@ class WebAndShutdownConditionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "braid.web.timeout=-1s, a time-out must be longer than zero",
+        "braid.web.timeout=-1s, the timeout must not be negative",
         "braid.web.path-timeouts.[/a]=-1s, braid.web.path-timeouts[/a]",
-        "braid.web.errors.cancelled=200, the status of an error must be from 400 to 599"
+        "braid.web.errors.cancelled=200, an error status must be between 400 and 599"
     })
     void a_wrong_value_is_reported(String property, String message) {
         web.withPropertyValues(property)

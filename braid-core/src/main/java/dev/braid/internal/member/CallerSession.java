@@ -311,7 +311,7 @@ final class CallerSession {
             return cancelWork("there was no contact with its caller for 10 s");
         });
         if (hasEnded) {
-            BraidLog.log(Level.WARNING, "no contact with a caller for 10 s; its tasks are cancelled", null);
+            BraidLog.log(Level.WARNING, "no contact with a caller for 10 s; cancelling its tasks", null);
         }
     }
 

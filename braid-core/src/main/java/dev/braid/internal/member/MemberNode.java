@@ -132,7 +132,7 @@ public final class MemberNode {
 
     /** Returns the response for a request that could not be answered. */
     byte[] onFailure(OutOfMemoryError error) {
-        BraidLog.log(Level.WARNING, "a request of a caller could not be answered for lack of memory", error);
+        BraidLog.log(Level.WARNING, "ran out of memory while responding to a caller's request", error);
         return failed;
     }
 
@@ -162,7 +162,7 @@ public final class MemberNode {
                 sessions.put(request.caller(), known);
             }
         }
-        over.forEach(session -> session.close("the session with its caller is over"));
+        over.forEach(session -> session.close("the session with its caller was closed"));
         return known != null && known.owns(request) ? known : null;
     }
 

@@ -164,14 +164,14 @@ final class MemberRun implements Source {
     /** Called when the caller closes the run. Cancels any remaining tasks. */
     void end() {
         endedByCaller = true;
-        run.context().cancelWithoutWaiting(Exceptions.cancelled(label(), " was ended by its caller"));
+        run.context().cancelWithoutWaiting(Exceptions.cancelled(label(), " was cancelled by its caller"));
         run.closeIfDone();
     }
 
     /** Cancels the run, though the caller has not asked for it. */
     void abandon(String reason) {
         abandoned = true;
-        run.context().cancelWithoutWaiting(Exceptions.cancelled(label() + " was cancelled at this member: ", reason));
+        run.context().cancelWithoutWaiting(Exceptions.cancelled(label() + " was cancelled on this member: ", reason));
         run.closeIfDone();
     }
 

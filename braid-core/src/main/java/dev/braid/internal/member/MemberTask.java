@@ -100,7 +100,7 @@ public final class MemberTask extends CancellableTask {
         cancelled = true;
         ContextNode own = ownContext();
         if (own != null) {
-            own.cancelWithoutWaiting(Exceptions.cancelled("the task", " is not needed any more"));
+            own.cancelWithoutWaiting(Exceptions.cancelled("the task", " is no longer needed"));
         }
     }
 

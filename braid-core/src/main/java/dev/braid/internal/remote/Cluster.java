@@ -303,7 +303,7 @@ public final class Cluster {
 
     private static void logUnconfirmed(RemoteRun run, Changes changes) {
         if (!run.unconfirmed.isEmpty()) {
-            changes.warn("the join time-out has passed, and these cancelled tasks may still run: " + brief(run.unconfirmed));
+            changes.warn("the join timeout expired; these cancelled tasks may still be running: " + brief(run.unconfirmed));
             run.unconfirmed.clear();
         }
     }
@@ -369,7 +369,8 @@ public final class Cluster {
         if (!begun.isEmpty()) {
             List<String> cancelled = begun.stream().filter(task -> task.cancelled).map(SentTask::name).toList();
             changes.warn("lost the member " + link.member + " with " + begun.size() + (begun.size() == 1 ? " task" : " tasks")
-                    + (cancelled.isEmpty() ? "" : "; it has not confirmed the end of " + cancelled.size() + " cancelled ones: " + brief(cancelled)));
+                    + (cancelled.isEmpty() ? "" : "; cancellation was not confirmed for " + cancelled.size() + " of them: "
+                    + brief(cancelled)));
         }
     }
 
@@ -419,7 +420,7 @@ public final class Cluster {
     private void send(MemberLink link, Outgoing request) {
         CompletionStage<byte[]> response;
         try {
-            response = Objects.requireNonNull(transport.send(link.member, request.request.toBytes()), "the engine's answer");
+            response = Objects.requireNonNull(transport.send(link.member, request.request.toBytes()), "the engine's response");
         } catch (Throwable t) {
             onFailed(link, request, t);
             return;
@@ -444,7 +445,7 @@ public final class Cluster {
                 dispatcher.lastProblem = problem;
             } else if (link.defect == null) {
                 link.defect = defect;
-                changes.warn("the member " + link.member + " gets no tasks: it " + defect);
+                changes.warn("skipping the member " + link.member + ": it " + defect);
             }
             if (members.contains(link)) {
                 members.updateAvailability(link);
@@ -469,7 +470,7 @@ public final class Cluster {
         try {
             change(changes -> receive(link, request, response, changes));
         } catch (RuntimeException | OutOfMemoryError e) { // events are lost, and their tasks would wait forever
-            BraidLog.log(Level.WARNING, "a response of the member " + link.member + " could not be taken", e);
+            BraidLog.log(Level.WARNING, "could not process a response from the member " + link.member, e);
             change(changes -> restart(link, changes));
         }
     }

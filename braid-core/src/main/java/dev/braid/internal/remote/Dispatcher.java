@@ -233,9 +233,9 @@ final class Dispatcher {
             return "was not run: no member can run it: " + String.join("; ", reasons);
         }
         return clock.now() - task.run.lastUsable > PATIENCE_NANOS
-                ? "was not run: no member of the cluster has taken tasks for " + PATIENCE_NANOS / 1_000_000_000 + " s"
+                ? "was not run: no member of the cluster has accepted tasks for " + PATIENCE_NANOS / 1_000_000_000 + " s"
                         + (reasons.isEmpty() ? "" : "; " + String.join("; ", reasons))
-                        + (lastProblem == null ? "" : "; the last problem was " + lastProblem)
+                        + (lastProblem == null ? "" : "; the last error was " + lastProblem)
                 : null;
     }
 
@@ -301,7 +301,7 @@ final class Dispatcher {
         if (run.refusals.put(link, reason) == null) {
             isReviewDue = true;
             changes.resize(run);
-            changes.warn(run.label() + ": the member " + link.member + " gets no tasks: it " + reason);
+            changes.warn(run.label() + ": skipping the member " + link.member + ": it " + reason);
         }
     }
 
@@ -365,7 +365,7 @@ final class Dispatcher {
     void onRefused(MemberLink link, SentTask task, String reason, Changes changes) {
         task.refusals.put(link, reason);
         if (task.run.doubt(link, task)) {
-            changes.warn(task.name() + ": the member " + link.member + " " + reason + "; such tasks run at other members if they can");
+            changes.warn(task.name() + ": the member " + link.member + " " + reason + "; similar tasks will run on other members if possible");
         }
         place(task, changes);
     }
@@ -380,7 +380,7 @@ final class Dispatcher {
                 place(task, changes);
             } else {
                 String members = String.join(", ", task.lostMembers);
-                complete(task, new Answer.NotRun("was given up: the members that ran it were lost, one after the other: " + members), changes);
+                complete(task, new Answer.NotRun("was abandoned because the members that ran it were lost: " + members), changes);
             }
         }
         return begun;

@@ -239,7 +239,7 @@ final class MemberLink {
     SentTask remove(long id) {
         SentTask task = tasks.remove(id);
         if (task == null) {
-            throw new IllegalStateException(member + " has reported a task that it was not given");
+            throw new IllegalStateException(member + " reported a task that was never sent to it");
         }
         task.link = null;
         runs.computeIfPresent(task.run, (_, count) -> count - 1);

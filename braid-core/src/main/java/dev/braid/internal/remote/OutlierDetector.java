@@ -182,7 +182,7 @@ final class OutlierDetector {
         if (clock.now() >= record.nextLogAt) {
             record.nextLogAt = clock.now() + LOG_INTERVAL_NANOS;
             changes.warn(probe.run.label() + ": the member " + link.member + " fails far more tasks than the others;"
-                    + " it is rested, and gets only an occasional task as a probe until it recovers");
+                    + " until it recovers, it will receive only an occasional task as a probe");
         }
     }
 

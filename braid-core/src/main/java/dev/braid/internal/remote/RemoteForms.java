@@ -113,8 +113,8 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
         }
         String held = String.join(" and ", options.held());
         if (!around.isEmpty()) {
-            throw new IllegalStateException(plan().label() + " needs " + held + ", and " + around + " around this call; if all tasks held"
-                    + " some and waited for more, none would ever end. Take them either in that task or in this call");
+            throw new IllegalStateException(plan().label() + " needs " + held + ", but " + around + " and encloses this call, which could"
+                    + " deadlock; use resources and shared limits in either the outer call or the inner call, not both");
         }
         return "a task of " + plan().label() + " holds " + held;
     }
@@ -134,8 +134,8 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
 
     private FunctionCodec.FunctionBytes context() {
         if (!plan().threads().propagation().scopedValues().isEmpty()) {
-            throw new EngineException(plan().label() + " passes scoped values to its tasks, which other machines do not know by themselves;"
-                    + " leave out withScopedValues, and name each with on(engine).withScopedValue(() -> Request.USER)");
+            throw new EngineException(plan().label() + " propagates scoped values, which other machines cannot identify;"
+                    + " remove withScopedValues and declare each value with on(engine).withScopedValue(() -> Request.USER)");
         }
         List<SentValue> values = new ArrayList<>();
         for (Supplier<? extends ScopedValue<?>> key : options.scopedValues()) {
@@ -147,14 +147,14 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
         Map<Object, Propagator.Snapshot> snapshots = ContextSnapshot.captureDetached(plan()).snapshots();
         snapshots.forEach((propagator, snapshot) -> {
             if (!(snapshot instanceof Serializable)) {
-                throw new EngineException(plan().label() + ": what the propagator " + SafeText.of(propagator)
-                        + " captures cannot be sent to other machines; its Snapshot must be Serializable");
+                throw new EngineException(plan().label() + ": the state captured by the propagator " + SafeText.of(propagator)
+                        + " cannot be sent to other machines; its Snapshot must be Serializable");
             }
         });
         if (values.isEmpty() && snapshots.isEmpty()) {
             return new FunctionCodec.FunctionBytes(Payload.EMPTY, List.of());
         }
         return FunctionCodec.write(
-                plan().label() + ": the state for its tasks", new SentContext(values, new ArrayList<>(snapshots.values())));
+                plan().label() + ": the state propagated to its tasks", new SentContext(values, new ArrayList<>(snapshots.values())));
     }
 }

@@ -192,7 +192,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         ObserverState last = lastObserved;
         if (!last.snapshots.equals(snapshots)) {
             Payload bytes = ObjectCodec.writeTask(
-                    () -> "what observers of " + label() + " have captured", new SentContext(List.of(), snapshots));
+                    () -> "the state captured by the observers of " + label(), new SentContext(List.of(), snapshots));
             lastObserved = last = new ObserverState(snapshots, bytes);
         }
         return last.bytes;

@@ -57,7 +57,7 @@ public record Requirements(List<String> tags, SortedMap<String, Long> resources)
         for (Map.Entry<String, Long> need : resources.entrySet()) {
             long total = offer.resources().getOrDefault(need.getKey(), 0L);
             if (total < need.getValue()) {
-                return "has " + total + " of " + resourceName(need.getKey()) + ", and a task needs " + need.getValue();
+                return "has " + total + " of " + resourceName(need.getKey()) + ", but a task needs " + need.getValue();
             }
         }
         return null;

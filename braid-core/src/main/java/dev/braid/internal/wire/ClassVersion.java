@@ -33,8 +33,8 @@ public record ClassVersion(String name, long hash) {
             Class<?> found = Class.forName(name, false, loader);
             return hash == 0 || HASHES.get(found) == hash
                     ? null
-                    : "has another version of the class " + name + ", whose functions may be others; deploy the same version, or use a method"
-                            + " reference";
+                    : "has a different version of the class " + name + ", so its lambdas or local classes may not match; deploy the same"
+                            + " version, or use a method reference";
         } catch (ClassNotFoundException | LinkageError e) {
             return "does not have the class " + name;
         }

@@ -136,7 +136,7 @@ public sealed interface Command extends Message {
             case 4 -> new Reserve(in.readLong(), Frames.readList(in, Need::read), in.readBoolean());
             case 5 -> new Release(in.readLong());
             case 6 -> new Standby(in.readLong(), Frames.readList(in, Need::read));
-            default -> throw new IOException("no command has the number " + kind);
+            default -> throw new IOException("unknown command type " + kind);
         };
     }
 }

@@ -140,7 +140,7 @@ public sealed interface Event extends Message {
             case 6 -> new Expired();
             case 7 -> new Offer(Set.copyOf(Frames.readList(in, Frames::readText)), readResources(in));
             case 8 -> new Warning(Frames.readText(in));
-            default -> throw new IOException("no event has the number " + kind);
+            default -> throw new IOException("unknown event type " + kind);
         };
     }
 

@@ -80,7 +80,7 @@ final class Frames {
     static byte[] readBytes(DataInput in) throws IOException {
         int length = in.readInt();
         if (length < 0 || length > MAX_BYTES) {
-            throw new EOFException("a length of " + length);
+            throw new EOFException("invalid length " + length);
         }
         byte[] bytes = new byte[length];
         in.readFully(bytes);

@@ -21,14 +21,14 @@ public final class MemoryShortage {
         try (var out = new ObjectWriter(counter)) {
             out.writeObject(object);
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
-            return describe("its more than " + sizeText(counter.count));
+            return describe("its " + sizeText(counter.count) + " or more");
         }
         return describe("its " + sizeText(counter.count));
     }
 
     private static String describe(String bytes) {
         return "there is no room for " + bytes + " in a heap of " + sizeText(Runtime.getRuntime().maxMemory())
-                + "; send less at once, or raise -Xmx";
+                + "; send smaller objects, or increase -Xmx";
     }
 
     private static String sizeText(long bytes) {

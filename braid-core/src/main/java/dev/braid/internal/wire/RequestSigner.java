@@ -53,7 +53,7 @@ public final class RequestSigner {
     }
 
     private CompletionStage<byte[]> transmit(String member, byte[] request) {
-        return Objects.requireNonNull(transport.apply(member, request), "the engine's answer");
+        return Objects.requireNonNull(transport.apply(member, request), "the engine's response");
     }
 
     private static byte[] requireAccepted(byte[] reply) {

@@ -50,7 +50,7 @@ final class UnserializablePart extends ObjectWriter {
             if (holder instanceof Object[] array && contains(array, held)) {
                 held = array; // a collection's elements, or what a lambda has captured: the next holder has a name
             } else if (holder instanceof SerializedLambda lambda && captures(lambda, held)) {
-                return name + "; the function in " + className(lambda.getCapturingClass()) + " uses it";
+                return name + "; the function in " + className(lambda.getCapturingClass()) + " captures it";
             } else {
                 String field = fieldOf(holder, held);
                 if (field != null) {

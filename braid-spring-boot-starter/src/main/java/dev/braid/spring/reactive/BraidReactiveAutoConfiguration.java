@@ -38,8 +38,9 @@ class BraidReactiveAutoConfiguration {
                         .orElse(Map.of());
                 if (!given.isEmpty()) {
                     LogFactory.getLog(BraidReactiveAutoConfiguration.class)
-                            .warn("The properties under " + WEB + " are for Spring MVC, and have no effect in WebFlux: " + given.keySet()
-                                    + ". Give the policies a timeout there (docs/spring.md)");
+                            .warn("The properties under " + WEB + " apply only to Spring MVC and have no effect in WebFlux: "
+                                    + given.keySet()
+                                    + ". Set a timeout on each policy instead (docs/spring.md)");
                 }
             };
         }

@@ -23,8 +23,8 @@ final class EventLoopPropagator implements Propagator {
     @Override
     public Snapshot capture() {
         if (Schedulers.isInNonBlockingThread() && !warned.get() && !isSubscribing() && warned.compareAndSet(false, true)) {
-            LOG.warn(policy + ": called on the event loop " + Thread.currentThread().getName() + ", which blocks until all tasks have ended, and"
-                    + " serves no other request meanwhile. Return the call as a Mono, on a thread that may block: Mono.fromCallable(() -> "
+            LOG.warn(policy + ": called on the event loop " + Thread.currentThread().getName() + ", which cannot serve other requests"
+                    + " until all tasks have finished. Move the call to a thread that may block: Mono.fromCallable(() -> "
                     + policy + ".map(…)).subscribeOn(Schedulers.boundedElastic()) (docs/spring.md)");
         }
         return Snapshot.NOTHING;

@@ -120,7 +120,7 @@ final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
         runs.cancel();
         List<RunInfo> left = join(phaseTimeout.minus(cancelAfter).multipliedBy(3).dividedBy(4)); // then there is still time for the log
         if (!left.isEmpty()) {
-            LOG.warn("These runs have not ended since the shutdown cancelled them, and may soon use beans that are destroyed:\n"
+            LOG.warn("These runs were cancelled for shutdown but have not finished, so they may use destroyed beans:\n"
                     + left.stream().map(RunInfo::toString).collect(Collectors.joining("\n")));
         }
     }

@@ -20,7 +20,7 @@ record ShutdownProperties(@DefaultValue("true") boolean enabled, @Nullable Durat
     ShutdownProperties {
         if (timeToCancel != null && !timeToCancel.isPositive()) {
             throw new IllegalArgumentException("braid.shutdown.time-to-cancel=" + timeToCancel
-                    + ": the time must be longer than zero; braid.shutdown.enabled=false cancels nothing");
+                    + ": the duration must be positive; set braid.shutdown.enabled=false to disable cancellation");
         }
     }
 

@@ -106,10 +106,11 @@ final class ResourcePropagator implements Propagator {
         CallerResources caller = CALLER.get();
         if (caller != null && caller.sources.contains(source) && caller.propagator.warnedOfConnection.compareAndSet(false, true)) {
             String policy = caller.propagator.policy;
-            LOG.warn(policy + ": called in a " + (caller.transaction ? "transaction" : "session that has loaded something")
-                    + ", and a task took another connection from the same data source. Tasks do not belong to the transaction: they see nothing that"
-                    + " it has written, and are not rolled back with it. And while the caller holds its connection and waits for tasks that need one"
-                    + " too, the pool can run dry: call " + policy + " before, or bound both by permits (docs/spring.md)");
+            LOG.warn(policy + ": called in a " + (caller.transaction ? "transaction" : "session that has already loaded data")
+                    + ", and a task took another connection from the same data source. Tasks do not join the caller's transaction: they"
+                    + " cannot see its uncommitted writes and are not rolled back with it. Holding a connection while waiting for tasks"
+                    + " that need one can also exhaust the pool. Call " + policy + " before taking a connection, or limit both callers and"
+                    + " tasks with permits (docs/spring.md)");
         }
     }
 
@@ -123,9 +124,9 @@ final class ResourcePropagator implements Propagator {
         CallerResources caller = CALLER.get();
         if (caller != null && caller.sessions.contains(session) && caller.propagator.warnedOfSession.compareAndSet(false, true)) {
             String policy = caller.propagator.policy;
-            LOG.warn(policy + ": a task loads " + entity + " lazily, by the session of its caller. A session serves one thread at a time: with"
-                    + " several tasks this fails at random, for instance with \"Illegal pop()\". Load what the tasks need before you call "
-                    + policy + " (docs/spring.md)");
+            LOG.warn(policy + ": a task loads " + entity + " lazily through its caller's session. Sessions are not thread-safe, so"
+                    + " concurrent tasks fail intermittently, for example with \"Illegal pop()\". Load what the tasks need before you"
+                    + " call " + policy + " (docs/spring.md)");
         }
     }
 

@@ -9,7 +9,7 @@ record AsyncCancellation(RequestContexts contexts) implements AsyncListener {
 
     @Override
     public void onTimeout(AsyncEvent event) {
-        contexts.cancel(new CancelledException("the time-out for asynchronous requests has passed"));
+        contexts.cancel(new CancelledException("the asynchronous request timed out"));
     }
 
     @Override

@@ -51,14 +51,14 @@ final class CancellationExceptionResolver extends AbstractHandlerExceptionResolv
         request.removeAttribute(BOOT_ERROR_ATTRIBUTE);
         try {
             if (reason instanceof DeadlineExceededException) {
-                ProblemWriter.write(request, response, statuses.deadlineExceeded(), "The deadline of the request has passed.");
+                ProblemWriter.write(request, response, statuses.deadlineExceeded(), "The request deadline was exceeded.");
             } else if (reason instanceof QueueFullException) {
                 ProblemWriter.write(request, response, statuses.queueFull(), "The service is overloaded.");
             } else {
                 ProblemWriter.write(request, response, statuses.cancelled(), "The request was cancelled.");
             }
         } catch (IOException e) {
-            logger.debug("The client has disconnected before it was answered", e);
+            logger.debug("The client disconnected before the response was sent", e);
         }
         return new ModelAndView();
     }

@@ -35,8 +35,8 @@ final class TimeoutHeader {
         } catch (IllegalArgumentException | ArithmeticException e) {
             // answered below
         }
-        throw new TimeoutHeaderException("The header " + header + " must be a time-out longer than zero: "
-                + (grpc ? "up to 8 digits with a unit of gRPC, such as 500m or 2S" : "a number of milliseconds, or a duration such as 2s"));
+        throw new TimeoutHeaderException("The header " + header + " must be a positive timeout: "
+                + (grpc ? "up to 8 digits and a gRPC unit, such as 500m or 2S" : "a number of milliseconds, or a duration such as 2s"));
     }
 
     private static Duration parseGrpc(String value) {

@@ -31,7 +31,7 @@ record WebProperties(
 
     private static void requireNotNegative(String property, Duration time) {
         if (time.isNegative()) {
-            throw new IllegalArgumentException(property + "=" + time + ": a time-out must be longer than zero, or zero for none");
+            throw new IllegalArgumentException(property + "=" + time + ": the timeout must not be negative; use 0 for no timeout");
         }
     }
 
@@ -57,7 +57,7 @@ record WebProperties(
 
         private static void requireError(String property, int status) {
             if (status < 400 || status > 599) {
-                throw new IllegalArgumentException(property + "=" + status + ": the status of an error must be from 400 to 599");
+                throw new IllegalArgumentException(property + "=" + status + ": an error status must be between 400 and 599");
             }
         }
     }

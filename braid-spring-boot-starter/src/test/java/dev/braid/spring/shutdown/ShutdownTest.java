@@ -162,7 +162,7 @@ class ShutdownTest {
         server.close();
 
         assertThat(job.isDone()).isFalse();
-        await().forever().untilAsserted(() -> assertThat(output).contains("have not ended since the shutdown", "stubborn/0", "ShutdownTest"));
+        await().forever().untilAsserted(() -> assertThat(output).contains("shutdown but have not finished", "stubborn/0", "ShutdownTest"));
         release.countDown();
         assertThatThrownBy(job::get).hasCauseInstanceOf(CancelledException.class);
     }
@@ -205,7 +205,7 @@ class ShutdownTest {
         assertThatThrownBy(() -> TestServer.start(new Controller(), "braid.shutdown.time-to-cancel=" + time).close())
                 .rootCause()
                 .hasMessageContaining("braid.shutdown.time-to-cancel")
-                .hasMessageContaining("must be longer than zero");
+                .hasMessageContaining("must be positive");
     }
 
     @Test

@@ -155,7 +155,7 @@ class CancellationAnswerTest {
         "/cancelled, 599, The request was cancelled.",
         "/wrapped, 599, The request was cancelled.",
         "/full, 503, The service is overloaded.",
-        "/deadline, 504, The deadline of the request has passed."
+        "/deadline, 504, The request deadline was exceeded."
     })
     void the_status_says_what_happened_and_the_body_no_more(String path, int status, String detail, CapturedOutput output) throws Exception {
         HttpResponse<String> answer = server.get(path);
@@ -170,8 +170,8 @@ class CancellationAnswerTest {
     @CsvSource({
         "/wrapped, 1h, 599, The request was cancelled.",
         "/full, 1h, 503, The service is overloaded.",
-        "/deadline, 1h, 504, The deadline of the request has passed.",
-        "/slow, 1ns, 504, The deadline of the request has passed.",
+        "/deadline, 1h, 504, The request deadline was exceeded.",
+        "/slow, 1ns, 504, The request deadline was exceeded.",
         "/later, secret, 400, The header timeout must be"
     })
     void a_browser_gets_the_error_page_without_task_names(String path, String timeout, int status, String message) throws Exception {

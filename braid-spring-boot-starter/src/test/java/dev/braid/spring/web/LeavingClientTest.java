@@ -175,7 +175,7 @@ class LeavingClientTest {
 
         assertThat(CONTROLLER.requests.take().get())
                 .isInstanceOf(CancelledException.class)
-                .hasMessage("the time-out for asynchronous requests has passed");
+                .hasMessage("the asynchronous request timed out");
         assertThat(status.get()).isEqualTo(503);
     }
 

@@ -127,7 +127,7 @@ class RequestDeadlineTest {
         assertThat(answer.statusCode()).isEqualTo(400);
         assertThat(answer.body())
                 .isEqualTo("{\"title\":\"Bad Request\",\"status\":400,"
-                        + "\"detail\":\"The header X-Timeout must be a time-out longer than zero: "
+                        + "\"detail\":\"The header X-Timeout must be a positive timeout: "
                         + "a number of milliseconds, or a duration such as 2s\"}");
     }
 
@@ -139,6 +139,6 @@ class RequestDeadlineTest {
         assertThat(answer.statusCode()).isEqualTo(504);
         assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/problem+json");
         assertThat(answer.body())
-                .isEqualTo("{\"title\":\"Gateway Timeout\",\"status\":504,\"detail\":\"The deadline of the request has passed.\"}");
+                .isEqualTo("{\"title\":\"Gateway Timeout\",\"status\":504,\"detail\":\"The request deadline was exceeded.\"}");
     }
 }

@@ -29,6 +29,6 @@ class TimeoutHeaderTest {
     void what_is_no_time_out_is_refused_by_the_header_s_name(String header, String value) {
         assertThatThrownBy(() -> TimeoutHeader.parse(header, value))
                 .isInstanceOf(TimeoutHeaderException.class)
-                .hasMessageStartingWith("The header " + header + " must be a time-out longer than zero: ");
+                .hasMessageStartingWith("The header " + header + " must be a positive timeout: ");
     }
 }

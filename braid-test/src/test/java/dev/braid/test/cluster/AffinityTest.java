@@ -80,6 +80,6 @@ class AffinityTest {
     void without_members_keys_have_no_owner() {
         assertThatThrownBy(() -> TestCluster.of().groupByOwner(List.of("order-7")))
                 .isInstanceOf(EngineException.class)
-                .hasMessage("the key order-7 has no owner, because the cluster has no member");
+                .hasMessage("the key order-7 has no owner because the cluster has no members");
     }
 }

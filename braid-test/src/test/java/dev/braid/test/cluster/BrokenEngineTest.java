@@ -69,7 +69,7 @@ class BrokenEngineTest {
         VirtualTime.run(() -> {
             assertThatThrownBy(() -> CALLS.on(new BreakingEngine(fault)).map(NUMBERS, number -> number))
                     .isInstanceOf(EngineException.class)
-                    .hasMessageContaining("the last problem was java.lang.N");
+                    .hasMessageContaining("the last error was java.lang.N");
             assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(12));
         });
     }
@@ -141,7 +141,7 @@ class BrokenEngineTest {
 
         List<String> lines = LogLines.record(() -> CALLS.on(engine).map(numbers(40), BrokenEngineTest::work));
 
-        assertThat(lines).singleElement().asString().startsWith("the member other gets no tasks: it speaks version 99");
+        assertThat(lines).singleElement().asString().startsWith("skipping the member other: it speaks version 99");
         assertThat(VirtualTime.elapsed()).isGreaterThanOrEqualTo(ofSeconds(4));
         assertThat(engine.requestsToOther).isLessThanOrEqualTo(10);
     }

@@ -56,7 +56,7 @@ class JoinTimeoutTest {
 
             assertThat(VirtualTime.elapsed()).isGreaterThan(ofSeconds(12));
             assertThat(Journal.running()).isEmpty();
-            assertThat(log).anyMatch(line -> line.contains("has not confirmed the end of 1 cancelled ones: calls/"));
+            assertThat(log).anyMatch(line -> line.contains("cancellation was not confirmed for 1 of them: calls/"));
         });
     }
 
@@ -69,7 +69,8 @@ class JoinTimeoutTest {
             List<String> log = LogLines.record(() -> assertThat(call(form, cluster, calls -> calls.withJoinTimeout(Duration.ZERO))).isEqualTo("b"));
 
             assertThat(VirtualTime.elapsed()).isLessThan(ofMillis(1_100));
-            assertThat(log).singleElement().asString().endsWith("may still run: calls/" + Journal.running().getFirst().index() + " at a");
+            assertThat(log).singleElement().asString()
+                    .endsWith("may still be running: calls/" + Journal.running().getFirst().index() + " at a");
             cluster.resume("a");
             Context.sleep(ofSeconds(1));
             assertThat(Journal.running()).isEmpty();
@@ -87,6 +88,6 @@ class JoinTimeoutTest {
     @Test
     void a_negative_time_is_rejected() {
         assertThatThrownBy(() -> CALLS.on(TestCluster.of()).withJoinTimeout(ofSeconds(-1)))
-                .hasMessage("RemoteFanOut.withJoinTimeout(PT-1S): the time must not be negative; zero returns at once");
+                .hasMessage("RemoteFanOut.withJoinTimeout(PT-1S): the timeout must not be negative; use zero to return without waiting");
     }
 }

@@ -212,7 +212,7 @@ class LostMemberTest {
 
         assertOutcomes(outcomes).succeeded(39).failedAt(5, EngineException.class);
         assertThat(Journal.entries().stream().filter(entry -> entry.index() == 5)).hasSize(3);
-        assertThat(((Outcome.Failure<Integer>) outcomes.get(5)).exception()).hasMessageStartingWith("calls/5 was given up");
+        assertThat(((Outcome.Failure<Integer>) outcomes.get(5)).exception()).hasMessageStartingWith("calls/5 was abandoned");
     }
 
     // All members
@@ -223,7 +223,7 @@ class LostMemberTest {
 
         assertThatThrownBy(() -> CALLS.on(cluster).map(numbers(3), LostMemberTest::workASecond))
                 .isInstanceOf(EngineException.class)
-                .hasMessageContaining("no member of the cluster has taken tasks");
+                .hasMessageContaining("no member of the cluster has accepted tasks");
         assertThat(VirtualTime.elapsed()).isBetween(ofSeconds(10), ofSeconds(12));
     }
 

@@ -84,7 +84,7 @@ class MemberResourcesTest {
     void the_failure_says_what_each_member_lacks() {
         assertThatThrownBy(() -> CALLS.on(cluster()).withTag("eu").withResource("gpu", 3).map(numbers(1), MemberResourcesTest::workASecond))
                 .isInstanceOf(EngineException.class)
-                .hasMessageEndingWith("a has 2 of the resource gpu, and a task needs 3; b has 1 of the resource gpu, and a task needs 3;"
+                .hasMessageEndingWith("a has 2 of the resource gpu, but a task needs 3; b has 1 of the resource gpu, but a task needs 3;"
                         + " c does not have the tag eu");
     }
 
@@ -170,7 +170,7 @@ class MemberResourcesTest {
                         .withResource("gpu", 1)
                         .map(numbers(1), _ -> CALLS.withName("between").on(clusterOfTasks).map(numbers(1), inner)))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageStartingWith("inner needs the shared limit api, and a task of calls holds the resource gpu around this call;");
+                .hasMessageStartingWith("inner needs the shared limit api, but a task of calls holds the resource gpu and encloses this call,");
     }
 
     @Test

@@ -137,7 +137,7 @@ class RefusingMemberTest {
 
         assertThatThrownBy(() -> CALLS.on(cluster).map(NUMBERS, RefusingMemberTest::work))
                 .isInstanceOf(EngineException.class)
-                .hasMessageContaining("no member of the cluster has taken tasks for 10 s; b does not have the class " + getClass().getName());
+                .hasMessageContaining("no member of the cluster has accepted tasks for 10 s; b does not have the class " + getClass().getName());
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(12));
     }
 

@@ -57,7 +57,7 @@ class LazyReviewsTest {
         assertThat(requests.get().uri("/careful")).hasStatusOk();
         assertThat(output)
                 .doesNotContain(WARNING)
-                .containsOnlyOnce("translations: called in a session that has loaded something, and a task took another connection");
+                .containsOnlyOnce("translations: called in a session that has already loaded data, and a task took another connection");
 
         assertThat(requests.get().uri("/careless")).hasStatusOk().hasBodyTextEqualTo("[10]");
         assertThat(requests.get().uri("/careless")).hasStatusOk();

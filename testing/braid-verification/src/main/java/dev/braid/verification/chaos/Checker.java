@@ -184,7 +184,7 @@ final class Checker {
         if (failure.contains("OutOfMemoryError") || failure.contains("in a heap of")) {
             return Node.MEMBERS.stream().anyMatch(member -> troubles.hasFullHeap(member, call.from(), call.until()));
         }
-        if (failure.contains("was given up")) {
+        if (failure.contains("was abandoned")) {
             return members(call).stream().anyMatch(member -> troubles.hides(call.node(), member, call.from(), call.until()));
         }
         return members(call).stream().allMatch(member -> troubles.hides(call.node(), member, call.from(), call.until()));

@@ -250,7 +250,7 @@ final class PlannedCall {
         String planned = switch (job.ending()) {
             case THROW -> Job.PlannedException.class.getName() + ": " + job.name();
             case RETURN_HUGE -> "in a heap of";
-            case CRASH -> "was given up";
+            case CRASH -> "was abandoned";
             default -> job.luggage() instanceof Machine.Stranger ? "does not have the class" : "";
         };
         switch (outcome) {
