@@ -40,8 +40,8 @@ find_jdk() {
     version_of "$candidate"
     [ "$major" -ge $least ] && jdk=$candidate && return
   done
-  die "needs a JDK $least or newer, and found none: not in BRAID_JAVA_HOME, not in JAVA_HOME, not on the PATH," \
-    "not in the usual folders (/usr/lib/jvm, /opt, ~/.sdkman, ~/.jdks, …). Install one, or point to it:" \
+  die "JDK $least or newer is required, but none was found in BRAID_JAVA_HOME, JAVA_HOME, PATH" \
+    "or the usual directories (/usr/lib/jvm, /opt, ~/.sdkman, ~/.jdks, …). Install one, or set its location:" \
     "  export BRAID_JAVA_HOME=/path/to/a/jdk-$least"
 }
 
@@ -62,9 +62,9 @@ is_built() {
 }
 
 build() {
-  type -P mvn >/dev/null || die "must be built first, and there is no Maven (mvn) on the PATH; install Maven 3.8 or newer"
+  type -P mvn >/dev/null || die "the command must be built first, but Maven (mvn) is not on the PATH; install Maven 3.8 or newer"
   { mkdir -p "$home/cli/braid-cli/target" && exec {lock}>"$home/cli/braid-cli/target/build.lock"; } 2>/dev/null ||
-    die "must be built first, and $home/cli/braid-cli/target cannot be written; build it as a user who may, by: $self --version"
+    die "cannot build the command: $home/cli/braid-cli/target is not writable; as a user with write access, run: $self --version"
   if type -P flock >/dev/null; then
     flock "$lock"
     if is_built; then # another braid has built it meanwhile
@@ -78,7 +78,7 @@ build() {
   if ! (cd "$home" && LC_ALL=C.UTF-8 JAVA_HOME=$jdk mvn -B -q package -Donly=command -pl :braid-cli-otlp,:braid-cli-cluster -am \
     --toolchains cli/braid-cli/src/launcher/toolchains.xml </dev/null >"$log" 2>&1 {lock}>&-); then
     cat "$log" >&2
-    die "could not be built; what Maven said is above and in $log"
+    die "the build failed; see Maven's output above or in $log"
   fi
   rm -rf "${cache%/*}"
   cache_size=

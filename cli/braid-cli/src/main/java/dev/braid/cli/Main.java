@@ -33,19 +33,19 @@ public final class Main {
 
     private static final String OVERVIEW =
             """
-            braid runs many processes in parallel, prints their outputs in order, and stops
-            at the first failure
+            braid runs jobs in parallel, prints their output in input order, and stops at
+            the first failure.
 
-              braid run [options] [--] COMMAND [ARG…]   runs COMMAND for each line of input
-              braid run --help                          lists all options
-              braid report run.jsonl                    shows a run whose output by
-                                                        braid run --jsonl was kept
-              braid secret                              creates the secret that protects a
+              braid run [options] [--] COMMAND [ARG…]   run COMMAND for each line of input
+              braid run --help                          list all options
+              braid report run.jsonl                    create an HTML report from the
+                                                        output of braid run --jsonl
+              braid secret                              create the secret that protects a
                                                         cluster
-              braid member [options]                    starts a member of a cluster, for
+              braid member [options]                    start a cluster member for
                                                         braid run --cluster
-              braid members HOST:PORT                   lists the members of a cluster
-              braid --version
+              braid members HOST:PORT                   list the members of a cluster
+              braid --version                           print the version
             """;
 
     private static final List<String> COMMANDS = List.of("run", "report", "secret", "member", "members");
@@ -93,13 +93,13 @@ public final class Main {
                 case "members" -> MembersCommand.run(args.subList(1, args.size()), console);
                 case "--help", "-h", "help" -> console.print(OVERVIEW);
                 case "--version" -> console.print(version());
-                default -> throw new UsageException(command + ": there is no such command; say braid run, or braid --help for an overview");
+                default -> throw new UsageException(command + ": unknown command; use braid run, or see braid --help for all commands");
             };
         } catch (UsageException e) {
             console.printError("braid" + (COMMANDS.contains(command) ? " " + command + ": " : ": ") + e.getMessage());
             return ExitStatus.USAGE;
         } catch (OutOfMemoryError e) {
-            console.printError("braid: " + e.getMessage() + "; raise the limits, which ulimit -a lists");
+            console.printError("braid: " + e.getMessage() + "; raise the resource limits (see ulimit -a)");
             return ExitStatus.NOT_STARTED;
         }
     }

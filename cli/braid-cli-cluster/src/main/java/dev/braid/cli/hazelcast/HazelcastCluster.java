@@ -64,7 +64,7 @@ record HazelcastCluster(HazelcastEngine engine, SignedOutput.Transport<OutputReq
                 return submit(client, member, call);
             }
         }
-        throw new IOException("it has left the cluster");
+        throw new IOException("the member has left the cluster");
     }
 
     private static byte[] submit(HazelcastInstance client, com.hazelcast.cluster.Member member, Callable<byte[]> call) throws IOException {
@@ -74,7 +74,7 @@ record HazelcastCluster(HazelcastEngine engine, SignedOutput.Transport<OutputReq
             Throwable cause = e.getCause();
             throw new IOException(cause instanceof IllegalStateException ? cause.getMessage() : String.valueOf(cause), e);
         } catch (TimeoutException e) {
-            throw new IOException("no answer for " + MAX_WAIT_SECONDS + " s", e);
+            throw new IOException("no response within " + MAX_WAIT_SECONDS + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // callers are in a shield
             throw new IOException("interrupted", e);

@@ -42,13 +42,14 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
             boolean isPortTaken = String.valueOf(e.getMessage()).contains("already in use");
             throw new EngineException(
                     isPortTaken
-                            ? "--bind " + host + ":" + settings.port().orElse(FIRST_PORT) + ": the port is in use; leave it out to get the next free one"
+                            ? "--bind " + host + ":" + settings.port().orElse(FIRST_PORT) + ": the port is already in use; "
+                                    + "omit it to use the next free port"
                             : "cannot start: " + e.getMessage(),
                     e);
         }
         HazelcastMember member = new HazelcastMember(HazelcastEngine.of(hazelcast));
         if (!settings.join().isEmpty() && member.memberCount() == 1) {
-            printError.accept("nobody " + (rejections.wasJoinRefused() ? "with a matching secret " : "") + "has answered at "
+            printError.accept("no member " + (rejections.wasJoinRefused() ? "with a matching secret " : "") + "has responded at "
                     + String.join(", ", settings.join()) + " yet, so this is the first member of a new cluster");
         }
         return member;
@@ -65,11 +66,11 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
         } catch (IOException e) {
             // unknown
         }
-        throw new EngineException("--bind " + settings.host() + ": this machine has no such address; ip addr lists those that it has");
+        throw new EngineException("--bind " + settings.host() + ": not an address of this machine; run ip addr to list its addresses");
     }
 
     static Optional<String> warning(InetAddress address, SecretSetting secret) {
-        String unencrypted = "traffic to " + address.getHostAddress() + " is not encrypted, so use this address only in a trusted network";
+        String unencrypted = "traffic to " + address.getHostAddress() + " is not encrypted, so use this address only on a trusted network";
         if (secret instanceof SecretSetting.Present) {
             return address.isLoopbackAddress() ? Optional.empty() : Optional.of("warning: " + unencrypted);
         }
@@ -152,7 +153,7 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
     public Optional<String> failure() {
         return engine.hazelcast().getLifecycleService().isRunning()
                 ? Optional.empty()
-                : Optional.of("Hazelcast has shut this member down, as it does if a member cannot rejoin its cluster; start it again");
+                : Optional.of("Hazelcast has shut this member down, possibly because it could not rejoin its cluster; restart it");
     }
 
     @Override

@@ -16,7 +16,7 @@ final class OutOfMemoryExit extends OutOfMemoryHandler {
     // The heap is full, and may stay so. The command's usual way out needs memory, to print and to kill, and would fail halfway. So all
     // that is needed here exists beforehand, and the member's watchdog ends its processes, as after kill -9.
 
-    private final byte[] message = "braid member: out of memory, so this member ends; start it again, with fewer --slots or smaller tasks\n"
+    private final byte[] message = "braid member: out of memory, exiting; restart the member with fewer --slots or smaller tasks\n"
             .getBytes(StandardCharsets.UTF_8);
     private final FileOutputStream standardError = new FileOutputStream(FileDescriptor.err);
     private final Runtime runtime = Runtime.getRuntime();

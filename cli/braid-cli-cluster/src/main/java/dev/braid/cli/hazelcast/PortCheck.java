@@ -33,7 +33,7 @@ final class PortCheck {
         int colon = address.lastIndexOf(':');
         var target = new InetSocketAddress(address.substring(0, colon).replaceAll("[\\[\\]]", ""), Integer.parseInt(address.substring(colon + 1)));
         if (target.isUnresolved()) {
-            return "there is no such machine";
+            return "unknown host";
         }
         try (Socket socket = new Socket()) {
             socket.connect(target, TIMEOUT_MILLIS);

@@ -66,7 +66,7 @@ final class SignedOutput {
                 response = signer.apply(member, encode(request)).toCompletableFuture().join();
             } catch (CompletionException e) {
                 Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-                throw new IOException((cause instanceof EngineException ? "it " : "") + cause.getMessage(), e);
+                throw new IOException((cause instanceof EngineException ? "the member " : "") + cause.getMessage(), e);
             }
             byte[] body = Arrays.copyOfRange(response, 1, response.length);
             if (response[0] == FAILURE) {
@@ -112,7 +112,7 @@ final class SignedOutput {
         return switch (kind) {
             case READ_OUT, READ_ERR -> new OutputRequest.Read(bytes.getLong(), kind == READ_ERR, bytes.getLong());
             case DELETE -> new OutputRequest.Delete(bytes.getLong());
-            default -> throw new IOException("it does not know this request; use the same version of Braid on all machines");
+            default -> throw new IOException("the member does not support this request; use the same version of Braid on all machines");
         };
     }
 

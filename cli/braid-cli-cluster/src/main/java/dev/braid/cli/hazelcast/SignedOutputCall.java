@@ -39,6 +39,6 @@ final class SignedOutputCall implements Callable<byte[]>, HazelcastInstanceAware
         if (Objects.requireNonNull(member).getUserContext().get(SERVER) instanceof SignedOutput.Server server) {
             return server.answer(message);
         }
-        throw new IllegalStateException("it has no cluster secret; restart it with the caller's secret");
+        throw new IllegalStateException("the member has no cluster secret; restart it with the caller's secret");
     }
 }

@@ -96,7 +96,7 @@ class ClusterIT {
         String function = "greet() { echo hello $1; }; export -f greet; braid run --cluster $member ";
         String remedy = "\"$(declare -f greet); greet {}\"";
 
-        assertThat(run(function + "greet ::: a").err()).contains("greet is not available at cluster members", remedy);
+        assertThat(run(function + "greet ::: a").err()).contains("greet is not available on cluster members", remedy);
         assertThat(run(function + remedy + " ::: a")).isEqualTo(new Result(0, "hello a\n", ""));
     }
 
@@ -140,7 +140,7 @@ class ClusterIT {
         CompletableFuture<Result> run = holdLines("drain", member);
 
         member.process().toHandle().destroy();
-        member.awaitPrinted("stopping when 1 process has ended");
+        member.awaitPrinted("stopping: waiting for 1 job to finish");
         Files.createFile(folder.resolve("go-drain"));
 
         assertThat(run.join()).isEqualTo(new Result(0, "1\n2\n3\n4\n5\n6\n", ""));
@@ -209,8 +209,10 @@ class ClusterIT {
     }
 
     @Test void a_wrong_list_of_tags_or_resources_is_named() throws Exception {
-        assertThat(run("braid member --tags eu,,ssd").err()).contains("--tags eu,,ssd: not a list of names, with commas between them");
-        assertThat(run("braid member --resources gpu=0").err()).contains("--resources gpu=0: not a list of names with whole numbers from 1 on");
+        assertThat(run("braid member --tags eu,,ssd").err())
+                .contains("--tags eu,,ssd: not a comma-separated list of names; use a value such as");
+        assertThat(run("braid member --resources gpu=0").err())
+                .contains("--resources gpu=0: not a comma-separated list of NAME=COUNT pairs with positive counts");
     }
 
     @Test void a_port_where_nobody_listens_is_named() throws Exception {

@@ -107,7 +107,7 @@ class JobPlacementIT {
 
         assertThat(result.err())
                 .containsPattern("exit status 1 after .* at " + broken() + ": false\n")
-                .contains("exit status 127 at " + broken() + ": no-such-program: there is no such command on the PATH\n")
+                .contains("exit status 127 at " + broken() + ": no-such-program: command not found\n")
                 .endsWith("; failures by member: 2 at " + broken() + "\n");
         String field = "\"member\":\"" + broken() + "\"";
         assertThat(result.out().lines()).hasSize(2).allMatch(line -> line.contains(field));

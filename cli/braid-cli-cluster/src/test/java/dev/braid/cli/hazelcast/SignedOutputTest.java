@@ -52,7 +52,7 @@ class SignedOutputTest {
         var stranger = new SignedOutput.Client(ClusterSecret.of(new byte[32], "other-file"), (_, message) -> server.answer(message));
 
         assertThatIOException().isThrownBy(() -> stranger.send("a", READ))
-                .withMessageStartingWith("it rejected the cluster secret in other-file");
+                .withMessageStartingWith("the member rejected the cluster secret in other-file");
         assertThat(handled).isEmpty();
     }
 

@@ -83,10 +83,10 @@ final class DeliveryCounter {
         Throwable failure = lastException.get();
         for (Throwable t = failure; t != null; t = t.getCause()) {
             if (t instanceof ConnectException) {
-                return "no connection";
+                return "could not connect";
             }
             if (t instanceof HttpTimeoutException) {
-                return "no answer";
+                return "no response";
             }
             if (t instanceof SSLException && t.getMessage() != null) {
                 return t.getMessage();
@@ -96,8 +96,8 @@ final class DeliveryCounter {
             return !loggedReason.isEmpty() ? loggedReason : String.valueOf(failure);
         }
         return switch (flush) {
-            case COMPLETE -> hasFailed ? "the reason is unknown" : "the queue was full";
-            case TIMED_OUT -> "no success within " + flushSeconds + " s";
+            case COMPLETE -> hasFailed ? "unknown error" : "the queue was full";
+            case TIMED_OUT -> "timed out after " + flushSeconds + " s";
             case INTERRUPTED -> "interrupted";
         };
     }

@@ -111,7 +111,7 @@ final class SdkSettings {
         List<String> exporters = config.getList(TRACES);
         if (!exporters.isEmpty() && exporters.stream().noneMatch(OTLP_NAMES::contains)) {
             throw new ConfigurationException(
-                    describe(TRACES) + ": only the exporter " + OTLP + " is supported; set " + variable(TRACES) + "=" + OTLP);
+                    describe(TRACES) + ": only the " + OTLP + " exporter is supported; set " + variable(TRACES) + "=" + OTLP);
         }
         changes.put(TRACES, OTLP);
         String protocol = protocol("traces");
@@ -127,7 +127,7 @@ final class SdkSettings {
         boolean isWanted = isSet(LOGS) ? config.getList(LOGS).stream().anyMatch(OTLP_NAMES::contains) : !isTracesOnly;
         String protocol = protocol("logs");
         if (isWanted && !isHttp(protocol)) {
-            printError.accept(unsupportedProtocol(protocol) + "; until then failures are sent as events of spans, not as log records");
+            printError.accept(unsupportedProtocol(protocol) + "; until then, failures are sent as span events instead of log records");
         }
         changes.put(LOGS, isWanted && isHttp(protocol) ? OTLP : NONE);
         changes.put("otel.exporter.otlp.logs.protocol", HTTP);
@@ -146,8 +146,8 @@ final class SdkSettings {
 
     private String unsupportedProtocol(String protocol) {
         boolean isGrpc = "grpc".equals(config.getString(protocol));
-        return describe(protocol) + ": only the protocol " + HTTP + " is supported; set " + variable(protocol) + "=" + HTTP
-                + (isGrpc ? ", and use the port for HTTP in the endpoint, usually 4318" : "");
+        return describe(protocol) + ": only the " + HTTP + " protocol is supported; set " + variable(protocol) + "=" + HTTP
+                + (isGrpc ? ", and use the HTTP port in the endpoint, usually 4318" : "");
     }
 
     private void configurePropagators() {

@@ -29,7 +29,7 @@ class DeliveryCounterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"COMPLETE, the queue was full", "TIMED_OUT, no success within 5 s", "INTERRUPTED, interrupted"})
+    @CsvSource({"COMPLETE, the queue was full", "TIMED_OUT, timed out after 5 s", "INTERRUPTED, interrupted"})
     void without_a_failure_the_flush_result_is_the_reason(FlushResult flush, String why) {
         createTwoAndExportOne(CompletableResultCode.ofSuccess());
 
@@ -38,8 +38,8 @@ class DeliveryCounterTest {
 
     static Stream<Arguments> failures() {
         return Stream.of(
-                Arguments.of(new IOException(new ConnectException()), "no connection"),
-                Arguments.of(new HttpTimeoutException("request timed out"), "no answer"),
+                Arguments.of(new IOException(new ConnectException()), "could not connect"),
+                Arguments.of(new HttpTimeoutException("request timed out"), "no response"),
                 Arguments.of(new IOException(new SSLHandshakeException("PKIX path building failed")), "PKIX path building failed"),
                 Arguments.of(new IOException("odd"), "java.io.IOException: odd"));
     }
@@ -56,7 +56,7 @@ class DeliveryCounterTest {
     void a_failure_without_a_reason_is_not_mistaken_for_a_full_queue() {
         createTwoAndExportOne(CompletableResultCode.ofFailure());
 
-        assertThat(spans.describeLoss(FlushResult.COMPLETE).orElseThrow()).endsWith(": the reason is unknown");
+        assertThat(spans.describeLoss(FlushResult.COMPLETE).orElseThrow()).endsWith(": unknown error");
     }
 
     private void createTwoAndExportOne(CompletableResultCode result) {

@@ -45,9 +45,9 @@ class SdkSettingsTest {
         "OTEL_PROPAGATORS=xray              | otel.propagators    | tracecontext          | not supported; tracecontext is used instead",
         "OTEL_PROPAGATORS=baggage,xray      | otel.propagators    | baggage,tracecontext  | not supported; tracecontext is used instead",
         "OTEL_TRACES_SAMPLER=jaeger_remote  | otel.traces.sampler | parentbased_always_on | not supported; parentbased_always_on is used instead",
-        "OTEL_EXPORTER_OTLP_LOGS_PROTOCOL=grpc | otel.logs.exporter | none | only the protocol http/protobuf is supported; set"
-                + " OTEL_EXPORTER_OTLP_LOGS_PROTOCOL=http/protobuf, and use the port for HTTP in the endpoint, usually 4318;"
-                + " until then failures are sent as events of spans, not as log records",
+        "OTEL_EXPORTER_OTLP_LOGS_PROTOCOL=grpc | otel.logs.exporter | none | only the http/protobuf protocol is supported; set"
+                + " OTEL_EXPORTER_OTLP_LOGS_PROTOCOL=http/protobuf, and use the HTTP port in the endpoint, usually 4318;"
+                + " until then, failures are sent as span events instead of log records",
     })
     void unsupported_settings_are_replaced_with_a_message(String variable, String setting, String value, String message) {
         assertThat(changes(variable)).containsEntry(setting, value);
@@ -68,7 +68,7 @@ class SdkSettingsTest {
     void spans_for_an_unsupported_exporter_are_an_error() {
         assertThatThrownBy(() -> changes("OTEL_TRACES_EXPORTER=zipkin"))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessage("OTEL_TRACES_EXPORTER=zipkin: only the exporter otlp is supported; set OTEL_TRACES_EXPORTER=otlp");
+                .hasMessage("OTEL_TRACES_EXPORTER=zipkin: only the otlp exporter is supported; set OTEL_TRACES_EXPORTER=otlp");
     }
 
     private Map<String, @Nullable String> changes(String variable) {

@@ -135,7 +135,7 @@ class TracedCommandIT {
                 assertThat(Values.of(log.getAttributesList())).containsEntry("exception.message", "line 7: exit status 3\nno such host");
             });
             assertThat(receiver.logs(lines.of(9L))).singleElement().satisfies(log -> assertThat(Values.of(log.getAttributesList()))
-                    .containsEntry("exception.message", "line 9: ended by SIGKILL\nprinted"));
+                    .containsEntry("exception.message", "line 9: killed by SIGKILL\nprinted"));
             Span run = run(receiver);
             assertThat(run.getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_ERROR);
             assertThat(attributes(run))
@@ -236,7 +236,7 @@ class TracedCommandIT {
             if (!result.err().contains("1 cancelled")) {
                 return false;
             }
-            String why = "stopped, the time-out of " + seconds + " s for the whole run has passed (--task-timeout is for each line)";
+            String why = "the run timed out after " + seconds + " s (for a per-job timeout, use --task-timeout)";
             Span run = run(receiver);
             assertThat(run.getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_ERROR);
             assertThat(run.getStatus().getMessage()).isEqualTo(why);
@@ -319,7 +319,7 @@ class TracedCommandIT {
     void the_wait_for_a_receiver_that_does_not_answer_ends_after_the_flush_timeout() throws Exception {
         try (SilentReceiver receiver = new SilentReceiver()) {
             assertThat(SHELL.run(receiver.variables(), "BRAID_TRACE_FLUSH_TIMEOUT=1 braid run true ::: a")).isEqualTo(new Result(0, "",
-                    "braid run: 2 of 2 spans were not delivered to " + receiver.endpoint() + "/v1/traces: no success within 1 s\n"));
+                    "braid run: 2 of 2 spans were not delivered to " + receiver.endpoint() + "/v1/traces: timed out after 1 s\n"));
         }
     }
 
@@ -328,7 +328,7 @@ class TracedCommandIT {
         try (SilentReceiver receiver = new SilentReceiver()) {
             assertThat(SHELL.run(receiver.variables(), "BRAID_TRACE_FLUSH_TIMEOUT=soon braid run true ::: a").err())
                     .startsWith("braid run: BRAID_TRACE_FLUSH_TIMEOUT=soon: not a whole number of seconds from 1 to 999999; 5 is used instead\n")
-                    .endsWith("no success within 5 s\n");
+                    .endsWith("timed out after 5 s\n");
         }
     }
 
@@ -434,8 +434,9 @@ class TracedCommandIT {
         Result result = SHELL.run(
                 Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:4317", variable, "grpc"), "braid run echo ::: a");
 
-        assertThat(result).isEqualTo(new Result(0, "a\n", "braid run: not traced: " + variable
-                + "=grpc: only the protocol http/protobuf is supported; set " + variable + "=http/protobuf, and use the port for HTTP in the endpoint, usually 4318\n"));
+        assertThat(result).isEqualTo(new Result(0, "a\n", "braid run: tracing is disabled: " + variable
+                + "=grpc: only the http/protobuf protocol is supported; set " + variable + "=http/protobuf, "
+                + "and use the HTTP port in the endpoint, usually 4318\n"));
     }
 
     @Test
@@ -446,7 +447,8 @@ class TracedCommandIT {
 
         assertThat(result.status()).isZero();
         assertThat(result.out()).isEqualTo("1\n2\n3\n4\n5\n6\n7\n8\n9\n10\n");
-        assertThat(result.err()).isEqualTo("braid run: 11 of 11 spans were not delivered to " + endpoint + "/v1/traces: no connection\n");
+        assertThat(result.err())
+                .isEqualTo("braid run: 11 of 11 spans were not delivered to " + endpoint + "/v1/traces: could not connect\n");
     }
 
     @Test
@@ -473,7 +475,7 @@ class TracedCommandIT {
 
         assertThat(result.status()).isZero();
         assertThat(result.out()).isEqualTo("a\n");
-        assertThat(result.err()).startsWith("braid run: not traced: ").contains("carrier-pigeon").hasLineCount(1);
+        assertThat(result.err()).startsWith("braid run: tracing is disabled: ").contains("carrier-pigeon").hasLineCount(1);
     }
 
     @Test

@@ -73,12 +73,12 @@ public final class MemberCommand {
     private MemberSettings settings(List<Bytes> args) throws UsageException {
         OptionValues options = OptionValues.parse(Subcommand.MEMBER, args);
         if (!options.operands().isEmpty()) {
-            throw new UsageException(options.operands().getFirst() + ": only options may stand here; braid member --help lists them");
+            throw new UsageException(options.operands().getFirst() + ": unexpected argument; see braid member --help for the options");
         }
         String bind = options.get(SubcommandOptions.BIND).orElse("127.0.0.1");
         Matcher address = BIND.matcher(bind);
         if (!address.matches() || (address.group(2) != null && Integer.parseInt(address.group(2)) > MAX_PORT)) {
-            throw new UsageException("--bind " + bind + ": not an address of this machine; say for example 10.0.0.6 or 10.0.0.6:5701");
+            throw new UsageException("--bind " + bind + ": not a valid address; use a value such as 10.0.0.6 or 10.0.0.6:5701");
         }
         Optional<String> join = options.get(SubcommandOptions.JOIN);
         return new MemberSettings(
@@ -97,7 +97,7 @@ public final class MemberCommand {
         for (Matcher tag : items(options, SubcommandOptions.TAGS, TAG, "names")) {
             profile = profile.withTag(tag.group());
         }
-        for (Matcher resource : items(options, SubcommandOptions.RESOURCES, RESOURCE, "names with whole numbers from 1 on")) {
+        for (Matcher resource : items(options, SubcommandOptions.RESOURCES, RESOURCE, "NAME=COUNT pairs with positive counts")) {
             profile = profile.withResource(resource.group(1), Long.parseLong(resource.group(2)));
         }
         return profile;
@@ -110,8 +110,8 @@ public final class MemberCommand {
                 .map(text -> item.matcher(text.strip()))
                 .toList();
         if (!items.stream().allMatch(Matcher::matches)) {
-            throw new UsageException(option.name() + " " + options.get(option).orElseThrow() + ": not a list of " + description
-                    + ", with commas between them; say for example " + option.example());
+            throw new UsageException(option.name() + " " + options.get(option).orElseThrow()
+                    + ": not a comma-separated list of " + description + "; use a value such as " + option.example());
         }
         return items;
     }
@@ -119,12 +119,12 @@ public final class MemberCommand {
     /** Returns the number of slots that was asked for, or fewer if the limit of open files is lower. */
     private int slots(String text) throws UsageException {
         if (!SLOTS.matcher(text).matches()) {
-            throw new UsageException("--slots " + text + ": not a number of processes, which is at least 1");
+            throw new UsageException("--slots " + text + ": must be a number from 1 to 99999");
         }
         int wanted = Integer.parseInt(text);
         int slots = Processes.allowConcurrent(wanted, 0);
         if (slots < wanted) {
-            printError("--slots " + wanted + ": only " + slots + " can be used, because of the limit on open files; raise it with ulimit -n");
+            printError("--slots " + wanted + ": only " + slots + " can be used because of the open file limit; raise it with ulimit -n");
         }
         return slots;
     }
@@ -133,7 +133,7 @@ public final class MemberCommand {
         List<Path> classPath = new ArrayList<>();
         for (String name : text.isEmpty() ? new String[0] : text.split(":", -1)) {
             if (name.isEmpty() || !Files.isReadable(Path.of(name))) {
-                throw new UsageException("--classpath " + text + ": " + (name.isEmpty() ? "''" : name) + ": there is no such jar or folder");
+                throw new UsageException("--classpath " + text + ": " + (name.isEmpty() ? "''" : name) + ": no such JAR file or directory");
             }
             classPath.add(Path.of(name));
         }
@@ -157,7 +157,7 @@ public final class MemberCommand {
                 requireAlive(member, host);
                 int running = host.runningCount();
                 if (running > 0) {
-                    printError("stopping when " + running + (running == 1 ? " process has" : " processes have") + " ended; a second signal kills");
+                    printError("stopping: waiting for " + count(running, "job") + " to finish; send a second signal to force quit");
                 }
                 member.drain(FOREVER);
                 host.awaitFetched(MAX_FETCH);

@@ -30,7 +30,7 @@ public final class MembersCommand {
         OptionValues options = OptionValues.parse(Subcommand.MEMBERS, args);
         List<String> operands = options.operands();
         if (operands.isEmpty()) {
-            throw new UsageException("the address of a member is missing; say for example braid members 127.0.0.1:5701");
+            throw new UsageException("missing member address; pass one, as in braid members 127.0.0.1:5701");
         }
         List<String> addresses = MemberAddress.parseAll("", String.join(",", operands));
         var target = new ClusterOptions(addresses, Optional.empty(), SecretOptions.of(options).read(console));
@@ -44,7 +44,7 @@ public final class MembersCommand {
 
     private static String describe(Cluster.Member member) {
         String state = member.slots() == 0
-                ? "runs no processes: not started by braid member"
+                ? "cannot run jobs: not started by braid member"
                 : member.slots() + (member.slots() == 1 ? " slot" : " slots") + "\tbraid " + member.version();
         return member.address() + "\t" + state + (member.tags().isEmpty() ? "" : "\ttags " + String.join(",", member.tags())) + "\n";
     }

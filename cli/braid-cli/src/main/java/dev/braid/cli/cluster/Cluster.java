@@ -41,11 +41,11 @@ public interface Cluster extends AutoCloseable {
         }
         for (Member member : members) {
             if (member.slots() == 0) {
-                throw new EngineException("the member " + member.address() + " runs no processes; start all members with braid member");
+                throw new EngineException("member " + member.address() + " cannot run jobs; start all members with braid member");
             }
             if (!member.version().equals(version)) {
-                throw new EngineException("the member " + member.address() + " has Braid " + member.version() + ", and this is " + version
-                        + "; use the same version on all machines");
+                throw new EngineException("member " + member.address() + " runs Braid " + member.version()
+                        + ", but this machine runs " + version + "; use the same version on all machines");
             }
         }
     }

@@ -18,7 +18,7 @@ public final class ClusterLoader {
         try {
             return JarFolder.load(ClusterProvider.class, "cluster");
         } catch (IOException e) {
-            throw new EngineException("no cluster can be used: " + e.getMessage(), e);
+            throw new EngineException("cluster support is unavailable: " + e.getMessage(), e);
         }
     }
 }

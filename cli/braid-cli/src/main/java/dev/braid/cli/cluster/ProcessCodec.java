@@ -95,7 +95,7 @@ final class ProcessCodec {
             case BUSY -> new ProcessReply.Busy();
             case NOT_STARTED -> new ProcessReply.NotStarted(in.getInt(), getBytes(in).text());
             case NOT_STORED -> new ProcessReply.NotStored(getBytes(in).text());
-            default -> throw new IllegalArgumentException("a member has sent a reply of the unknown kind " + kind);
+            default -> throw new IllegalArgumentException("a member sent a reply of unknown kind " + kind);
         };
     }
 

@@ -73,7 +73,7 @@ public final class ProcessHost implements AutoCloseable {
     static ProcessHost current() {
         ProcessHost host = CURRENT.get();
         if (host == null) {
-            throw new IllegalStateException("this member runs no processes; start one with braid member");
+            throw new IllegalStateException("this member cannot run jobs; start it with braid member");
         }
         return host;
     }
@@ -86,7 +86,7 @@ public final class ProcessHost implements AutoCloseable {
     /** Runs a process until it has ended, by itself, by its timeout, or because the calling task was cancelled. */
     ProcessReply run(ProcessRequest request) throws InterruptedException {
         if (request.command().isEmpty()) {
-            return new ProcessReply.NotStarted(0, "there is no command");
+            return new ProcessReply.NotStarted(0, "the command is empty");
         }
         if (!slots.tryAcquire(request.slotWait().toMillis(), TimeUnit.MILLISECONDS)) {
             return new ProcessReply.Busy();
@@ -186,7 +186,7 @@ public final class ProcessHost implements AutoCloseable {
     byte[] read(long id, boolean isError, long offset) throws IOException {
         StoredOutput output = outputs.get(id);
         if (output == null) {
-            throw new IOException("it was deleted, because nobody had asked for it for " + MAX_UNREAD.toSeconds() + " s");
+            throw new IOException("the member deleted it because it was not requested for " + MAX_UNREAD.toSeconds() + " s");
         }
         output.lastUse().set(System.nanoTime());
         return read(isError ? output.err() : output.out(), offset);

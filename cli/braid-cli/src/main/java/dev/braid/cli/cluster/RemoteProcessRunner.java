@@ -118,7 +118,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
                 listener.onStart(ended.file(), ended.pid());
                 if (ended.end().wasStopped() && !Context.current().isCancelled()) {
                     if (timeout.isEmpty()) {
-                        throw new IOException("the member has stopped it");
+                        throw new IOException("the member terminated the job");
                     }
                     listener.onTimeout();
                 }
@@ -177,7 +177,8 @@ public final class RemoteProcessRunner implements ProcessRunner {
         } catch (TaskTimeoutException e) {
             return observer.reply().orElseGet(ProcessReply.Busy::new); // without a reply, the process has not started
         } catch (EngineException e) {
-            throw new IOException("it " + String.valueOf(e.getMessage()).replaceFirst("^\\S+ ", ""), e); // without the name of the task
+            // The message starts with the name of the internal task, which means nothing to the user.
+            throw new IOException("the job " + String.valueOf(e.getMessage()).replaceFirst("^\\S+ ", ""), e);
         } catch (CancelledException | DeadlineExceededException e) {
             return observer.reply().orElseThrow(InterruptedException::new);
         } catch (InterruptedException e) {
@@ -254,7 +255,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
                 throw new IOException("its output could not be fetched: " + e.getMessage(), e);
             }
             if (piece.length == 0) {
-                throw new IOException("its output could not be fetched: the rest is missing");
+                throw new IOException("its output could not be fetched: unexpected end of data");
             }
             accept(piece, sink);
         }

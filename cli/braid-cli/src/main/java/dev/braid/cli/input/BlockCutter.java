@@ -72,7 +72,7 @@ public final class BlockCutter {
                 return cut();
             }
             if (maxLength == MAX_BYTES) {
-                throw new IOException("a block has no end within 2 GB; check --recend and -N, or use --pipe-part -a FILE");
+                throw new IOException("a block exceeds the maximum size of 2 GB; check --recend and -N, or use --pipe-part -a FILE");
             }
             maxLength = Math.min(2 * maxLength, MAX_BYTES);
         }

@@ -51,7 +51,7 @@ public final class BlockSource implements LineSource {
             ahead.finish("the input could not be read after byte " + offset + ": " + e.getMessage());
         } catch (OutOfMemoryError e) {
             ahead.finish("the input could not be read after byte " + offset + ": out of memory; "
-                    + (first != Header.NONE && header.isEmpty() ? "check that its first line ends" : "use a smaller --block or -j"));
+                    + (first != Header.NONE && header.isEmpty() ? "check that the header ends with a newline" : "use a smaller --block or -j"));
         }
     }
 

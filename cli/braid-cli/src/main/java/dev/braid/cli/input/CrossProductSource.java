@@ -53,7 +53,7 @@ public final class CrossProductSource implements LineSource {
         } catch (OutOfMemoryError e) {
             lines.clear();
             throw new InputException(
-                    "an input that is combined with the one before it does not fit into memory; put the longest input first");
+                    "out of memory: when inputs are combined, all but the first must fit in memory; put the longest input first");
         }
     }
 

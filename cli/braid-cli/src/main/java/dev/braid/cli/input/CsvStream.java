@@ -74,7 +74,7 @@ final class CsvStream extends ChunkStream {
             }
         }
         CsvSyntax found = syntax.or(detector::finish).orElseThrow(() -> new IOException(
-                "it is not clear which character separates the columns; say for example --colsep ';', or omit --csv for a plain list"));
+                "cannot detect the column separator; specify it, as in --colsep ';', or omit --csv for a plain list"));
         syntax = Optional.of(found);
         CsvSyntax.Scanner started = found.new Scanner();
         byte[] sample = new Bytes(detector.sampledRows()).toArray();
@@ -96,7 +96,7 @@ final class CsvStream extends ChunkStream {
 
     private void requireClosedQuotes(CsvSyntax.Scanner current) throws IOException {
         if (current.isInQuotes()) {
-            throw new IOException("the quote in line " + quoteLineNumber + " has no end, as tables of a spreadsheet have");
+            throw new IOException("unterminated quote on line " + quoteLineNumber + "; close it, or omit --csv");
         }
     }
 
@@ -108,7 +108,8 @@ final class CsvStream extends ChunkStream {
 
     private CsvSyntax.Kind scan(CsvSyntax.Scanner current, byte b) throws IOException {
         if (b == RECORD_END.character()) {
-            throw new IOException("line " + lineNumber + " has a NUL byte, which no table has; is this UTF-16 without a byte order mark?");
+            throw new IOException(
+                    "line " + lineNumber + " contains a NUL byte, which is not valid in CSV; is this UTF-16 without a byte order mark?");
         }
         char c = (char) (b & 0xff);
         quoteLineNumber = current.isInQuotes() ? quoteLineNumber : lineNumber;

@@ -37,7 +37,7 @@ public final class FilePartSource implements LineSource {
         try (FdInput in = FdInput.open(file)) {
             this.fileSize = in.size();
             if (!in.isRegular() || (fileSize == 0 && in.read() >= 0)) {
-                throw new IOException("it is no file that can be read in parts; say --pipe");
+                throw new IOException("not a regular file of known size; use --pipe instead");
             }
             long skipped = header.skip(in);
             this.header = new Bytes(header.read(in));

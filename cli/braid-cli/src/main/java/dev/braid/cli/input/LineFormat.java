@@ -94,7 +94,7 @@ public sealed interface LineFormat {
             List<Bytes> columns = Stream.of(column.split(line.content().latin1(), -1)).map(String::strip).map(Bytes::new).toList();
             if (!hasWarned && columns.size() > 1 && columns.stream().anyMatch(text -> text.latin1().startsWith("\""))) {
                 hasWarned = true;
-                warn.accept(line + " has quoted columns, which --colsep cuts at each separator; to read them as a spreadsheet does, add --csv");
+                warn.accept(line + " has quoted columns, but --colsep ignores quotes; to parse them as CSV, add --csv");
             }
             return line.withArguments(columns);
         }

@@ -74,8 +74,8 @@ public final class PagePool {
                 grow();
             } catch (IOException e) {
                 if (blocks == 0 && !hasFreePage()) {
-                    throw new IOException("a block does not fit into the " + (memoryBytes >> 20) + " MB of memory available for blocks,"
-                            + " or into " + directory + " (" + e.getMessage() + "); use smaller blocks, set TMPDIR or --tmpdir to a"
+                    throw new IOException("a block does not fit in the " + (memoryBytes >> 20) + " MB of memory available for blocks,"
+                            + " or in " + directory + " (" + e.getMessage() + "); use smaller blocks, set TMPDIR or --tmpdir to a"
                             + " directory on a disk with free space, or use --pipe-part -a FILE", e);
                 }
                 awaitRelease();
@@ -139,7 +139,7 @@ public final class PagePool {
         }
         if (file == null) {
             if (limits.isMemoryBacked(directory)) {
-                throw new IOException("its files are kept in memory too");
+                throw new IOException("its file system is also memory-backed");
             }
             file = register(new TemporaryFile(directory));
         }

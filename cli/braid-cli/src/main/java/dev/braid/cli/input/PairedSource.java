@@ -29,7 +29,7 @@ public final class PairedSource implements LineSource {
         }
         if (line.number() != partner.number()) {
             throw new InputException("line " + Math.min(line.number(), partner.number())
-                    + " has no partner: it is empty in one of the paired lists and not in the other; fill it, or delete it in both");
+                    + " cannot be paired: it is empty in only one of the lists; fill it in, or delete it from both");
         }
         pairCount++;
         return line.with(partner, line.number());

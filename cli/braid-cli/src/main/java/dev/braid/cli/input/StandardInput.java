@@ -63,7 +63,7 @@ public record StandardInput(Bytes text, @Nullable Block block, Bytes file, long 
             for (long rest = to - from; rest > 0; ) {
                 int count = in.read(piece, 0, (int) Math.min(piece.length, rest));
                 if (count < 0) {
-                    throw new IOException(file + " has become shorter while it was read");
+                    throw new IOException(file + " was truncated while it was being read");
                 }
                 out.write(piece, 0, count);
                 rest -= count;

@@ -189,9 +189,9 @@ public final class StreamSource implements LineSource {
     private Line line(String latin1, long length, Instant readAt) {
         String lineProblem = "";
         if (length > MAX_LINE_BYTES) {
-            lineProblem = String.format(Locale.ROOT, "it has %,d bytes, and no command line can be that long", length) + hint();
+            lineProblem = String.format(Locale.ROOT, "the line is too long for a command line (%,d bytes)", length) + hint();
         } else if (latin1.indexOf('\0') >= 0) {
-            lineProblem = "it contains a NUL byte, which no argument can contain"
+            lineProblem = "the line contains a NUL byte, which is not allowed in an argument"
                     + (isUtf16(latin1) ? UTF_16_HINT : hint());
         }
         return new Line(++number, new Bytes(latin1), readAt, lineProblem);
@@ -203,7 +203,7 @@ public final class StreamSource implements LineSource {
     }
 
     private String hint() {
-        return separator.isText() ? " (if the lines end with NUL, as from find -print0, say -0)" : "";
+        return separator.isText() ? " (for NUL-separated input, as from find -print0, use -0)" : "";
     }
 
     /** Returns the chunk with the next unread byte, null at the end. */

@@ -120,7 +120,7 @@ public final class FdOutput extends OutputStream {
             throw new ReaderGoneException();
         }
         if (written < 0 && written != -Libc.EINTR && written != -Libc.EAGAIN) {
-            throw new IOException(written == -Libc.EBADF ? "it is closed" : libc.describe(written));
+            throw new IOException(written == -Libc.EBADF ? "the stream is closed" : libc.describe(written));
         }
         return Math.max(written, 0);
     }
@@ -133,7 +133,7 @@ public final class FdOutput extends OutputStream {
         while (hasGivenUp || !libc.isWritable(fd, pollfd)) {
             if (hasGivenUp || System.nanoTime() - start > stallTimeoutNanos) {
                 hasGivenUp = true;
-                throw new IOException("its reader has read nothing for " + DurationText.format(Duration.ofNanos(stallTimeoutNanos)));
+                throw new IOException("the reader has been stalled for " + DurationText.format(Duration.ofNanos(stallTimeoutNanos)));
             }
             LockSupport.parkNanos(pause);
             interrupted |= Thread.interrupted();

@@ -36,8 +36,8 @@ public final class Folder {
             MemorySegment name = NativeStrings.of(arena, template);
             int result = libc.makeFolder(name);
             if (result < 0) {
-                throw new IOException(
-                        "no temporary folder can be created in " + parent + " (set TMPDIR to another one): " + libc.describe(result));
+                throw new IOException("cannot create a temporary directory in " + parent
+                        + " (set TMPDIR to change the location): " + libc.describe(result));
             }
             return Bytes.of(name.toArray(JAVA_BYTE), 0, template.latin1().length());
         }

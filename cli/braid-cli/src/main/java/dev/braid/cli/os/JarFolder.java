@@ -29,7 +29,7 @@ public final class JarFolder {
         ClassLoader loader = new URLClassLoader(name, jars(folder), JarFolder.class.getClassLoader());
         return ServiceLoader.load(service, loader)
                 .findFirst()
-                .orElseThrow(() -> new IOException("its module is not installed; it belongs in the folder " + folder));
+                .orElseThrow(() -> new IOException("the required module is not installed in " + folder));
     }
 
     private static URL[] jars(Path folder) throws IOException {

@@ -8,6 +8,6 @@ public final class ReaderGoneException extends IOException {
     private static final long serialVersionUID = 1;
 
     public ReaderGoneException() {
-        super("nobody reads the output any more");
+        super("the output pipe was closed");
     }
 }

@@ -74,12 +74,12 @@ public final class ExcerptSink implements Sink {
     public String text() {
         Bytes beginning = Bytes.of(kept, 0, Math.min(keptLength, LAST_BYTES));
         if (beginning.latin1().indexOf(0) >= 0 && !beginning.isText()) { // a picture or an archive
-            return String.format(Locale.ROOT, "[%,d bytes that are no text]", total);
+            return String.format(Locale.ROOT, "[%,d bytes of binary data]", total);
         }
         if (total <= 2 * PART_BYTES) {
             return text(0, keptLength);
         }
-        String gap = String.format(Locale.ROOT, "\n[… %,d bytes are left out …]\n", total - 2 * PART_BYTES);
+        String gap = String.format(Locale.ROOT, "\n[… %,d bytes omitted …]\n", total - 2 * PART_BYTES);
         return text(0, PART_BYTES) + gap + text(keptLength - PART_BYTES, keptLength);
     }
 

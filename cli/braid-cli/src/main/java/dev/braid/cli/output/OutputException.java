@@ -19,7 +19,7 @@ public final class OutputException extends RuntimeException {
 
     /** A stored output could not be read again. */
     static OutputException unreadable(IOException cause) {
-        return new OutputException("a stored output could not be read again", cause);
+        return new OutputException("stored output could not be read back", cause);
     }
 
     /** Returns whether the reader has closed the output, as {@code head} does after enough lines. */

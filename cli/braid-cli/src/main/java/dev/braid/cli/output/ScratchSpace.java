@@ -61,7 +61,7 @@ public final class ScratchSpace implements AutoCloseable {
 
     private synchronized Bytes folder() throws IOException {
         if (isClosed) {
-            throw new IOException("this run is over");
+            throw new IOException("the run has already finished");
         }
         if (folder == null) {
             folder = Folder.createTemporary(parent, "braid-run-");

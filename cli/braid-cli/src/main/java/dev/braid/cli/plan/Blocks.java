@@ -53,20 +53,22 @@ record Blocks(long size, int records, RecordBoundary boundary, Header header, bo
         for (RunOption option : OF_LINES) {
             if (args.has(option)) {
                 throw new UsageException(name + " and " + args.last(option).orElseThrow().name()
-                        + ": with " + name + ", processes read blocks of the input and get no line as an argument; leave one of them out");
+                        + ": with " + name + ", jobs read blocks from standard input instead of taking lines as arguments; "
+                        + "omit one of the options");
             }
         }
         boolean isInPlace = args.has(RunOption.PIPE_PART);
         Origin first = parts.getFirst().origin();
         boolean isReadable = first instanceof Origin.File || (first instanceof Origin.StandardInput && !isInPlace);
         if (!isReadable || parts.size() > 1) {
-            throw new UsageException(name + ": needs one " + (isInPlace ? "file; say -a FILE" : "input: standard input, or -a FILE"));
+            throw new UsageException(
+                    name + ": requires exactly one " + (isInPlace ? "file; use -a FILE" : "input: standard input, or -a FILE"));
         }
         if (args.has(RunOption.CLUSTER)) {
-            throw new UsageException("--cluster and " + name + ": processes at members have an empty standard input; leave one of them out");
+            throw new UsageException("--cluster and " + name + ": jobs on a cluster cannot read standard input; omit one of the options");
         }
         if (args.operands().isEmpty()) {
-            throw new UsageException(name + ": a command is missing that reads its standard input; say for example braid run " + name + " wc -l");
+            throw new UsageException(name + ": missing command; add one that reads standard input, as in braid run " + name + " wc -l");
         }
         int lines = linesPerRecord(args);
         int records = (int) Math.min(Integer.MAX_VALUE, (long) lines * records(args, isInPlace));
@@ -82,7 +84,7 @@ record Blocks(long size, int records, RecordBoundary boundary, Header header, bo
         boolean isNumber = isInPlace && given.get().value().startsWith("-");
         OptionalLong size = SizeText.parse(given.get().value().substring(isNumber ? 1 : 0));
         if (size.isEmpty() || size.getAsLong() == 0) {
-            throw given.get().invalid("not a size; say for example 10M, or with --pipe-part -1 for one block for each process that runs at a time");
+            throw given.get().invalid("not a size; use a value such as 10M, or -1 with --pipe-part for one block per job slot");
         }
         return isNumber ? -size.getAsLong() : size.getAsLong();
     }
@@ -107,7 +109,8 @@ record Blocks(long size, int records, RecordBoundary boundary, Header header, bo
             return 0;
         }
         if (isInPlace || !given.get().value().matches("[1-9]\\d{0,8}")) {
-            throw given.get().invalid("must be the number of records in a block, and needs --pipe, as a file that is read in place is not counted");
+            throw given.get().invalid(
+                    "must be the number of records in a block, and requires --pipe because --pipe-part does not count records");
         }
         return Integer.parseInt(given.get().value());
     }

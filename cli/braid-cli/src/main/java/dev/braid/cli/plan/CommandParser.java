@@ -57,7 +57,8 @@ final class CommandParser {
         }
         Optional<GivenOption> given = args.last(RunOption.SHELL);
         if (given.isPresent()) {
-            throw given.get().invalid("has no effect, because the command is not a script; quote it whole, as in 'wc -l < {}', without -q");
+            throw given.get().invalid(
+                    "has no effect, because the command is not a script; quote the whole command, as in 'wc -l < {}', without -q");
         }
         return Optional.empty();
     }
@@ -74,7 +75,7 @@ final class CommandParser {
         Optional<GivenOption> replaced = args.last(RunOption.REPLACE);
         if (replaced.isPresent()) {
             if (replaced.get().value().isEmpty() || command.isEmpty()) {
-                throw replaced.get().invalid("needs a text that stands for the line, and a command; say for example -I {} mv {} {}.old");
+                throw replaced.get().invalid("requires a replacement string and a command, as in -I {} mv {} {}.old");
             }
             return Template.withPlaceholder(new Bytes(replaced.get().value()), command);
         }
@@ -90,28 +91,29 @@ final class CommandParser {
     private void checkPlaceholders() throws UsageException {
         Optional<Bytes> foreign = PlaceholderParser.foreignPlaceholder(command);
         if (foreign.isPresent()) {
-            throw new UsageException(foreign.get() + ": Braid has no such placeholder; there are {} {.} {/} {//} {/.} {1} {1.} {#} {%}. "
-                    + "To change the line in another way, use a script, as in 'f={}; echo \"${f%.gz}\"'; "
-                    + "to use other braces as text, add -I {}");
+            throw new UsageException(foreign.get() + ": unsupported placeholder; use one of {} {.} {/} {//} {/.} {1} {1.} {#} {%}. "
+                    + "To transform the input in other ways, use a script, as in 'f={}; echo \"${f%.gz}\"'; "
+                    + "to treat other braces as literal text, add -I {}");
         }
         Optional<Bytes> missing = PlaceholderParser.missingColumn(command, columns);
         if (missing.isPresent()) {
             String inputs = columns == 1 ? "is only one input" : "are only " + columns + " inputs";
             throw new UsageException(missing.get() + ": there " + inputs
-                    + "; say --colsep to split lines into columns, or add another list after ::: or :::+");
+                    + "; use --colsep to split lines into columns, or add another list after ::: or :::+");
         }
     }
 
     private Optional<Template> folder() throws UsageException {
         Optional<GivenOption> folder = args.last(RunOption.FOLDER);
         if (folder.isPresent() && args.has(RunOption.CLUSTER)) {
-            throw folder.get().invalid("with --cluster, a process runs in the folder of its member; use a script: 'cd … && …'");
+            throw folder.get().invalid("with --cluster, jobs run in the member's working directory; use a script, as in 'cd … && …'");
         }
         if (folder.isPresent() && folder.get().value().isEmpty()) {
-            throw folder.get().invalid("must be the name of a folder");
+            throw folder.get().invalid("must be a directory name");
         }
         if (folder.isPresent() && folder.get().value().equals("...")) { // GNU parallel's name for one
-            throw folder.get().invalid("Braid creates no temporary folder for each line; say for example " + folder.get().name() + " work/{#}");
+            throw folder.get().invalid(
+                    "temporary working directories are not supported; specify a directory, as in " + folder.get().name() + " work/{#}");
         }
         return folder.map(given -> Template.ofText(List.of(new Bytes(given.value())), columns));
     }

@@ -57,10 +57,10 @@ public final class FileConflicts {
             if (!FileStatus.hasContent(file) && FileIdentity.isSame(file, StreamFiles.nameOf(console.out()))) {
                 throw new UsageException(file + ": this input is empty, and standard output is redirected to it; use another file");
             }
-            files.add(new UsedFile(file, "lines are read from it"));
+            files.add(new UsedFile(file, "it is an input file"));
         }
         if (options.sources().hasStandardInput()) {
-            files.add(new UsedFile(StreamFiles.nameOf(console.in()), "lines are read from it"));
+            files.add(new UsedFile(StreamFiles.nameOf(console.in()), "it is an input file"));
         }
         if (options.cluster().isPresent() && options.cluster().get().secret() instanceof SecretSetting.Present secret) {
             files.add(new UsedFile(secret.file(), "it holds the cluster secret"));
@@ -95,7 +95,7 @@ public final class FileConflicts {
         }
         if (existing.isRecordOtherThan(written)) {
             throw new UsageException(
-                    option + " " + file + ": it contains " + existing.description() + "; name another file, or delete it first");
+                    option + " " + file + ": it contains " + existing.description() + "; use another file, or delete it first");
         }
         if (existing == FileContent.OTHER) { // the previous run's output may be an argument, as with ::: *
             requireOther(option, file, commandFiles());
@@ -132,7 +132,7 @@ public final class FileConflicts {
         Optional<FileIdentity> identity = FileIdentity.of(file);
         for (UsedFile other : others) {
             if (identity.isPresent() && identity.equals(FileIdentity.of(other.name()))) {
-                throw new UsageException(option + " " + file + ": " + other.role() + "; name another file");
+                throw new UsageException(option + " " + file + ": " + other.role() + "; use another file");
             }
         }
     }

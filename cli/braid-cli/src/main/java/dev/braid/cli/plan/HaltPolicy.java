@@ -34,7 +34,7 @@ public record HaltPolicy(Effect effect, Event event, double threshold, boolean i
         FAIL("failure", "failures"),
         SUCCESS("success", "successes"),
         /** Either. */
-        DONE("ended line", "ended lines");
+        DONE("finished job", "finished jobs");
 
         private final String singular;
         private final String plural;

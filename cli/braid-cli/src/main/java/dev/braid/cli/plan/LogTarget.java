@@ -27,7 +27,7 @@ public record LogTarget(Bytes name, Mode mode) {
         }
         LogTarget target = parse(records.log().get().latin1());
         if (target.name.latin1().isEmpty()) {
-            throw new UsageException("--joblog: the file name is missing; use for example --joblog jobs.log, or +jobs.log to append");
+            throw new UsageException("--joblog: missing file name; use a value such as jobs.log, or +jobs.log to append");
         }
         if (target.isStream() && records.resumption() != RunOptions.Resumption.NONE) {
             throw target.invalid("a printed job log cannot be resumed; use --joblog FILE");

@@ -15,7 +15,7 @@ public record MachineRoom(long memory, double load) {
     public void check(MachineStatus machine) throws UsageException {
         if (memory > 0 && memory > machine.totalMemory()) {
             throw new UsageException("--memfree: this machine has only " + (machine.totalMemory() >> 20)
-                    + " MB of memory, so no process would ever start; say a smaller size");
+                    + " MB of memory, so no job would ever start; use a smaller size");
         }
     }
 

@@ -45,7 +45,7 @@ final class OperatorWarning {
                 .filter(i -> isOperator(words, i) && !takesSeparator(programs, words.get(i - 1)) && !isSearchPattern(words, i))
                 .filter(i -> !takesOperators || WITH_OPERAND.matcher(words.get(i)).lookingAt())
                 .mapToObj(i -> command.get(i) + " is passed to " + command.getFirst() + " as an argument, because no shell runs the command; "
-                        + "to let one run it, quote the whole command, as in 'sort {} | uniq > {}.out'")
+                        + "to use a shell, quote the whole command, as in 'sort {} | uniq > {}.out'")
                 .findFirst();
     }
 

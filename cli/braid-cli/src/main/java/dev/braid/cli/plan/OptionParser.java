@@ -35,7 +35,7 @@ public final class OptionParser {
 
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(5);
     private static final int MAX_PORT = 65_535;
-    private static final String NO_PORT = "not a port; say for example --ui=8080, or --ui for any free one";
+    private static final String NO_PORT = "not a port; use a number, as in --ui=8080, or just --ui for any free port";
     private static final Pattern RELATIVE_JOBS = Pattern.compile("([+-]\\d{1,6})|(\\d{1,6})%");
     private static final Pattern NUMBER = Pattern.compile("\\d{1,10}");
     private static final Pattern RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(?:/(\\w+))?");
@@ -83,8 +83,8 @@ public final class OptionParser {
         for (GivenOption given : args.options()) {
             boolean isCount = given.option() == RunOption.MAX_ARGS || given.option() == RunOption.MAX_LINES;
             if (isCount && !isPiped && !List.of("0", "1").contains(given.value())) {
-                throw given.invalid("Braid runs one process for each line; to pass several lines to one process, say xargs -P, or for {1} {2} "
-                        + "paste - - FILE | braid run -C '\\t' …");
+                throw given.invalid("Braid runs one job per line; to pass several lines to one job, use xargs -P, "
+                        + "or join them into columns {1} {2} with paste - - FILE | braid run -C '\\t' …");
             }
         }
     }
@@ -99,7 +99,8 @@ public final class OptionParser {
         Optional<Integer> relative = relativeJobs(given.get().value());
         return relative.isPresent()
                 ? relative.get()
-                : number(given.get(), "not a number of processes; say for example 8, 0 for as many as possible, or 50% of the processors");
+                : number(given.get(), "not a number of jobs; use a value such as 8, 50% for half of the CPUs, "
+                        + "or 0 for as many as possible");
     }
 
     /** Returns the number that a value like {@code +2} or {@code 50%} means on this machine; empty if it is another value. */
@@ -119,12 +120,12 @@ public final class OptionParser {
         Optional<GivenOption> load = args.last(RunOption.LOAD);
         for (GivenOption given : Stream.concat(memory.stream(), load.stream()).toList()) {
             if (args.has(RunOption.CLUSTER)) {
-                throw given.invalid("with --cluster, processes run at members, not on this machine; leave " + given.name() + " out");
+                throw given.invalid("with --cluster, jobs run on the members, not on this machine; omit " + given.name());
             }
         }
         OptionalLong bytes = memory.isEmpty() ? OptionalLong.of(0) : SizeText.parse(memory.get().value());
         if (bytes.isEmpty()) {
-            throw memory.orElseThrow().invalid("not a size; say for example 500M or 2G");
+            throw memory.orElseThrow().invalid("not a size; use a value such as 500M or 2G");
         }
         return new MachineRoom(bytes.getAsLong(), load.isEmpty() ? Double.POSITIVE_INFINITY : load(load.get()));
     }
@@ -143,14 +144,14 @@ public final class OptionParser {
         } catch (NumberFormatException e) {
             // reported below
         }
-        throw given.invalid("not a load; say for example 4, or 100% for one running process for each processor");
+        throw given.invalid("not a load limit; use a value such as 4, or 100% for one running process per CPU");
     }
 
     private Optional<ClusterOptions> cluster(Console console) throws UsageException {
         Optional<GivenOption> given = args.last(RunOption.CLUSTER);
         Optional<GivenOption> tag = args.last(RunOption.MEMBER_TAG);
         if (given.isEmpty() && tag.isPresent()) {
-            throw tag.get().invalid("only members of a cluster have tags; add --cluster HOST:PORT");
+            throw tag.get().invalid("only cluster members have tags; add --cluster HOST:PORT");
         }
         Optional<GivenOption> secretOption = args.last(RunOption.SECRET_FILE).or(() -> args.last(RunOption.NO_SECRET));
         if (given.isEmpty() && secretOption.isPresent()) {
@@ -161,16 +162,17 @@ public final class OptionParser {
         }
         Optional<GivenOption> variable = args.last(RunOption.ENV);
         if (variable.isPresent()) {
-            throw variable.get().invalid("with --cluster, jobs have their member's environment; use env NAME=\"$NAME\" COMMAND");
+            throw variable.get().invalid("with --cluster, jobs inherit the member's environment; use env NAME=\"$NAME\" COMMAND");
         }
         Optional<GivenOption> lines = args.last(RunOption.LINE_BUFFER).or(() -> args.last(RunOption.UNGROUP));
         if (lines.isPresent()) {
-            throw new UsageException("--cluster and " + lines.get().name() + ": members send outputs when their processes have ended; leave out "
-                    + lines.get().name() + ", or say --unordered to see each output as soon as it is there");
+            throw new UsageException("--cluster and " + lines.get().name() + ": members send a job's output only after it finishes; omit "
+                    + lines.get().name() + ", or use --unordered instead to print the output as each job finishes");
         }
         Optional<GivenOption> jobs = args.last(RunOption.JOBS);
         if (jobs.isPresent() && RELATIVE_JOBS.matcher(jobs.get().value()).matches()) {
-            throw jobs.get().invalid("with --cluster it must be a number; without " + jobs.get().name() + ", members use all their slots");
+            throw jobs.get().invalid(
+                    "must be an absolute number with --cluster; without " + jobs.get().name() + ", members use all their slots");
         }
         return Optional.of(new ClusterOptions(
                 MemberAddress.parseAll("--cluster ", given.get().value()),
@@ -190,11 +192,11 @@ public final class OptionParser {
         Optional<Duration> backoff = duration(RunOption.BACKOFF);
         if (retries.isEmpty()) {
             if (backoff.isPresent()) {
-                throw new UsageException("--backoff has no effect without --retries; add for example --retries 3");
+                throw new UsageException("--backoff has no effect without --retries; add it, as in --retries 3");
             }
             return new Retries(1, backoff);
         }
-        String problem = "not a number of attempts, which is at least 1; with 3, a failing line is run up to 3 times in all";
+        String problem = "must be a positive number of attempts; with 3, a failing job runs up to 3 times in total";
         int attempts = number(retries.get(), problem);
         if (attempts == 0) {
             throw retries.get().invalid(problem);
@@ -209,9 +211,10 @@ public final class OptionParser {
             return delay.map(interval -> Rate.of(1, interval));
         }
         if (delay.isPresent()) {
-            throw new UsageException("--delay and --rate: both set how often processes start; leave one of them out");
+            throw new UsageException("--delay and --rate: both limit how often jobs start; omit one of them");
         }
-        return Optional.of(rate(given.get().value()).orElseThrow(() -> given.get().invalid("not a rate; say for example 10/s, 100/m or 1/500ms")));
+        return Optional.of(rate(given.get().value())
+                .orElseThrow(() -> given.get().invalid("not a rate; use a value such as 10/s, 100/m or 1/500ms")));
     }
 
     private static Optional<Rate> rate(String text) {
@@ -239,7 +242,7 @@ public final class OptionParser {
         if (args.has(RunOption.KEEP_GOING) && halt.effect() != HaltPolicy.Effect.NEVER && halt.event() == HaltPolicy.Event.FAIL) {
             String keepGoing = args.last(RunOption.KEEP_GOING).orElseThrow().name();
             throw new UsageException(keepGoing + " and --halt " + given.get().value() + ": " + keepGoing
-                    + " means --halt never; leave one of them out. Outputs are in the order of the lines without " + keepGoing + ", too");
+                    + " means --halt never; omit one of them. Output is in input order even without " + keepGoing);
         }
         return halt;
     }
@@ -250,12 +253,12 @@ public final class OptionParser {
             return Optional.empty();
         }
         Duration duration = DurationText.parse(given.get().value())
-                .orElseThrow(() -> given.get().invalid("not a duration; say for example 30, 1.5s, 500ms, 2m or 1h"));
+                .orElseThrow(() -> given.get().invalid("not a duration; use a value such as 30, 1.5s, 500ms, 2m or 1h"));
         if (duration.isZero() && option == RunOption.DELAY) {
             return Optional.empty();
         }
         if (duration.isZero() && option != RunOption.GRACE) {
-            throw given.get().invalid("it must be longer than zero");
+            throw given.get().invalid("must be greater than zero");
         }
         return Optional.of(duration);
     }
@@ -282,7 +285,7 @@ public final class OptionParser {
         Optional<Bytes> log = file(RunOption.JOBLOG);
         Optional<GivenOption> resume = args.last(RunOption.RESUME).or(() -> args.last(RunOption.RESUME_FAILED));
         if (resume.isPresent() && log.isEmpty()) {
-            throw new UsageException(resume.get().name() + ": the job log of the earlier run is missing; add --joblog FILE");
+            throw new UsageException(resume.get().name() + ": requires the job log of the earlier run; add --joblog FILE");
         }
         Resumption resumption = args.has(RunOption.RESUME_FAILED) ? Resumption.SUCCEEDED : resume.isPresent() ? Resumption.ALL_DONE : Resumption.NONE;
         return new Records(log, resumption, results());
@@ -308,7 +311,7 @@ public final class OptionParser {
         Optional<GivenOption> folder = args.last(RunOption.RESULTS);
         if (folder.isPresent() && PlaceholderParser.hasPlaceholder(new Bytes(folder.get().value()))) {
             throw folder.get().invalid(
-                    "must be one folder, without placeholders; the output of line 57 is stored there, in 57/stdout and 57/stderr");
+                    "must be a single directory without placeholders; the output of job 57 is stored there as 57/stdout and 57/stderr");
         }
         return folder.map(GivenOption::value).map(Bytes::new);
     }

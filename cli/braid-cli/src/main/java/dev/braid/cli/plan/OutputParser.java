@@ -55,8 +55,8 @@ final class OutputParser {
         for (RunOption other : List.of(RunOption.TAG, RunOption.TAG_STRING, RunOption.LINE_BUFFER, RunOption.UNGROUP)) {
             Optional<GivenOption> given = args.last(other);
             if (given.isPresent()) {
-                throw new UsageException("--jsonl and " + given.get().name() + ": each JSON object already contains the line and "
-                        + "its whole output; leave one of them out");
+                throw new UsageException("--jsonl and " + given.get().name() + ": each JSON object already contains the job's input and "
+                        + "its complete output; omit one of the options");
             }
         }
         return Format.JSON;
@@ -74,7 +74,7 @@ final class OutputParser {
         }
         Optional<Bytes> foreign = PlaceholderParser.foreignPlaceholder(text);
         if (foreign.isPresent()) {
-            throw given.get().invalid("Braid has no placeholder " + foreign.get() + "; use {} {.} {/} {//} {/.} {1} {1.} {#} or {%}");
+            throw given.get().invalid("unsupported placeholder " + foreign.get() + "; use {} {.} {/} {//} {/.} {1} {1.} {#} or {%}");
         }
         Optional<Bytes> missing = PlaceholderParser.missingColumn(text, columns);
         if (missing.isPresent()) {

@@ -48,7 +48,7 @@ final class SourceParser {
                 return List.of(new Origin.Arguments(list));
             }
             if (list.isEmpty()) {
-                throw new UsageException("after " + symbol + " the name of a file is missing; to give the lines themselves, say :::");
+                throw new UsageException("missing file name after " + symbol + "; to pass the values directly, use :::");
             }
             return list.stream().map(SourceParser::file).toList();
         }
@@ -81,7 +81,7 @@ final class SourceParser {
             int to = from + 1 + firstListMarker(lists.subList(from + 1, lists.size()));
             if (marker.isPaired() && parts.isEmpty()) {
                 throw new UsageException(marker.symbol
-                        + " pairs its lines with those of an input before it, but there is none; say ::: or ::::");
+                        + " requires a preceding input to pair with; use ::: or ::::");
             }
             marker.origins(lists.subList(from + 1, to)).forEach(origin -> parts.add(new Part(origin, marker.isPaired())));
             from = to;
@@ -101,16 +101,16 @@ final class SourceParser {
 
     private static void validate(Sources sources, CommandArguments args) throws UsageException {
         if (sources.parts().stream().filter(part -> part.origin() instanceof Origin.StandardInput).count() > 1) {
-            throw new UsageException("standard input is named twice, but can be read only once; leave one - out");
+            throw new UsageException("standard input can be read only once; do not specify - more than once");
         }
         boolean hasEmptyList = sources.parts().stream().anyMatch(part -> part.origin() instanceof Origin.Arguments(var lines) && lines.isEmpty());
         if (hasEmptyList && sources.parts().size() > 1) {
-            throw new UsageException("a list after ::: is empty, so the others cannot be combined with it; leave it out");
+            throw new UsageException("a list after ::: is empty, so the others cannot be combined with it; remove it");
         }
         Optional<GivenOption> separator = args.last(RunOption.DELIMITER);
         if (separator.isPresent() && sources.parts().stream().allMatch(part -> part.origin() instanceof Origin.Arguments)) {
             String name = separator.get().name();
-            throw new UsageException(name + " has no effect on lines after :::, which are separate arguments; leave " + name + " out");
+            throw new UsageException(name + " has no effect on values after :::, which are already separate arguments; omit " + name);
         }
     }
 
@@ -119,7 +119,7 @@ final class SourceParser {
         if (args.has(RunOption.NULL)) {
             if (delimiter.isPresent()) {
                 throw new UsageException("-0 and " + delimiter.get().name()
-                        + ": both set the byte that ends a line; leave one of them out");
+                        + ": both set the input delimiter; omit one of them");
             }
             return Separator.NUL;
         }
@@ -127,7 +127,7 @@ final class SourceParser {
     }
 
     private static Separator separator(GivenOption delimiter) throws UsageException {
-        char character = character(delimiter, "must be the one byte that ends each line; say for example , or '\\t' or '\\0'");
+        char character = character(delimiter, "must be a single byte, such as , or '\\t' or '\\0'");
         return character == '\n' ? Separator.NEWLINE : new Separator((byte) character, Separator.Mode.BINARY);
     }
 
@@ -143,7 +143,7 @@ final class SourceParser {
     private static Header header(CommandArguments args) throws UsageException {
         Optional<GivenOption> header = args.last(RunOption.HEADER);
         if (header.isPresent() && !header.get().value().equals(":")) {
-            throw header.get().invalid("must be : for the first line, which has the names of the columns");
+            throw header.get().invalid("only : is supported, which reads the column names from the first line");
         }
         if (args.has(RunOption.SKIP_FIRST_LINE)) {
             return header.isPresent() ? Header.SECOND_LINE : Header.SKIPPED;
@@ -156,7 +156,7 @@ final class SourceParser {
         if (args.has(RunOption.CSV)) {
             Optional<CsvSyntax> syntax = column.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new CsvSyntax(character(column.get(), "with --csv it must be one character; say for example ';' or '\\t'")));
+                    : Optional.of(new CsvSyntax(character(column.get(), "must be a single character with --csv, such as ';' or '\\t'")));
             return new LineFormat.Table(syntax);
         }
         if (column.isPresent()) {
@@ -172,8 +172,8 @@ final class SourceParser {
                 return separator;
             }
         } catch (PatternSyntaxException e) {
-            throw given.invalid("not a regular expression: " + e.getDescription() + "; say for example , or '\\t'");
+            throw given.invalid("not a regular expression: " + e.getDescription() + "; use a value such as , or '\\t'");
         }
-        throw given.invalid("it must match at least one character; say for example , or '\\t' or '\\|'");
+        throw given.invalid("must match at least one character; use a value such as , or '\\t' or '\\|'");
     }
 }

@@ -103,7 +103,7 @@ public record Sources(List<Part> parts, LineFormat format, Header header, boolea
      */
     public LineSource open(Console console) {
         if (hasStandardInput() && console.terminals().in()) {
-            console.printError("braid run: reading lines from the terminal; Ctrl-D ends them (see braid run --help for -a and :::)");
+            console.printError("braid run: reading input from the terminal; press Ctrl-D to finish (see braid run --help for -a and :::)");
         }
         if (blocks.isPresent()) {
             return blocks.get().open(parts.getFirst().origin(), console);

@@ -26,20 +26,20 @@ public final class SpawnException extends Exception {
     }
 
     static SpawnException notFound(Bytes program) {
-        String what = program.latin1().indexOf('/') >= 0 ? ": there is no such file" : ": there is no such command on the PATH";
+        String what = program.latin1().indexOf('/') >= 0 ? ": no such file" : ": command not found";
         boolean isScript = ShellBuiltins.contains(program.latin1())
                 || program.latin1().chars().anyMatch(c -> SHELL_CHARACTERS.indexOf(c) >= 0);
         String name = program.latin1().isEmpty() ? "''" : program.toString();
-        String hint = isScript ? "; to let a shell run it, quote the whole command, as in 'cd {} && make', without -q" : "";
+        String hint = isScript ? "; to run it in a shell, quote the whole command, as in 'cd {} && make', without -q" : "";
         return new SpawnException(NOT_FOUND, name + what + hint);
     }
 
     static SpawnException isFolder(Bytes file) {
-        return new SpawnException(NOT_STARTED, file + ": this is a folder");
+        return new SpawnException(NOT_STARTED, file + ": is a directory");
     }
 
     static SpawnException notExecutable(Bytes file) {
-        return new SpawnException(NOT_STARTED, file + ": this file may not be executed");
+        return new SpawnException(NOT_STARTED, file + ": not executable");
     }
 
     static SpawnException failed(Bytes program, String reason) {

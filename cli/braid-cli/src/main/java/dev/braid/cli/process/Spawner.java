@@ -70,7 +70,7 @@ final class Spawner {
         Libc libc = workspace.libc();
         Optional<Bytes> folder = program.spec().folder();
         if (folder.isPresent() && !Libc.hasFunction(CHANGE_FOLDER)) {
-            throw SpawnException.failed(program.file(), "--wd needs glibc 2.29 or newer; say sh -c 'cd … && …' _ {}");
+            throw SpawnException.failed(program.file(), "--wd requires glibc 2.29 or newer; use sh -c 'cd … && …' _ {}");
         }
         if (folder.isEmpty() && streams.in() < 0) {
             long ends = (long) streams.out() << 32 | streams.err();

@@ -24,8 +24,8 @@ public record TerminationStatus(int exitStatus, int signal) {
         return exitStatus == 0 && signal == 0;
     }
 
-    /** Returns text like {@code exit status 1} or {@code ended by SIGKILL}. */
+    /** Returns text like {@code exit status 1} or {@code killed by SIGKILL}. */
     public String describe() {
-        return isBySignal() ? "ended by " + Signal.name(signal) : "exit status " + exitStatus;
+        return isBySignal() ? "killed by " + Signal.name(signal) : "exit status " + exitStatus;
     }
 }

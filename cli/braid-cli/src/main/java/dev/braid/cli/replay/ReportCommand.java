@@ -33,7 +33,7 @@ public final class ReportCommand {
         List<Bytes> files = args.stream().filter(arg -> !arg.equals(COMPARE)).toList();
         for (Bytes file : files) {
             if (file.latin1().startsWith("-")) {
-                throw new UsageException(file + ": there is no such option; say ./" + file + " for a file with this name");
+                throw new UsageException(file + ": unknown option; use ./" + file + " for a file with this name");
             }
         }
         Bytes page = args.contains(COMPARE) ? compare(files, console) : show(files, console);
@@ -44,7 +44,8 @@ public final class ReportCommand {
     /** Returns the name of the page. */
     private static Bytes show(List<Bytes> files, Console console) throws UsageException {
         if (files.isEmpty() || files.size() > 2) {
-            throw new UsageException("say which file braid run --jsonl has written, and if you like the name of the page: braid report run.jsonl run.html");
+            throw new UsageException(
+                    "expected a file written by braid run --jsonl and an optional output file, as in braid report run.jsonl run.html");
         }
         try (var run = StoredFile.open(files.getFirst())) {
             Bytes page = files.size() == 2 ? files.getLast() : defaultName(files, "braid report ", ".html");
@@ -57,7 +58,7 @@ public final class ReportCommand {
 
     private static Bytes compare(List<Bytes> files, Console console) throws UsageException {
         if (files.size() < 2 || files.size() > 3) {
-            throw new UsageException("--compare: say the old run, the new one, and if you like the name of the page: "
+            throw new UsageException("--compare: expected the old run, the new run and an optional output file, as in "
                     + "braid report --compare old.jsonl new.jsonl changes.html");
         }
         try (var before = StoredFile.open(files.get(0)); var after = StoredFile.open(files.get(1))) {
@@ -76,19 +77,19 @@ public final class ReportCommand {
     private static Bytes defaultName(List<Bytes> sources, String command, String ending) throws UsageException {
         String typed = command + Bytes.join(sources);
         if (sources.getLast().latin1().startsWith("/dev/")) {
-            throw new UsageException("name the page, too: " + typed + " run" + ending);
+            throw new UsageException("missing output file; add one, as in " + typed + " run" + ending);
         }
         Bytes page = new Bytes(sources.getLast().latin1().replaceFirst("\\.(jsonl?|html)$", "") + ending);
         requireOther(page, sources);
         if (FdFile.exists(page)) {
-            throw new UsageException(page + " exists already; to replace it, say " + typed + " " + page);
+            throw new UsageException(page + " already exists; to replace it, use " + typed + " " + page);
         }
         return page;
     }
 
     private static void requireOther(Bytes page, List<Bytes> sources) throws UsageException {
         if (sources.stream().anyMatch(source -> FileIdentity.isSame(source, page))) {
-            throw new UsageException(page + " is the file to be read; name another one for the page");
+            throw new UsageException(page + " is an input file; use another file for the report");
         }
     }
 
@@ -102,7 +103,7 @@ public final class ReportCommand {
     }
 
     private static String wouldReplace(Bytes page, FileContent existing) {
-        return page + " contains " + existing.description() + ", which the page would replace; name another file, or delete it first";
+        return page + " contains " + existing.description() + ", which would be overwritten; use another file, or delete it first";
     }
 
     private static ReportWriter create(Bytes page, Console console) throws UsageException {

@@ -73,7 +73,7 @@ final class StoredFile implements AutoCloseable {
     private Content ofLines() throws IOException, UsageException {
         var runs = new StoredRuns(text);
         if (runs.isEmpty() && !runs.isCutOff()) {
-            throw new UsageException(name + ": has no line; write it by braid run --jsonl … > " + name);
+            throw new UsageException(name + ": contains no jobs; create it with braid run --jsonl … > " + name);
         }
         return (sink, console) -> {
             runs.writeTo(sink);
@@ -83,11 +83,11 @@ final class StoredFile implements AutoCloseable {
 
     private void reportLeftOut(StoredRuns runs, Console console) {
         if (runs.leftOut() > 0) {
-            String lines = runs.leftOut() == 1 ? "a line cannot be read, and is" : runs.leftOut() + " lines cannot be read, and are";
-            console.printError("braid report: " + name + ": " + lines + " left out");
+            String lines = runs.leftOut() == 1 ? "1 unreadable line" : runs.leftOut() + " unreadable lines";
+            console.printError("braid report: " + name + ": skipped " + lines);
         }
         if (runs.isCutOff()) {
-            console.printError("braid report: " + name + ": the last line is cut off, and is left out");
+            console.printError("braid report: " + name + ": skipped the last line, which is truncated");
         }
     }
 

@@ -58,7 +58,7 @@ public final class EarlierRun {
         try {
             Line first = lines.next();
             if (first != null && !isBeginning(first.content().latin1())) {
-                throw new IOException("it is not a job log, whose first line names nine columns (Seq, Host, …)");
+                throw new IOException("not a job log; expected a header with nine columns (Seq, Host, …)");
             }
             for (Line line = first; line != null; line = lines.next()) {
                 Matcher entry = ENTRY.matcher(line.content().latin1());
@@ -115,8 +115,9 @@ public final class EarlierRun {
     public void compare(Line line, CommandForm form, Consumer<String> warn) {
         if (warnings < MAX_WARNINGS && !commands.isFor(line, form)) {
             warnings++;
-            warn.accept(line + " is left out, but in the job log another line has its number. If the list has changed, begin a new log"
-                    + (warnings == MAX_WARNINGS ? " (further lines like this are not shown)" : ""));
+            warn.accept(line + " is skipped, but the job log has a different job with that number. "
+                    + "If the input has changed, start a new job log"
+                    + (warnings == MAX_WARNINGS ? " (further warnings of this kind are suppressed)" : ""));
         }
     }
 }

@@ -29,7 +29,7 @@ public final class Summary {
     public String complete(Duration duration) {
         Tally.Counts counts = tally.counts();
         if (counts.ended() == 0) {
-            return style.faint("braid run: there was no line to run" + skippedLines());
+            return style.faint("braid run: no jobs to run" + skippedLines());
         }
         String text = "braid run: " + counts(counts) + notStarted(counts) + skippedLines() + " in " + DurationText.format(duration);
         return tally.hasFailures() ? style.failure(text + ": " + tally.failedLines() + failuresByMember()) : style.success(text);

@@ -6,6 +6,6 @@ final class HaltException extends Exception {
     private static final long serialVersionUID = 1;
 
     HaltException() {
-        super("enough lines have ended");
+        super("the --halt condition was met");
     }
 }

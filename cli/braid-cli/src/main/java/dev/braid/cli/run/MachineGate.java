@@ -63,7 +63,8 @@ final class MachineGate {
             }
             for (int pauses = 0; !hasRoom(); pauses++) {
                 if (pauses == PAUSES_UNTIL_MESSAGE) {
-                    messages.accept("waiting for room: " + (machine.freeMemory() >> 20) + " MB of memory are free, and the load is " + machine.load());
+                    messages.accept("waiting for resources: " + (machine.freeMemory() >> 20) + " MB of memory is free, "
+                            + "and the load is " + machine.load());
                 }
                 Thread.sleep(PAUSE);
             }
@@ -90,7 +91,7 @@ final class MachineGate {
             TaskResult result = context.call(process::get);
             boolean isPostponed = result.outcome() == LineOutcome.CANCELLED && context.cause().orElse(null) instanceof ShortageException;
             if (isPostponed) {
-                messages.accept(result.line() + " was ended because memory is short, and runs again later");
+                messages.accept(result.line() + " was terminated because memory is low, and will be rerun later");
             }
             return new GatedResult(result, isPostponed);
         } finally {

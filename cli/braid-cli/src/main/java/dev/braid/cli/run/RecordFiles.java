@@ -86,8 +86,8 @@ final class RecordFiles implements AutoCloseable {
         }
         waiting = Optional.of(new WaitingOutputs(file.name(), screen));
         if (file.mode() == LogTarget.Mode.APPEND && !isResumed() && waiting.get().hasLeftovers()) {
-            throw file.invalid("an earlier run has left unprinted outputs in " + JobFiles.waiting(file.name()).directory()
-                    + "; add --resume to print them, or delete that directory");
+            throw file.invalid("an earlier run left unprinted output in " + JobFiles.waiting(file.name()).directory()
+                    + "; add --resume to print it, or delete that directory");
         }
     }
 
@@ -227,7 +227,7 @@ final class RecordFiles implements AutoCloseable {
         try {
             return folder.isEmpty() ? report : new StoringReport(folder.get(), report);
         } catch (IOException e) {
-            throw new UsageException("--results: the folder cannot be created: " + e.getMessage());
+            throw new UsageException("--results: cannot create the directory: " + e.getMessage());
         }
     }
 

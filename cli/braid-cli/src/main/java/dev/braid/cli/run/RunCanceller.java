@@ -94,8 +94,8 @@ final class RunCanceller {
         int running = runner.runningCount();
         context.cancel(RunStoppedException.bySignal(signal));
         if (running > 0) {
-            screen.printErrorNow("braid run: stopping: " + running + (running == 1 ? " process" : " processes") + " asked to end; "
-                    + (signal == Signal.INT ? "Ctrl-C again" : "a second signal") + " kills");
+            screen.printErrorNow("braid run: stopping: waiting for " + running + (running == 1 ? " job" : " jobs") + " to exit; "
+                    + (signal == Signal.INT ? "press Ctrl-C again" : "send a second signal") + " to force quit");
         }
     }
 

@@ -204,8 +204,8 @@ public final class RunCommand {
         }
         int jobs = Processes.allowConcurrent(wanted, files);
         if (jobs < wanted) {
-            console.printError("braid run: -j " + wanted + ": only " + jobs + (jobs == 1 ? " process runs" : " processes run")
-                    + " at a time, because of the limit on open files; raise it with ulimit -n");
+            console.printError("braid run: -j " + wanted + ": only " + jobs + (jobs == 1 ? " job" : " jobs")
+                    + " can run at a time because of the open file limit; raise it with ulimit -n");
         }
         return jobs;
     }

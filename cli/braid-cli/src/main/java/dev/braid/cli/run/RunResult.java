@@ -31,7 +31,7 @@ record RunResult(int exitStatus, End end, String reason, String detail, Optional
 
     /** Returns the result after a limit that kept further lines from starting. */
     static RunResult halted(int exitStatus, HaltLimit limit) {
-        String reason = "no more lines started after " + limit.describeCount();
+        String reason = "no more jobs started after " + limit.describeCount();
         return new RunResult(exitStatus, End.COMPLETED, reason, limit.describeDecisiveLine(), Optional.empty());
     }
 
@@ -53,7 +53,8 @@ record RunResult(int exitStatus, End end, String reason, String detail, Optional
 
     static RunResult timedOut(Optional<Duration> timeout) {
         String shown = timeout.map(DurationText::format).orElse("");
-        return stopped(ExitStatus.TIMED_OUT, End.DEADLINE_EXCEEDED, "stopped, the time-out of " + shown + " for the whole run has passed (--task-timeout is for each line)");
+        return stopped(ExitStatus.TIMED_OUT, End.DEADLINE_EXCEEDED,
+                "the run timed out after " + shown + " (for a per-job timeout, use --task-timeout)");
     }
 
     static RunResult of(CancelledException cancelled) {
@@ -62,8 +63,8 @@ record RunResult(int exitStatus, End end, String reason, String detail, Optional
         }
         return switch (stop.signal()) {
             case 0 -> readerGone();
-            case RunStoppedException.ON_PAGE -> stopped(ExitStatus.FAILED, End.CANCELLED, "cancelled on the page");
-            case Signal.HUP -> bySignal(Signal.HUP, "stopped, the terminal is gone");
+            case RunStoppedException.ON_PAGE -> stopped(ExitStatus.FAILED, End.CANCELLED, "cancelled from the dashboard");
+            case Signal.HUP -> bySignal(Signal.HUP, "stopped by a hangup (SIGHUP)");
             case Signal.INT -> interrupted();
             default -> bySignal(stop.signal(), "terminated");
         };
@@ -92,7 +93,7 @@ record RunResult(int exitStatus, End end, String reason, String detail, Optional
     }
 
     private static RunResult readerGone() {
-        return stopped(ExitStatus.BROKEN_PIPE, End.CANCELLED, "nobody reads the output any more");
+        return stopped(ExitStatus.BROKEN_PIPE, End.CANCELLED, "the output pipe was closed");
     }
 
     private static RunResult bySignal(int signal, String reason) {

@@ -19,11 +19,11 @@ final class RunStoppedException extends Exception {
     }
 
     static RunStoppedException readerGone() {
-        return new RunStoppedException(NO_SIGNAL, "nobody reads the output any more");
+        return new RunStoppedException(NO_SIGNAL, "the output pipe was closed");
     }
 
     static RunStoppedException onPage() {
-        return new RunStoppedException(ON_PAGE, "cancelled on the page");
+        return new RunStoppedException(ON_PAGE, "cancelled from the dashboard");
     }
 
     /** Returns the number of the signal; 0 if the reader of the output is gone, {@link #ON_PAGE} if there was none either. */

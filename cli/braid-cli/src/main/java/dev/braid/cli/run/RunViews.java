@@ -103,7 +103,8 @@ final class RunViews implements AutoCloseable {
             addPage(lines, Duration.ZERO);
             screen.printError("braid run: " + server.address());
         } catch (IOException e) {
-            throw new UsageException("--ui=" + port + ": the page cannot be opened: " + e.getMessage() + "; say --ui for any free port");
+            throw new UsageException(
+                    "--ui=" + port + ": cannot start the dashboard: " + e.getMessage() + "; use just --ui for any free port");
         }
     }
 

@@ -198,7 +198,8 @@ public final class LineRunner {
         }
 
         private String describeBackgroundProcesses() {
-            return "it left background processes, which were ended " + DurationText.format(processes.grace()) + " after it (see --grace)";
+            return "the job left background processes, which were terminated " + DurationText.format(processes.grace())
+                    + " after it exited (see --grace)";
         }
 
         private static LineOutcome outcomeOfStop(Context context) {

@@ -55,9 +55,9 @@ final class ColumnNames {
                 .flatMap(text -> BRACES.matcher(text).results())
                 .filter(braces -> isMeantAsName(braces.group(1)))
                 .findFirst()
-                .map(braces -> new Bytes(braces.group()) + ": no column has this name; there are "
+                .map(braces -> new Bytes(braces.group()) + ": unknown column; the columns are "
                         + names.stream().map(name -> "{" + name + "}").collect(Collectors.joining(", "))
-                        + ". If the braces are text, as for awk, put a blank after the first");
+                        + ". For literal braces, as in awk, put a space after the opening brace");
     }
 
     private boolean isMeantAsName(String text) {

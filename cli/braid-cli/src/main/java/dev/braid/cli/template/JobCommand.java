@@ -86,7 +86,7 @@ public final class JobCommand {
     public void warnOfIgnoredFunction() {
         typed.template().fixedProgram().filter(Environment::hasFunction).ifPresent(name -> {
             if (location == Location.CLUSTER) {
-                warn("the exported function " + name + " is not available at cluster members; define it in a quoted command, "
+                warn("the exported function " + name + " is not available on cluster members; define it in a quoted command, "
                         + "as in \"$(declare -f " + name + "); " + name + " {}\"");
             } else if (programs.has(name, Optional.empty())) {
                 warn(name + " is both a program and an exported function, and the program is run; to call the function, "

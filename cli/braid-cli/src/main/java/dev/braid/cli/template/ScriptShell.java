@@ -30,7 +30,8 @@ public sealed interface ScriptShell {
         public String problem(Bytes script) {
             return BashSyntax.findIn(script.latin1())
                     .filter(_ -> !isBash())
-                    .map(syntax -> "sh does not know " + syntax + ", which is syntax of bash; say braid run --shell bash, or set PARALLEL_SHELL=bash")
+                    .map(syntax -> "sh does not support " + syntax + ", which is bash syntax; "
+                            + "use braid run --shell bash, or set PARALLEL_SHELL=bash")
                     .orElse("");
         }
 

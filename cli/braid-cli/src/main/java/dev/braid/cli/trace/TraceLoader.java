@@ -28,7 +28,7 @@ public final class TraceLoader {
         try {
             return new GuardedTrace(JarFolder.load(TraceProvider.class, "trace").start(variables, arguments, printError), printError);
         } catch (IOException | RuntimeException | LinkageError e) {
-            printError.accept("braid run: not traced: " + reason(e));
+            printError.accept("braid run: tracing is disabled: " + reason(e));
             return Trace.NONE;
         }
     }

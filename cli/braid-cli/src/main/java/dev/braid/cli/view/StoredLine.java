@@ -73,7 +73,7 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
         var err = new ExcerptSink((_, _) -> {});
         String field = "";
         if (!json.isExpectedStartObjectToken()) {
-            throw new IllegalArgumentException("no object");
+            throw new IllegalArgumentException("expected an object");
         }
         while (json.nextToken() != JsonToken.END_OBJECT) {
             String name = json.currentName();
@@ -93,7 +93,7 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
                 case "outcome" -> outcome = json.getText();
                 case "problem" -> problem = json.getText();
                 case "exit" -> ending = "exit status " + json.getIntValue();
-                case "signal" -> ending = "ended by " + json.getText();
+                case "signal" -> ending = "killed by " + json.getText();
                 case "queued" -> queued = json.getText();
                 case "start" -> start = json.getText();
                 case "end" -> end = json.getText();
@@ -147,13 +147,13 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
     private static List<Bytes> readWords(JsonParser json, WordReader reader) throws IOException {
         List<Bytes> words = new ArrayList<>();
         if (!json.isExpectedStartArrayToken()) {
-            throw new IllegalArgumentException("no array");
+            throw new IllegalArgumentException("expected an array");
         }
         while (json.nextToken() == JsonToken.VALUE_STRING) {
             words.add(reader.read(json));
         }
         if (json.currentToken() != JsonToken.END_ARRAY) {
-            throw new IllegalArgumentException("no string");
+            throw new IllegalArgumentException("expected a string");
         }
         return words;
     }

@@ -53,7 +53,7 @@ final class StoredLines {
             }
         }
         if (!hasLines && leftOut > 0) {
-            throw new IOException("its object 1 is not from braid run --jsonl");
+            throw new IOException("not the output of braid run --jsonl");
         }
         return Optional.empty();
     }

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 public final class StoredRuns {
 
     /** The command may have been killed, and then has not printed all lines. */
-    private static final String SOURCE = "as far as its JSON lines tell";
+    private static final String SOURCE = "inferred from its --jsonl output";
 
     private final StoredLines lines;
 

@@ -83,7 +83,7 @@ class RemoteProcessRunnerTest {
     @Test void a_program_that_cannot_start_has_a_member() {
         Job job = new Job(Optional.empty(), "no-such-program").start();
 
-        assertThatThrownBy(job.end::get).cause().isInstanceOf(SpawnException.class).hasMessageEndingWith("on the PATH");
+        assertThatThrownBy(job.end::get).cause().isInstanceOf(SpawnException.class).hasMessageEndingWith("command not found");
         assertThat(job.member).isEqualTo(MEMBER);
     }
 

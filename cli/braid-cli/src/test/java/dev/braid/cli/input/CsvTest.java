@@ -60,13 +60,14 @@ class CsvTest {
     void an_unclear_separator_is_an_error_before_any_line_runs() {
         assertThat(CsvDetector.detect("Liste, Stand 2020\nname;price\nx;1,5\n", Header.NONE)).isEmpty();
         assertThatThrownBy(() -> read("1,5;2,5\n3,5;4,5\n".getBytes(StandardCharsets.UTF_8), Optional.empty()))
-                .isInstanceOf(InputException.class).hasMessageContaining("it is not clear which character separates the columns; say for example --colsep ';'");
+                .isInstanceOf(InputException.class)
+                .hasMessageContaining("cannot detect the column separator; specify it, as in --colsep ';'");
     }
 
     @Test
     void a_quote_without_an_end_is_an_error_that_names_its_line() {
         assertThatThrownBy(() -> read("a,b\n\"c\n\",d\n\"e,f\ng,h\n".getBytes(StandardCharsets.UTF_8), Optional.empty()))
-                .isInstanceOf(InputException.class).hasMessageContaining("the quote in line 4 has no end");
+                .isInstanceOf(InputException.class).hasMessageContaining("unterminated quote on line 4");
     }
 
     @Test

@@ -64,7 +64,7 @@ class FormatDetectionTest {
 
     @Test
     void errors_in_a_table_count_CR_line_ends() {
-        assertThatThrownBy(() -> rows(TABLE, stream("a,b\rc,d\r\"e", 1))).hasMessageContaining("the quote in line 3 has no end");
+        assertThatThrownBy(() -> rows(TABLE, stream("a,b\rc,d\r\"e", 1))).hasMessageContaining("unterminated quote on line 3");
     }
 
     @Test

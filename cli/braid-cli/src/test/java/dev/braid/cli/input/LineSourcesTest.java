@@ -37,7 +37,8 @@ class LineSourcesTest {
         Input input = new Input(new PairedSource(text("a\n\nc\n"), text("1\n2\n3\n")));
 
         assertThat(input.next().content().latin1()).isEqualTo("a 1");
-        assertThatThrownBy(input::hasNext).isInstanceOf(InputException.class).hasMessageStartingWith("line 2 has no partner: it is empty in one of the paired lists");
+        assertThatThrownBy(input::hasNext).isInstanceOf(InputException.class)
+                .hasMessageStartingWith("line 2 cannot be paired: it is empty in only one of the lists");
     }
 
     @Test

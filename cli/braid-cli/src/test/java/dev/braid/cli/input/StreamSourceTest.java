@@ -278,7 +278,8 @@ class StreamSourceTest {
 
     @Test
     void UTF_16_without_a_mark_is_not_mistaken_for_lines_ending_in_NUL() {
-        assertThat(all(of("a\0b\0\n\0c\0d\0\n\0"))).extracting(Line::problem).first().asString().contains("convert it with iconv -f UTF-16LE").doesNotContain("-0,");
+        assertThat(all(of("a\0b\0\n\0c\0d\0\n\0"))).extracting(Line::problem).first().asString()
+                .contains("convert it with iconv -f UTF-16LE").doesNotContain("use -0");
     }
 
     @Test
@@ -288,8 +289,9 @@ class StreamSourceTest {
 
             assertThat(lines).extracting(Line::problem).satisfiesExactly(
                     none -> assertThat(none).isEmpty(),
-                    tooLong -> assertThat(tooLong).startsWith("it has 5,000,000 bytes, and no command line can be that long").contains("say -0"),
-                    nul -> assertThat(nul).startsWith("it contains a NUL byte, which no argument can contain"),
+                    tooLong -> assertThat(tooLong)
+                            .startsWith("the line is too long for a command line (5,000,000 bytes)").contains("use -0"),
+                    nul -> assertThat(nul).startsWith("the line contains a NUL byte, which is not allowed in an argument"),
                     none -> assertThat(none).isEmpty());
             assertThat(lines.get(1).content().latin1()).matches("x{1000}");
             assertThat(lines.get(3).number()).isEqualTo(4);

@@ -102,7 +102,7 @@ class CommandIT {
         assertThat(shell.run("braid run sh -c 'echo y >&2' ::: a >&-")).isEqualTo(new Result(0, "", "y\n"));
         Result lost = shell.run("braid run sh -c 'echo x' ::: a >&-");
         assertThat(lost.status()).isEqualTo(1);
-        assertThat(lost.err()).startsWith("braid run: the output could not be written: it is closed: 1 done");
+        assertThat(lost.err()).startsWith("braid run: the output could not be written: the stream is closed: 1 done");
         assertThat(shell.run("braid run sh -c 'echo x; echo y >&2' ::: a 2>&-")).isEqualTo(new Result(0, "x\n", ""));
     }
 
@@ -120,7 +120,8 @@ class CommandIT {
 
         assertThat(result.status()).isEqualTo(125);
         assertThat(result.err().lines().filter(line -> !line.startsWith("shell-init: "))).as("but for what bash itself says of it")
-                .singleElement().asString().matches("braid: the working directory has been deleted: .*/gone; change to one that is there");
+                .singleElement().asString().matches("braid: the working directory has been deleted: .*/gone; "
+                        + "change to an existing directory");
     }
 
     @Test
@@ -177,7 +178,7 @@ class CommandIT {
         assertThat(shell.run("ulimit -Sn 1000; braid run -j 4 sh -c 'ulimit -Sn; ulimit -Hn' ::: x").out()).isEqualTo(shell.run("echo 1000; ulimit -Hn").out());
         assertThat(shell.run("ulimit -Sn 100; seq 200 | braid run -j 200 -- sh -c 'sleep 0.1; echo $1' _ {}")).isEqualTo(new Result(0, numbers(1, 200), ""));
         assertThat(shell.run("ulimit -n 100; seq 50 | braid run -j 50 echo")).isEqualTo(new Result(0, numbers(1, 50),
-                "braid run: -j 50: only 5 processes run at a time, because of the limit on open files; raise it with ulimit -n\n"));
+                "braid run: -j 50: only 5 jobs can run at a time because of the open file limit; raise it with ulimit -n\n"));
     }
 
     @Test
@@ -188,11 +189,14 @@ class CommandIT {
 
     @Test
     void a_limit_that_is_too_low_for_the_JVM_is_named() throws Exception {
-        assertThat(shell.run("ulimit -d 100000; braid run echo ::: a").err()).isEqualTo("braid: ulimit -d 100000: the JVM needs more memory; allow 600000 or more\n");
+        assertThat(shell.run("ulimit -d 100000; braid run echo ::: a").err())
+                .isEqualTo("braid: ulimit -d 100000: the JVM needs more memory; raise the limit to at least 600000\n");
         assertThat(shell.run("ulimit -v 300000; braid run echo ::: a"))
-                .isEqualTo(new Result(125, "", "braid: ulimit -v 300000: the JVM needs more address space; allow 600000 or more\n"));
+                .isEqualTo(new Result(125, "", "braid: ulimit -v 300000: the JVM needs more address space; "
+                        + "raise the limit to at least 600000\n"));
         assertThat(shell.run("ulimit -n 20; braid run echo ::: a"))
-                .isEqualTo(new Result(125, "", "braid: too few files may be open for the JVM; allow 64 or more with ulimit -n\n"));
+                .isEqualTo(new Result(125, "", "braid: the open file limit is too low for the JVM; "
+                        + "raise it to at least 64 with ulimit -n\n"));
         assertThat(folder).as("no log of a crash").isEmptyDirectory();
     }
 
@@ -206,7 +210,7 @@ class CommandIT {
         try (Stream<Path> files = Files.list(logs)) {
             Path log = assertThat(files.filter(file -> file.toString().endsWith(".log"))).singleElement().actual();
             assertThat(log).content(StandardCharsets.ISO_8859_1).contains("SIGSEGV");
-            assertThat(result.err()).contains("braid: the JVM crashed, and its log is in " + log + "\n");
+            assertThat(result.err()).contains("braid: the JVM crashed; see the log in " + log + "\n");
         }
     }
 
@@ -227,7 +231,7 @@ class CommandIT {
                     + " rm ready; kill -" + signal[0] + " $p; wait $p; echo $?");
 
             assertThat(result.out()).as(signal[0]).isEqualTo(signal[1] + "\n");
-            assertThat(result.err()).contains("braid run: stopping: 1 process asked to end", "0 done, 1 cancelled");
+            assertThat(result.err()).contains("braid run: stopping: waiting for 1 job to exit", "0 done, 1 cancelled");
             assertThat(Shell.runs(forever)).isFalse();
         }
     }
@@ -267,7 +271,7 @@ class CommandIT {
                 + UNTIL_READY + " kill $p;" + until("grep -q stopping told") + NOT_THE_SAME + " kill $p; wait $p; echo $?; cat told >&2");
 
         assertThat(result.out()).isEqualTo("143\n");
-        assertThat(result.err()).contains("braid run: stopping: 1 process asked to end");
+        assertThat(result.err()).contains("braid run: stopping: waiting for 1 job to exit");
         assertThat(Shell.runs(forever)).isFalse();
     }
 
@@ -277,7 +281,7 @@ class CommandIT {
         Result result = shell.run("{ braid run " + options + " -j 3 sh -c '[ $1 = 1 ] || yes; head -c 1000000 /dev/zero; sleep " + forever + "' _ ::: 1 2 3;"
                 + " echo $? >&2; touch ended; } | {" + until("[ -e ended ]") + " }");
 
-        assertThat(result.err()).contains("stopped, the time-out of 1 s for the whole run has passed").endsWith("124\n");
+        assertThat(result.err()).contains("the run timed out after 1 s").endsWith("124\n");
         assertThat(Shell.runs(forever)).isFalse();
     }
 
@@ -324,7 +328,8 @@ class CommandIT {
             assertThat(result.status()).isEqualTo(2);
             assertThat(result.err()).startsWith("braid run: --jbos: unknown option; did you mean --jobs?");
         });
-        assertThat(shell.run("braid rnu")).isEqualTo(new Result(2, "", "braid: rnu: there is no such command; say braid run, or braid --help for an overview\n"));
+        assertThat(shell.run("braid rnu"))
+                .isEqualTo(new Result(2, "", "braid: rnu: unknown command; use braid run, or see braid --help for all commands\n"));
         assertThat(shell.run("braid").status()).isEqualTo(2);
         assertThat(shell.run("braid --version").out()).matches("braid \\d+\\.\\d+\\S* \\((commit [0-9a-f]{8,}(, changed)?, )?JDK \\d+\\S*\\)\n");
         assertThat(shell.run("braid run no-such-command ::: x").status()).isEqualTo(127);

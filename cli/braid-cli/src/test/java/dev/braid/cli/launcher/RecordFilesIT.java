@@ -21,7 +21,7 @@ class RecordFilesIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            braid run --joblog f echo < f                   | lines are read from it
+            braid run --joblog f echo < f                   | it is an input file
             braid run --jsonl --report f echo ::: a >> f    | standard output
             braid run --report /dev/stdout echo ::: a >> f  | standard output
             braid run -a g echo > g                         | this input is empty

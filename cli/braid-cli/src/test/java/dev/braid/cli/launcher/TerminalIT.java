@@ -91,7 +91,7 @@ class TerminalIT {
         type("echo status $?");
         String picture = awaitPicture(seen -> seen.contains("status 130"));
         assertThat(picture)
-                .contains("braid run: stopping: 4 processes asked to end; Ctrl-C again kills\n")
+                .contains("braid run: stopping: waiting for 4 jobs to exit; press Ctrl-C again to force quit\n")
                 .containsPattern("braid run: interrupted: 0 done, 4 cancelled, 46 not started \\(.*\\)\n");
         assertThat(Shell.runs(forever)).isFalse();
     }
@@ -161,7 +161,7 @@ class TerminalIT {
     void reading_lines_from_the_terminal_is_announced() throws Exception {
         type("clear; braid run -j 1 echo got");
 
-        awaitPicture(picture -> picture.contains("braid run: reading lines from the terminal; Ctrl-D ends them"));
+        awaitPicture(picture -> picture.contains("braid run: reading input from the terminal; press Ctrl-D to finish"));
         type("hello");
         awaitPicture(picture -> picture.contains("got hello"));
         tmux("send-keys", "C-d");

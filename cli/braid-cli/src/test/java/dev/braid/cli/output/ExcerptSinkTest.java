@@ -32,7 +32,7 @@ class ExcerptSinkTest {
             print(output.substring(from, to));
         }
 
-        assertThat(sink.text().replaceFirst("\n\\[… [\\d,]+ bytes are left out …]\n", "|"))
+        assertThat(sink.text().replaceFirst("\n\\[… [\\d,]+ bytes omitted …]\n", "|"))
                 .isEqualTo(size <= 2 * PART ? output : output.substring(0, PART) + "|" + output.substring(size - PART));
     }
 
@@ -49,6 +49,6 @@ class ExcerptSinkTest {
     void an_archive_is_not_kept_as_text() throws IOException {
         print("\u001f\u008b\b\0\0");
 
-        assertThat(sink.text()).isEqualTo("[5 bytes that are no text]");
+        assertThat(sink.text()).isEqualTo("[5 bytes of binary data]");
     }
 }

@@ -53,7 +53,7 @@ class TerminalEscapesTest {
 
                 String text = excerpt(head + sequence + "z".repeat(3 * PART) + sequence + tail).text();
 
-                assertThat(text.replace(head, "HEAD").replace(tail, "TAIL")).matches("HEAD\n\\[.* left out …]\nTAIL");
+                assertThat(text.replace(head, "HEAD").replace(tail, "TAIL")).matches("HEAD\n\\[.* omitted …]\nTAIL");
             }
         }
     }

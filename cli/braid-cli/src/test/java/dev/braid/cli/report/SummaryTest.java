@@ -22,7 +22,7 @@ class SummaryTest {
     @Test
     void a_summary_names_the_first_failed_lines() {
         Summary summary = new Summary(tally, new Input(ListSource.of(List.of())), Style.PLAIN);
-        assertThat(summary.complete(Duration.ofMillis(600))).isEqualTo("braid run: there was no line to run");
+        assertThat(summary.complete(Duration.ofMillis(600))).isEqualTo("braid run: no jobs to run");
 
         end(LineOutcome.OK, 1);
         summary = new Summary(tally, new Input(ListSource.of(Collections.nCopies(1, Bytes.of("x")))), Style.PLAIN);

@@ -69,7 +69,7 @@ class BlocksTest {
     void only_a_file_can_be_read_in_parts() throws UsageException {
         for (String file : List.of("/dev/null", "/proc/meminfo")) {
             assertThat(new Command().run("--pipe-part", "-a", file, "cat")).isEqualTo(
-                    new Result(1, "", "braid run: " + file + ": cannot be read: it is no file that can be read in parts; say --pipe\n"));
+                    new Result(1, "", "braid run: " + file + ": cannot be read: not a regular file of known size; use --pipe instead\n"));
         }
     }
 

@@ -66,7 +66,7 @@ class CompatibilityTest {
         assertThat(Command.reading("name\na\n").run("--header", ":", "echo", "{nme}")).satisfies(result -> {
             assertThat(result.status()).isEqualTo(1);
             assertThat(result.out()).isEmpty();
-            assertThat(result.err()).contains("{nme}: no column has this name; there are {name}");
+            assertThat(result.err()).contains("{nme}: unknown column; the columns are {name}");
         });
     }
 
@@ -77,7 +77,7 @@ class CompatibilityTest {
 
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.out()).isEmpty();
-        assertThat(result.err()).contains("}: no column has this name; there are {First Name}, {year}");
+        assertThat(result.err()).contains("}: unknown column; the columns are {First Name}, {year}");
     }
 
     @ParameterizedTest
@@ -105,7 +105,7 @@ class CompatibilityTest {
         assertThat(new Command().run("--wd", folder.resolve("in").toString(), "./tool", ":::", "a").out()).isEqualTo("a\n" + folder.resolve("in") + "\n");
         assertThat(new Command().run("--workdir", folder + "/new/{}", "pwd", ":::", "a b").out()).as("created").isEqualTo(folder + "/new/a b\n");
         assertThat(new Command().run("--wd", folder + "/new/../ä", "printenv", ":::", "PWD").out()).isEqualTo(folder.toRealPath() + "/ä\n");
-        assertThat(Command.reading("a\n1\n").run("--header", ":", "--wd", folder + "/{A}", "true").err()).contains("{A}: no column has this name");
+        assertThat(Command.reading("a\n1\n").run("--header", ":", "--wd", folder + "/{A}", "true").err()).contains("{A}: unknown column");
         assertThat(new Command().run("--wd", "/dev/null/x", "pwd", ":::", "a").err()).contains("/dev/null/x: Not a directory");
     }
 
@@ -144,7 +144,7 @@ class CompatibilityTest {
         assertThat(new Command().run("echo", "::::", two, "::::+", two).out()).isEqualTo("x x\ny y\nz z\n");
         assertThat(new Command().run("echo", "::::", one, "::::+", two)).satisfies(result -> {
             assertThat(result.status()).isEqualTo(1);
-            assertThat(result.err()).startsWith("braid run: line 2 has no partner: it is empty in one of the paired lists and not in the other");
+            assertThat(result.err()).startsWith("braid run: line 2 cannot be paired: it is empty in only one of the lists");
         });
         assertThat(new Command().run("echo", ":::", "1", "2", "3", ":::+", "a", "b", ":::", "x", "y").out()).isEqualTo("1 a x\n1 a y\n2 b x\n2 b y\n");
         assertThat(Command.reading("a\nb\n").run("echo", ":::", "1", "2", "::::", "-").out()).isEqualTo("1 a\n1 b\n2 a\n2 b\n");

@@ -60,12 +60,13 @@ class FailureTest {
 
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.out()).isEqualTo(numbers(1, 5));
-        assertThat(result.err()).contains("no more lines started after 3 failures, the last of them line 5 (\"5\"): 2 done, 3 failed, 5 not started");
+        assertThat(result.err())
+                .contains("no more jobs started after 3 failures, most recently line 5 (\"5\"): 2 done, 3 failed, 5 not started");
 
         result = Command.reading(numbers(1, 10)).run("-j1", "--halt=now,fail=2", "sh", "-c", "echo $1; exit $(($1 % 2))", "_", "{}");
 
         assertThat(result.out()).isEqualTo(numbers(1, 3));
-        assertThat(result.err()).contains("stopped at 2 failures, the last of them line 3 (\"3\"): 1 done, 2 failed, 7 not started");
+        assertThat(result.err()).contains("stopped at 2 failures, most recently line 3 (\"3\"): 1 done, 2 failed, 7 not started");
     }
 
     @Test
@@ -79,7 +80,7 @@ class FailureTest {
                 .isEqualTo(new Result(0, "", ""));
         assertThat(Command.reading(numbers(1, 3)).run("-k", "--halt", "now,success=1", "false").status()).as("no success").isEqualTo(1);
         assertThat(Command.reading(numbers(1, 9)).atTerminal().run("-j1", "--halt", "soon,success=2", "sh", "-c", "[ $1 != 1 ]", "_", "{}").err())
-                .contains("no more lines started after 2 successes, the last of them line 3 (\"3\"): 2 done, 1 failed, 6 not started");
+                .contains("no more jobs started after 2 successes, most recently line 3 (\"3\"): 2 done, 1 failed, 6 not started");
     }
 
     @Test
@@ -124,7 +125,9 @@ class FailureTest {
         Result result = Command.reading(numbers(1, 9)).run(
                 "-j2", "--halt", "soon", "--retries", "2", "--backoff", "1ms", "sh", "-c", script, started.toString(), "{}");
 
-        assertThat(result.err()).contains("no more lines started after the first failure, line ").containsPattern("0 done, (2 failed|1 failed, 1 cancelled), 7 not started");
+        assertThat(result.err())
+                .contains("no more jobs started after the first failure, line ")
+                .containsPattern("0 done, (2 failed|1 failed, 1 cancelled), 7 not started");
         assertThat(Files.readAllLines(started)).hasSizeLessThanOrEqualTo(4);
     }
 
@@ -133,7 +136,7 @@ class FailureTest {
         Result result = Command.reading(numbers(1, 9)).run("-j4", "--halt", "soon", "--delay", "1h", "sh", "-c", "echo $1; exit 1", "_", "{}");
 
         assertThat(result.out()).hasLineCount(1);
-        assertThat(result.err()).contains("no more lines started after the first failure, line ", ": 0 done, 1 failed, 8 not started");
+        assertThat(result.err()).contains("no more jobs started after the first failure, line ", ": 0 done, 1 failed, 8 not started");
     }
 
     @Test
@@ -156,7 +159,8 @@ class FailureTest {
 
     @Test
     void a_line_that_can_never_run_is_tried_once() throws UsageException {
-        assertThat(Command.reading("a\0b\n").run("--retries", "3", "--backoff", "1h", "echo").err()).contains("it contains a NUL byte", "0 done, 1 failed");
+        assertThat(Command.reading("a\0b\n").run("--retries", "3", "--backoff", "1h", "echo").err())
+                .contains("the line contains a NUL byte", "0 done, 1 failed");
     }
 
     @Test

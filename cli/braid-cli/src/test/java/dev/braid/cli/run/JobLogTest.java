@@ -92,7 +92,7 @@ class JobLogTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"-, cannot be resumed", "/dev/stdout, cannot be resumed", "+, the file name is missing"})
+    @CsvSource({"-, cannot be resumed", "/dev/stdout, cannot be resumed", "+, missing file name"})
     void resuming_needs_a_file(String name, String message) {
         assertThatThrownBy(() -> new Command().run("--joblog", name, "--resume", "echo")).hasMessageContaining(message);
     }

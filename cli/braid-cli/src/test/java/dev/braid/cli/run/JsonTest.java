@@ -78,7 +78,7 @@ class JsonTest {
                 .run("--jsonl", "-k", "-j1", "--task-timeout", "200ms", "{}", "-c", "echo > " + started + "; exec sleep 1000").out());
 
         assertThat(tasks).extracting(task -> task.get("outcome")).containsExactly("timeout", "failed");
-        assertThat(tasks.get(1)).containsEntry("exit", "127").containsEntry("problem", "no-such-command: there is no such command on the PATH");
+        assertThat(tasks.get(1)).containsEntry("exit", "127").containsEntry("problem", "no-such-command: command not found");
     }
 
     @Test
@@ -95,7 +95,8 @@ class JsonTest {
 
         assertThat(tasks).extracting(task -> task.get("outcome")).containsExactly("failed", "ok");
         assertThat(tasks.getFirst()).containsEntry("exit", "null").containsEntry("signal", "null");
-        assertThat(tasks.getFirst().get("problem")).asString().startsWith("its output could not be stored: no temporary folder can be created in ");
+        assertThat(tasks.getFirst().get("problem")).asString()
+                .startsWith("its output could not be stored: cannot create a temporary directory in ");
         assertThat(tasks.getFirst().get("stdout")).asString().startsWith("y\ny\n");
     }
 

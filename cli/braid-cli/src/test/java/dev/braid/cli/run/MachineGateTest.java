@@ -69,7 +69,7 @@ class MachineGateTest {
     void more_memory_than_the_machine_has_is_refused() {
         assertThatThrownBy(() -> Command.reading("a\n").on(new Machine(() -> 100, () -> 0)).run("--timeout", "5", "--memfree", "2G", "echo"))
                 .isInstanceOf(UsageException.class)
-                .hasMessage("--memfree: this machine has only 1024 MB of memory, so no process would ever start; say a smaller size");
+                .hasMessage("--memfree: this machine has only 1024 MB of memory, so no job would ever start; use a smaller size");
     }
 
     @Test
@@ -88,7 +88,9 @@ class MachineGateTest {
         Result result = oldAndYoung(() -> exists("taken") && !exists("ended") ? 49 : 100).run(
                 "-j2", "--memfree", "100", "sh", "-c", OLD_AND_YOUNG, folder.toString());
 
-        assertThat(result).isEqualTo(new Result(0, "old\nyoung\n", "braid run: line 2 (\"young\") was ended because memory is short, and runs again later\n"));
+        assertThat(result)
+                .isEqualTo(new Result(0, "old\nyoung\n", "braid run: line 2 (\"young\") was terminated because memory is low, "
+                        + "and will be rerun later\n"));
     }
 
     @Test

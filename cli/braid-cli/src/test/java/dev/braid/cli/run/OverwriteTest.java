@@ -55,26 +55,26 @@ class OverwriteTest {
             report @a.jsonl @log                              | a job log
             report @a.jsonl @trace                            | a trace
             report @a.html @b.html                            | --compare
-            report @a.html                                    | the file to be read
-            report @a.jsonl                                   | exists already
+            report @a.html                                    | is an input file
+            report @a.jsonl                                   | already exists
             report --compare @a.jsonl @b @b.jsonl             | JSON lines
             run --report @b echo ::: a                        | JSON lines
             run --report @log echo ::: a                      | a job log
             run --trace @a.html echo ::: a                    | a report
             run --joblog @b echo ::: a                        | JSON lines
-            run --joblog @hard -a @list echo                  | lines are read from it
-            run --joblog +@soft echo :::: @list               | lines are read from it
+            run --joblog @hard -a @list echo                  | it is an input file
+            run --joblog +@soft echo :::: @list               | it is an input file
             run --joblog @new --report @./new echo ::: a      | already used by --joblog
             run --report @dangling --trace @new echo ::: a    | already used by --report
             run --joblog @new --results @new/ echo ::: a      | already used by --joblog
             run --joblog @script @script ::: a                | the command
             run --report=@script sh @script ::: a             | the command
             run --trace @hard cat ::: @list                   | the command
-            run --results @out -a @list echo                  | lines are read from it
+            run --results @out -a @list echo                  | it is an input file
             run --results @out cat ::: @out/1/stdout          | the command
             run --results @out --joblog @out/1/stderr echo    | already used by --joblog
-            run --joblog @old -a @old.waiting/1.out echo      | lines are read from it
-            run --joblog @dangling --results @list/x echo     | cannot be created
+            run --joblog @old -a @old.waiting/1.out echo      | it is an input file
+            run --joblog @dangling --results @list/x echo     | cannot create the directory
             """)
     void a_refused_command_changes_no_file(String command, String reason) throws Exception {
         Map<Path, Integer> before = contents();

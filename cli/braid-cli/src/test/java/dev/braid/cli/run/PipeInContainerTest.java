@@ -70,12 +70,12 @@ class PipeInContainerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"tmpfs, its files are kept in memory too", "ext4, No such file or directory"})
+    @CsvSource({"tmpfs, its file system is also memory-backed", "ext4, No such file or directory"})
     void a_block_that_fits_nowhere_is_reported(String fileSystem, String reason) throws Exception {
         Result result = command(fileSystem).with("TMPDIR", root.resolve("missing").toString()).run("--pipe", "--block", "6M", "cat");
 
         assertThat(result.status()).isEqualTo(1);
-        assertThat(result.err()).contains("a block does not fit into the 4 MB of memory", reason, "use smaller blocks, set TMPDIR");
+        assertThat(result.err()).contains("a block does not fit in the 4 MB of memory", reason, "use smaller blocks, set TMPDIR");
     }
 
     private Command command(String fileSystem) throws IOException {

@@ -105,6 +105,6 @@ class ProgressModeTest {
 
     @Test
     void empty_input_is_reported_at_a_terminal() throws UsageException {
-        assertThat(Command.reading("").atTerminal().run("true").err()).contains("braid run: there was no line to run");
+        assertThat(Command.reading("").atTerminal().run("true").err()).contains("braid run: no jobs to run");
     }
 }

@@ -101,7 +101,7 @@ class QuotedCommandTest {
 
         assertThat(result.out()).isEqualTo("program x\n");
         assertThat(result.err()).contains("it is run as a program");
-        assertThat(run("test tools/{}", ":::", "missing").err()).contains("there is no such file");
+        assertThat(run("test tools/{}", ":::", "missing").err()).contains(": no such file");
     }
 
     @ParameterizedTest
@@ -126,7 +126,7 @@ class QuotedCommandTest {
     @Test
     void neither_a_command_after_q_nor_an_input_is_a_script() throws Exception {
         assertThat(run("-q", "touch hit", ":::", "a").status()).isEqualTo(127);
-        assertThat(run("{}", ":::", "touch hit").err()).contains("there is no such command");
+        assertThat(run("{}", ":::", "touch hit").err()).contains(": command not found");
         assertThat(directory).isEmptyDirectory();
     }
 
@@ -254,7 +254,8 @@ class QuotedCommandTest {
 
         assertThat(run("--joblog", log, "--resume", script, ":::", "11", "12")).isEqualTo(new Result(0, "", ""));
         assertThat(run("--joblog", log, "--resume", "set -e; " + script, ":::", "11", "12")).isEqualTo(new Result(0, "", ""));
-        assertThat(run("--joblog", log, "--resume", script, ":::", "11", "13").err()).hasLineCount(1).contains("another line has its");
+        assertThat(run("--joblog", log, "--resume", script, ":::", "11", "13").err()).hasLineCount(1)
+                .contains("the job log has a different job");
     }
 
     private Result run(String... arguments) throws UsageException {

@@ -96,7 +96,7 @@ class RecordsTest {
         Files.writeString(log, "precious\n");
 
         assertThatThrownBy(() -> Command.reading("a\n").run("--joblog", log.toString(), "--resume", "echo")).isInstanceOf(UsageException.class)
-                .hasMessage("--joblog " + log + ": cannot be read: it is not a job log, whose first line names nine columns (Seq, Host, …)");
+                .hasMessage("--joblog " + log + ": cannot be read: not a job log; expected a header with nine columns (Seq, Host, …)");
         assertThatThrownBy(() -> Command.reading("a\n").run("--joblog", "/no/such/folder/log", "echo")).isInstanceOf(UsageException.class)
                 .hasMessage("--joblog /no/such/folder/log: cannot be written: No such file or directory");
         assertThat(log).hasContent("precious");
@@ -232,7 +232,8 @@ class RecordsTest {
         Result result = Command.reading("a\nb\nc d\n").run("--joblog", log.toString(), "--resume", "echo");
 
         assertThat(result.out()).isEqualTo("c d\n");
-        assertThat(result.err()).hasLineCount(2).contains("line 1 (\"a\") is left out, but in the job log another line has its number", "line 2 (\"b\") is left out");
+        assertThat(result.err()).hasLineCount(2)
+                .contains("line 1 (\"a\") is skipped, but the job log has a different job with that number", "line 2 (\"b\") is skipped");
     }
 
     @ParameterizedTest
@@ -258,7 +259,7 @@ class RecordsTest {
         new Command().run("--joblog", log.toString(), "echo", "{}", "{//}", "out/{}.txt", ":::", "d/a", "d/b");
 
         assertThat(new Command().run("--joblog", log.toString(), "--resume", "echo", "-e", "out/{}.txt", "x", ":::", "d/a", "d/c").err())
-                .hasLineCount(1).contains("line 2 (\"d/c\") is left out");
+                .hasLineCount(1).contains("line 2 (\"d/c\") is skipped");
     }
 
     @ParameterizedTest
@@ -289,7 +290,7 @@ class RecordsTest {
     void a_line_whose_results_cannot_be_stored_fails_alone() throws Exception {
         Path file = Files.writeString(folder.resolve("file"), "");
         assertThatThrownBy(() -> Command.reading("a\n").run("--results", file.toString(), "echo")).isInstanceOf(UsageException.class)
-                .hasMessageStartingWith("--results: the folder cannot be created: " + file);
+                .hasMessageStartingWith("--results: cannot create the directory: " + file);
 
         Files.writeString(folder.resolve("2"), "");
         Result result = Command.reading("a\nb\nc\n").run("-k", "-j1", "--results", folder.toString(), "echo");

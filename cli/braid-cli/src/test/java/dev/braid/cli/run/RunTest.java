@@ -96,7 +96,8 @@ class RunTest {
 
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.out()).isEqualTo("a\n");
-        assertThat(result.err()).contains("line 2 (\"b\\x00c\"): failed: it contains a NUL byte").contains("say -0").contains("1 done, 1 failed");
+        assertThat(result.err())
+                .contains("line 2 (\"b\\x00c\"): failed: the line contains a NUL byte").contains("use -0").contains("1 done, 1 failed");
     }
 
     @Test
@@ -233,8 +234,9 @@ class RunTest {
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.out()).startsWith("1\n").endsWith("3\n");
         assertThat(result.err())
-                .contains("line 2 (\"2\"): failed: its output could not be stored: no temporary folder can be created in " + folder.resolve("none")
-                        + " (set TMPDIR to another one): No such file or directory\n")
+                .contains("line 2 (\"2\"): failed: its output could not be stored: "
+                        + "cannot create a temporary directory in " + folder.resolve("none")
+                        + " (set TMPDIR to change the location): No such file or directory\n")
                 .contains("2 done, 1 failed in ");
     }
 
@@ -337,7 +339,9 @@ class RunTest {
 
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.out()).isEqualTo("whole\n");
-        assertThat(result.err()).contains("line 2 (\"2\"): exit status 9").containsPattern("braid run: no more lines started after the first failure, line 2 \\(\"2\"\\): 1 done, 1 failed, 2 not started \\(.*\\)\n$");
+        assertThat(result.err())
+                .contains("line 2 (\"2\"): exit status 9").containsPattern("braid run: no more jobs started after the first failure, "
+                        + "line 2 \\(\"2\"\\): 1 done, 1 failed, 2 not started \\(.*\\)\n$");
     }
 
     @ParameterizedTest
@@ -357,14 +361,14 @@ class RunTest {
 
     @Test
     void a_process_that_a_signal_ended_has_failed_by_its_name() throws UsageException {
-        assertThat(Command.reading("a\n").run("sh", "-c", "kill -9 $$").err()).contains("line 1 (\"a\"): ended by SIGKILL after");
+        assertThat(Command.reading("a\n").run("sh", "-c", "kill -9 $$").err()).contains("line 1 (\"a\"): killed by SIGKILL after");
     }
 
     @Test
     void a_command_that_does_not_exist_is_named_before_anything_runs() throws UsageException {
         Result result = Command.reading("a\n").run("no-such-command");
 
-        assertThat(result).isEqualTo(new Result(127, "", "braid run: no-such-command: there is no such command on the PATH\n"));
+        assertThat(result).isEqualTo(new Result(127, "", "braid run: no-such-command: command not found\n"));
     }
 
     @Test
@@ -373,13 +377,13 @@ class RunTest {
 
         Result result = Command.reading("a\n").run(file.toString());
 
-        assertThat(result).isEqualTo(new Result(126, "", "braid run: " + file + ": this file may not be executed\n"));
+        assertThat(result).isEqualTo(new Result(126, "", "braid run: " + file + ": not executable\n"));
     }
 
     @Test
     void a_command_line_in_one_argument_gets_a_hint_about_the_shell() throws UsageException {
         assertThat(new Command().run("-q", "echo a; echo b", ":::", "x").err())
-                .contains("echo a; echo b: there is no such command").contains("without -q");
+                .contains("echo a; echo b: command not found").contains("without -q");
     }
 
     @Test
@@ -388,8 +392,8 @@ class RunTest {
 
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.err())
-                .contains("line 2 (\"no-such-command\"): exit status 127: no-such-command: there is no such command on the PATH\n")
-                .contains("line 3 (\"/etc/passwd\"): exit status 126: /etc/passwd: this file may not be executed\n");
+                .contains("line 2 (\"no-such-command\"): exit status 127: no-such-command: command not found\n")
+                .contains("line 3 (\"/etc/passwd\"): exit status 126: /etc/passwd: not executable\n");
     }
 
     @Test
@@ -418,7 +422,9 @@ class RunTest {
         Result result = Command.reading("a\n").run("--grace", "100ms", "sh", "-c", "sleep 1000 >/dev/null 2>&1 & echo $! > " + pid);
 
         assertThat(result.status()).isZero();
-        assertThat(result.err()).isEqualTo("braid run: line 1 (\"a\"): it left background processes, which were ended 0.1 s after it (see --grace)\n");
+        assertThat(result.err())
+                .isEqualTo("braid run: line 1 (\"a\"): the job left background processes, which were terminated 0.1 s after it exited "
+                        + "(see --grace)\n");
         assertThat(ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).filter(ProcessHandle::isAlive)).isEmpty();
     }
 }

@@ -26,7 +26,8 @@ class ScriptLinesTest {
 
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.out()).isEqualTo("a\n");
-        assertThat(result.err()).contains("sh does not know {1..3}, which is syntax of bash; say braid run --shell bash, or set PARALLEL_SHELL=bash");
+        assertThat(result.err())
+                .contains("sh does not support {1..3}, which is bash syntax; use braid run --shell bash, or set PARALLEL_SHELL=bash");
         try (var files = Files.list(folder)) {
             assertThat(files).isEmpty();
         }
@@ -38,7 +39,7 @@ class ScriptLinesTest {
         assertThat(Command.reading("echo f{1..3}\n").run("--shell", "/bin/bash")).isEqualTo(new Result(0, "f1 f2 f3\n", ""));
         assertThat(Command.reading("echo $0 a\n").with("PARALLEL_SHELL", "bash").run("--shell", "sh").out()).isEqualTo("sh a\n");
         assertThat(Command.reading("echo a\n").run("--shell", "no-such-shell")).isEqualTo(
-                new Result(127, "", "braid run: no-such-shell: there is no such command on the PATH\n"));
+                new Result(127, "", "braid run: no-such-shell: command not found\n"));
     }
 
     @ParameterizedTest
@@ -48,7 +49,7 @@ class ScriptLinesTest {
 
         assertThat(result.out()).hasLineCount(2).startsWith("a " + arguments);
         assertThat(result.err()).hasLineCount(1)
-                .contains(" is passed to echo as an argument, because no shell runs the command; to let one run it, quote");
+                .contains(" is passed to echo as an argument, because no shell runs the command; to use a shell, quote");
     }
 
     @ParameterizedTest
@@ -83,7 +84,7 @@ class ScriptLinesTest {
     @Test
     void a_command_that_is_part_of_a_shell_gets_a_hint() throws UsageException {
         assertThat(new Command().run("exit", ":::", "0")).isEqualTo(
-                new Result(127, "", "braid run: exit: there is no such command on the PATH; to let a shell run it, "
+                new Result(127, "", "braid run: exit: command not found; to run it in a shell, "
                         + "quote the whole command, as in 'cd {} && make', without -q\n"));
     }
 

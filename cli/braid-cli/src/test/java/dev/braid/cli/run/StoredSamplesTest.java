@@ -102,7 +102,7 @@ class StoredSamplesTest {
     void a_JSON_line_with_an_array_in_place_of_a_string_is_left_out(String damaged) throws Exception {
         Path lines = Files.writeString(Path.of(copy("run.jsonl")), damaged + "\n", StandardOpenOption.APPEND);
 
-        assertThat(new Command().report(List.of(Bytes.of(lines.toString()))).err()).contains("a line cannot be read");
+        assertThat(new Command().report(List.of(Bytes.of(lines.toString()))).err()).contains("skipped 1 unreadable line");
     }
 
     private Result resume(String log, String options, int lines) throws Exception {

@@ -37,7 +37,8 @@ class TerminationTest {
                 "-j", "2", "--timeout", "3s", "sh", "-c", "[ $1 = 1 ] || { echo $$ >> " + pids + "; sleep 1000 & sleep 1000; }", "_", "{}");
 
         assertThat(result.status()).isEqualTo(124);
-        assertThat(result.err()).contains("stopped, the time-out of 3 s for the whole run has passed (--task-timeout is for each line): 1 done, 2 cancelled, 6 not started");
+        assertThat(result.err())
+                .contains("the run timed out after 3 s (for a per-job timeout, use --task-timeout): 1 done, 2 cancelled, 6 not started");
         assertAllEnded(pids);
     }
 
@@ -132,7 +133,7 @@ class TerminationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 130, interrupted", "15, 143, terminated", "1, 129, 'stopped, the terminal is gone'"})
+    @CsvSource({"2, 130, interrupted", "15, 143, terminated", "1, 129, 'stopped by a hangup (SIGHUP)'"})
     void a_signal_ends_the_processes_and_reports(int signal, int status, String why) throws Exception {
         Path pids = folder.resolve("pids");
         var command = Command.reading(numbers(1, 9)).signalled(listener -> {
@@ -146,7 +147,7 @@ class TerminationTest {
         assertThat(result.status()).isEqualTo(status);
         assertThat(result.out()).isEqualTo("one\n");
         assertThat(result.err())
-                .contains("braid run: stopping: 2 processes asked to end; ")
+                .contains("braid run: stopping: waiting for 2 jobs to exit; ")
                 .contains("braid run: " + why + ": 1 done, 2 cancelled, 6 not started");
         assertAllEnded(pids);
     }

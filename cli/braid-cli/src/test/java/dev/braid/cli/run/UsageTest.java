@@ -27,26 +27,26 @@ class UsageTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            -j many echo                  | -j many: not a number of processes; say for example 8, 0 for as many as possible, or 50% of the processors
-            --jobs=1.5 echo               | --jobs 1.5: not a number of processes
-            -P x echo                     | -P x: not a number of processes
+            -j many echo                  | -j many: not a number of jobs; use a value such as 8, 50% for half of the CPUs, or 0 for as many as possible
+            --jobs=1.5 echo               | --jobs 1.5: not a number of jobs
+            -P x echo                     | -P x: not a number of jobs
             --cluster 10.0.0.5 echo       | --cluster 10.0.0.5: invalid member address; use HOST:PORT, such as 10.0.0.5:5701, or a comma-separated list
             --cluster a:1,b:0 echo        | --cluster b:0: invalid member address
-            --member-tag gpu echo         | --member-tag gpu: only members of a cluster have tags; add --cluster HOST:PORT
-            --cluster a:1 --lb echo       | --cluster and --lb: members send outputs when their processes have ended; leave out --lb, or say --unordered
-            --cluster a:1 -j 50% echo     | -j 50%: with --cluster it must be a number; without -j, members use all their slots
+            --member-tag gpu echo         | --member-tag gpu: only cluster members have tags; add --cluster HOST:PORT
+            --cluster a:1 --lb echo       | --cluster and --lb: members send a job's output only after it finishes; omit --lb, or use --unordered
+            --cluster a:1 -j 50% echo     | -j 50%: must be an absolute number with --cluster; without -j, members use all their slots
             -j                            | -j: requires a value, as in -j 8
             --timeout                     | --timeout: requires a value, as in --timeout 30s
-            --timeout soon echo           | --timeout soon: not a duration; say for example 30, 1.5s, 500ms, 2m or 1h
-            --timeout 0 echo              | --timeout 0: it must be longer than zero
+            --timeout soon echo           | --timeout soon: not a duration; use a value such as 30, 1.5s, 500ms, 2m or 1h
+            --timeout 0 echo              | --timeout 0: must be greater than zero
             --task-timeout -1 echo        | --task-timeout -1: not a duration
             --grace x echo                | --grace x: not a duration
-            --retries 0 echo              | --retries 0: not a number of attempts, which is at least 1; with 3, a failing line is run up to 3 times in all
-            --retries many echo           | --retries many: not a number of attempts
-            --backoff 1s echo             | --backoff has no effect without --retries; add for example --retries 3
-            --rate 0 echo                 | --rate 0: not a rate; say for example 10/s, 100/m or 1/500ms
+            --retries 0 echo              | --retries 0: must be a positive number of attempts; with 3, a failing job runs up to 3 times in total
+            --retries many echo           | --retries many: must be a positive number of attempts
+            --backoff 1s echo             | --backoff has no effect without --retries; add it, as in --retries 3
+            --rate 0 echo                 | --rate 0: not a rate; use a value such as 10/s, 100/m or 1/500ms
             --rate 5/week echo            | --rate 5/week: not a rate
-            --rate 5/s --delay 1 echo     | --delay and --rate: both set how often processes start; leave one of them out
+            --rate 5/s --delay 1 echo     | --delay and --rate: both limit how often jobs start; omit one of them
             --halt son echo               | --halt son: must be one of now, soon, never; now and soon can wait for several failures, as in soon,fail=3 or soon,fail=10%, or for a success, as in now,success=1; did you mean soon?
             --halt 3 echo                 | --halt 3: must be one of now, soon, never
             --halt soon,fail=0 echo       | --halt soon,fail=0: must be one of now, soon, never; now and soon can wait for several failures, as in soon,fail=3 or soon,fail=10%
@@ -55,74 +55,74 @@ class UsageTest {
             --halt never,fail=2 echo      | --halt never,fail=2: must be one of
             --progress=plaim echo         | --progress plaim: must be one of auto, plain, none; did you mean plain?
             --tagstring {2} echo          | --tagstring {2}: there is no input for {2}; use --colsep
-            --tagstring {=uc=} echo       | --tagstring {=uc=}: Braid has no placeholder {=uc=}; use {}
+            --tagstring {=uc=} echo       | --tagstring {=uc=}: unsupported placeholder {=uc=}; use {}
             --jsonl --tagstring x echo    | --jsonl and --tagstring: each JSON object
             --tmpdir /no/such echo        | --tmpdir /no/such: not a writable directory; create it
             --tempdir /dev/null echo      | --tempdir /dev/null: not a writable directory
             --tmpdir= echo                | --tmpdir '': not a writable directory
-            --cluster a:1 --env X echo    | --env X: with --cluster, jobs have their member's environment
-            --results out/{#}/ echo       | --results out/{#}/: must be one folder, without placeholders; the output of line 57 is stored there, in 57/stdout and 57/stderr
-            --keep-going --halt soon echo | --keep-going and --halt soon: --keep-going means --halt never; leave one of them out. Outputs are in the order of the lines without --keep-going, too
+            --cluster a:1 --env X echo    | --env X: with --cluster, jobs inherit the member's environment
+            --results out/{#}/ echo       | --results out/{#}/: must be a single directory without placeholders; the output of job 57 is stored there as 57/stdout and 57/stderr
+            --keep-going --halt soon echo | --keep-going and --halt soon: --keep-going means --halt never; omit one of them. Output is in input order even without --keep-going
             -k --halt now,fail=2 echo     | -k and --halt now,fail=2: -k means --halt never
-            --jsonl --tag echo            | --jsonl and --tag: each JSON object already contains the line and its whole output; leave one of them out
+            --jsonl --tag echo            | --jsonl and --tag: each JSON object already contains the job's input and its complete output; omit one of the options
             --jsonl --line-buffer echo    | --jsonl and --line-buffer: each JSON object
-            --resume echo                 | --resume: the job log of the earlier run is missing; add --joblog FILE
-            --resume-failed echo          | --resume-failed: the job log of the earlier run is missing; add --joblog FILE
+            --resume echo                 | --resume: requires the job log of the earlier run; add --joblog FILE
+            --resume-failed echo          | --resume-failed: requires the job log of the earlier run; add --joblog FILE
             --jobz=3 echo                 | --jobz=3: unknown option; did you mean --jobs? Put -- before a command that starts with -
             --keepgoing echo              | --keepgoing: unknown option; did you mean --keep-going?
             --line-bufer echo             | --line-bufer: unknown option; did you mean --line-buffer?
             --xyzzy echo                  | --xyzzy: unknown option; braid run --help lists all options. Put -- before a command
-            --jobs= echo                  | --jobs '': not a number of processes
+            --jobs= echo                  | --jobs '': not a number of jobs
             -krZ echo                     | -krZ: unknown option -Z; braid run --help lists all options
             -0ny                          | -0ny: unknown option -y; braid run --help lists all options
             -y echo                       | -y: unknown option -y; braid run --help lists all options
             --keep-going=yes echo         | --keep-going=yes: --keep-going takes no value
-            -n 2 echo                     | -n 2: Braid runs one process for each line; to pass several lines to one process, say xargs -P, or for {1} {2} paste
-            -n3 echo                      | -n 3: Braid runs one process for each line
+            -n 2 echo                     | -n 2: Braid runs one job per line; to pass several lines to one job, use xargs -P, or join them into columns {1} {2} with paste
+            -n3 echo                      | -n 3: Braid runs one job per line
             --pipe -N0 wc                 | -N 0: must be the number of records in a block
-            --pipe-part -a /tmp -N9 wc    | -N 9: must be the number of records in a block, and needs --pipe
+            --pipe-part -a /tmp -N9 wc    | -N 9: must be the number of records in a block, and requires --pipe
             --version                     | --version: unsupported option; use braid --version
-            --max-args 2 echo             | --max-args 2: Braid runs one process for each line
-            -L2 echo                      | -L 2: Braid runs one process for each line
+            --max-args 2 echo             | --max-args 2: Braid runs one job per line
+            -L2 echo                      | -L 2: Braid runs one job per line
             -X echo                       | -X: unsupported option; Braid runs one job per line; to pass several lines to one process, use xargs -P
             -km echo                      | -m: unsupported option; Braid runs one job per line
             --latest-line echo            | --latest-line: unsupported option; use --line-buffer
             --pipe --fifo wc              | --fifo: unsupported option; use --pipe, or --pipe-part -a FILE, with a command that reads standard input
-            --pipe                        | --pipe: a command is missing that reads its standard input; say for example braid run --pipe wc -l
-            --pipe wc ::: a               | --pipe: needs one input: standard input, or -a FILE
-            --pipe-part wc                | --pipe-part: needs one file; say -a FILE
-            --pipe -C , wc                | --pipe and -C: with --pipe, processes read blocks of the input and get no line as an argument; leave one of them out
-            --cluster a:1 --pipe wc       | --cluster and --pipe: processes at members have an empty standard input
-            --pipe --block big wc         | --block big: not a size; say for example 10M
+            --pipe                        | --pipe: missing command; add one that reads standard input, as in braid run --pipe wc -l
+            --pipe wc ::: a               | --pipe: requires exactly one input: standard input, or -a FILE
+            --pipe-part wc                | --pipe-part: requires exactly one file; use -a FILE
+            --pipe -C , wc                | --pipe and -C: with --pipe, jobs read blocks from standard input instead of taking lines as arguments; omit one of the options
+            --cluster a:1 --pipe wc       | --cluster and --pipe: jobs on a cluster cannot read standard input
+            --pipe --block big wc         | --block big: not a size; use a value such as 10M
             --pipe --block -1 wc          | --block -1: not a size
             --block 10M wc                | --block has no effect without --pipe or --pipe-part; add one of them
-            --csv --colsep ab echo        | --colsep ab: with --csv it must be one character; say for example ';' or '\\t'
-            --header 2 echo               | --header 2: must be : for the first line, which has the names of the columns
+            --csv --colsep ab echo        | --colsep ab: must be a single character with --csv, such as ';' or '\\t'
+            --header 2 echo               | --header 2: only : is supported, which reads the column names from the first line
             --shell bash echo             | --shell bash: has no effect, because the command is not a script
-            --memfree much echo           | --memfree much: not a size; say for example 500M or 2G
-            --load high echo              | --load high: not a load; say for example 4, or 100% for one running process for each processor
-            --cluster a:1 --load 4 echo   | --load 4: with --cluster, processes run at members, not on this machine; leave --load out
-            --cluster a:1 --wd / echo     | --wd /: with --cluster, a process runs in the folder of its member
-            --wd ... echo                 | --wd ...: Braid creates no temporary folder for each line; say for example --wd work/{#}
+            --memfree much echo           | --memfree much: not a size; use a value such as 500M or 2G
+            --load high echo              | --load high: not a load limit; use a value such as 4, or 100% for one running process per CPU
+            --cluster a:1 --load 4 echo   | --load 4: with --cluster, jobs run on the members, not on this machine; omit --load
+            --cluster a:1 --wd / echo     | --wd /: with --cluster, jobs run in the member's working directory
+            --wd ... echo                 | --wd ...: temporary working directories are not supported; specify a directory, as in --wd work/{#}
             --jsonl -u echo               | --jsonl and -u: each JSON object
             --sshlogin=host echo          | --sshlogin: unsupported option; use braid run -a hosts ssh {} COMMAND
-            -d ab echo                    | -d ab: must be the one byte that ends each line; say for example , or '\\t' or '\\0'
-            -0 -d , echo                  | -0 and -d: both set the byte that ends a line; leave one of them out
+            -d ab echo                    | -d ab: must be a single byte, such as , or '\\t' or '\\0'
+            -0 -d , echo                  | -0 and -d: both set the input delimiter; omit one of them
             --colsep ( echo               | --colsep (: not a regular expression: Unclosed group
-            --colsep x* echo              | "--colsep x*: it must match at least one character; say for example , or '\\t' or '\\|'"
-            -I {}                         | -I {}: needs a text that stands for the line, and a command; say for example -I {} mv {} {}.old
-            -a - -a - echo                | standard input is named twice, but can be read only once; leave one - out
-            -d , echo ::: y               | -d has no effect on lines after :::, which are separate arguments; leave -d out
-            echo :::+ x                   | :::+ pairs its lines with those of an input before it, but there is none; say ::: or ::::
-            echo ::::                     | after :::: the name of a file is missing; to give the lines themselves, say :::
-            echo ::: a ::: b :::          | a list after ::: is empty, so the others cannot be combined with it; leave it out
-            mv {1} {2} ::: a              | {2}: there is only one input; say --colsep to split lines into columns, or add another list after ::: or :::+
-            echo {3} {1} ::: a ::: b      | {3}: there are only 2 inputs; say --colsep
-            mv {} {%.jpg}.png             | {%.jpg}: Braid has no such placeholder
-            echo {=s/a/b/=}               | {=s/a/b/=}: Braid has no such placeholder; there are {} {.} {/} {//} {/.} {1} {1.} {#} {%}. To change the line in another way, use a script
-            mv {} {..}                    | {..}: Braid has no such placeholder
-            echo {+/}                     | {+/}: Braid has no such placeholder
-            echo {= $_=Q($_) =}           | {=: Braid has no such placeholder
+            --colsep x* echo              | "--colsep x*: must match at least one character; use a value such as , or '\\t' or '\\|'"
+            -I {}                         | -I {}: requires a replacement string and a command, as in -I {} mv {} {}.old
+            -a - -a - echo                | standard input can be read only once; do not specify - more than once
+            -d , echo ::: y               | -d has no effect on values after :::, which are already separate arguments; omit -d
+            echo :::+ x                   | :::+ requires a preceding input to pair with; use ::: or ::::
+            echo ::::                     | missing file name after ::::; to pass the values directly, use :::
+            echo ::: a ::: b :::          | a list after ::: is empty, so the others cannot be combined with it; remove it
+            mv {1} {2} ::: a              | {2}: there is only one input; use --colsep to split lines into columns, or add another list after ::: or :::+
+            echo {3} {1} ::: a ::: b      | {3}: there are only 2 inputs; use --colsep
+            mv {} {%.jpg}.png             | {%.jpg}: unsupported placeholder
+            echo {=s/a/b/=}               | {=s/a/b/=}: unsupported placeholder; use one of {} {.} {/} {//} {/.} {1} {1.} {#} {%}. To transform the input in other ways, use a script
+            mv {} {..}                    | {..}: unsupported placeholder
+            echo {+/}                     | {+/}: unsupported placeholder
+            echo {= $_=Q($_) =}           | {=: unsupported placeholder
             """)
     void messages_name_the_mistake_and_what_is_allowed(String args, String message) {
         assertThatThrownBy(() -> new Command().in(UNTOUCHED).run(args.split(" ")))
@@ -174,7 +174,7 @@ class UsageTest {
 
     @Test
     void a_command_beginning_with_a_dash_follows_two_dashes() throws UsageException {
-        assertThat(new Command().run("--", "-no-such", ":::", "a").err()).contains("-no-such: there is no such command on the PATH");
+        assertThat(new Command().run("--", "-no-such", ":::", "a").err()).contains("-no-such: command not found");
     }
 
     @ParameterizedTest

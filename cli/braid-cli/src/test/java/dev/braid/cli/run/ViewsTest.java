@@ -114,7 +114,7 @@ class ViewsTest {
     void a_line_that_was_killed_is_not_titled_by_what_it_last_printed() throws Exception {
         Command.reading("a\n").run("--report", page.toString(), "sh", "-c", "echo connected; kill -KILL $$");
 
-        assertThat(log()).contains("\"kind\":\"ended by SIGKILL\",\"text\":\"\",\"detail\":\"connected\"");
+        assertThat(log()).contains("\"kind\":\"killed by SIGKILL\",\"text\":\"\",\"detail\":\"connected\"");
     }
 
     @Test
@@ -167,7 +167,8 @@ class ViewsTest {
         try (var taken = new ServerSocket(0)) {
             assertThatThrownBy(() -> Command.reading("1\n").run("--ui=" + taken.getLocalPort(), "touch", touched.toString()))
                     .isInstanceOf(UsageException.class)
-                    .hasMessage("--ui=" + taken.getLocalPort() + ": the page cannot be opened: Address already in use; say --ui for any free port");
+                    .hasMessage("--ui=" + taken.getLocalPort() + ": cannot start the dashboard: Address already in use; "
+                            + "use just --ui for any free port");
         }
         assertThat(touched).doesNotExist();
     }
@@ -179,9 +180,9 @@ class ViewsTest {
 
         assertThatThrownBy(() -> Command.reading("").run("-a", lines.toString(), "--report", link.toString(), "echo"))
                 .isInstanceOf(UsageException.class)
-                .hasMessage("--report " + link + ": lines are read from it; name another file");
+                .hasMessage("--report " + link + ": it is an input file; use another file");
         assertThatThrownBy(() -> Command.reading("1\n").run("--report", page.toString(), "--trace", page.toString(), "echo"))
-                .hasMessage("--trace " + page + ": it is already used by --report; name another file");
+                .hasMessage("--trace " + page + ": it is already used by --report; use another file");
         assertThatThrownBy(() -> report(lines, lines)).isInstanceOf(UsageException.class);
         assertThat(lines).hasContent("a\n");
         assertThat(Command.reading("1\n").run("--report", "/dev/null", "--joblog", "/dev/null", "true").status()).isZero();
@@ -240,7 +241,8 @@ class ViewsTest {
         assertThat(answer.get()).isEqualTo(200);
         assertThat(received).anyMatch(line -> line.contains("\"command\":\"braid run --ui -j 1 sleep\""));
         assertThat(result.status()).isEqualTo(ExitStatus.FAILED);
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("braid run: cancelled on the page: 0 done, 1 cancelled, 1 not started");
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .contains("braid run: cancelled from the dashboard: 0 done, 1 cancelled, 1 not started");
     }
 
     // Of an earlier run
@@ -261,7 +263,8 @@ class ViewsTest {
 
         assertThat(log()).contains("\"succeeded\":54,\"failed\":6,\"cancelled\":0,\"notStarted\":0}", "\"pattern\":\"no …\"");
         assertThat(List.of(tasks(0), tasks(1))).containsExactly(54L, 6L);
-        assertThatThrownBy(() -> report(folder.resolve("run.jsonl"))).hasMessageContaining("run.html exists already; to replace it, say braid report");
+        assertThatThrownBy(() -> report(folder.resolve("run.jsonl")))
+                .hasMessageContaining("run.html already exists; to replace it, use braid report");
         assertThat(report(folder.resolve("run.jsonl"), page).status()).isZero();
     }
 
@@ -292,7 +295,7 @@ class ViewsTest {
 
         Command.Result result = report(store(lines.substring(0, lines.length() - 20), StandardCharsets.UTF_8));
 
-        assertThat(result.err()).contains("run.jsonl: the last line is cut off, and is left out");
+        assertThat(result.err()).contains("run.jsonl: skipped the last line, which is truncated");
         assertThat(tasks(0)).isEqualTo(1);
     }
 
@@ -301,7 +304,7 @@ class ViewsTest {
         Command.Result result = report(store(Command.reading("a\n").run("--jsonl", "echo").out().substring(0, 20), StandardCharsets.UTF_8));
 
         assertThat(result.status()).isZero();
-        assertThat(result.err()).contains("run.jsonl: the last line is cut off, and is left out");
+        assertThat(result.err()).contains("run.jsonl: skipped the last line, which is truncated");
         assertThat(log()).contains("\"began\"").doesNotContain("\"end");
     }
 
@@ -309,8 +312,9 @@ class ViewsTest {
     void lines_that_cannot_be_read_are_left_out_and_counted() throws Exception {
         String lines = Command.reading("a\nb\n").run("--jsonl", "echo").out();
 
-        assertThat(report(store(lines + "braid run: failed\n", StandardCharsets.UTF_8), page).err()).contains("run.jsonl: a line cannot be read, and is left out");
-        assertThat(report(store("a\nb\n" + lines, StandardCharsets.UTF_8), page).err()).contains("run.jsonl: 2 lines cannot be read, and are left out");
+        assertThat(report(store(lines + "braid run: failed\n", StandardCharsets.UTF_8), page).err())
+                .contains("run.jsonl: skipped 1 unreadable line");
+        assertThat(report(store("a\nb\n" + lines, StandardCharsets.UTF_8), page).err()).contains("run.jsonl: skipped 2 unreadable lines");
         assertThat(tasks(0)).isEqualTo(2);
     }
 
@@ -319,7 +323,7 @@ class ViewsTest {
     void a_file_that_holds_something_else_is_rejected(String content) throws Exception {
         Path file = store(content, StandardCharsets.UTF_8);
 
-        assertThatThrownBy(() -> report(file)).hasMessage(file + ": cannot be read: its object 1 is not from braid run --jsonl");
+        assertThatThrownBy(() -> report(file)).hasMessage(file + ": cannot be read: not the output of braid run --jsonl");
         assertThat(page).doesNotExist();
     }
 
@@ -344,7 +348,8 @@ class ViewsTest {
                 .containsSubsequence("{\"file\":\"" + old + "\"}\n{\"braid\":1", "\"gone\"", "{\"file\":\"" + page + "\"}\n" + reported);
         assertThat(html).doesNotContain("</script><b>");
         assertThat(Files.getPosixFilePermissions(compared)).hasToString("[OWNER_READ, OWNER_WRITE]");
-        assertThatThrownBy(() -> compare(old, page)).hasMessageEndingWith("to replace it, say braid report --compare " + old + " " + page + " " + compared);
+        assertThatThrownBy(() -> compare(old, page))
+                .hasMessageEndingWith("to replace it, use braid report --compare " + old + " " + page + " " + compared);
         assertThatThrownBy(() -> compare(old, compared, folder.resolve("x"))).hasMessage(compared + ": cannot be read: it is a page, but not the report of one run");
     }
 
@@ -354,10 +359,10 @@ class ViewsTest {
         Path other = Files.writeString(folder.resolve("other.html"), "<!DOCTYPE html>\n<p>hello");
         Files.writeString(page, "earlier");
 
-        assertThatThrownBy(() -> compare(lines)).hasMessageStartingWith("--compare: say the old run, the new one");
+        assertThatThrownBy(() -> compare(lines)).hasMessageStartingWith("--compare: expected the old run, the new run");
         assertThatThrownBy(() -> compare(lines, folder.resolve("missing"), page)).hasMessageStartingWith(folder + "/missing: cannot be read");
         assertThatThrownBy(() -> compare(other, lines, page)).hasMessageStartingWith(other + ": cannot be read: it is a page, but not the report");
-        assertThatThrownBy(() -> compare(lines, lines, lines)).hasMessageStartingWith(lines + " is the file to be read");
+        assertThatThrownBy(() -> compare(lines, lines, lines)).hasMessageStartingWith(lines + " is an input file");
         assertThat(page).hasContent("earlier");
     }
 
@@ -365,8 +370,8 @@ class ViewsTest {
     void a_missing_or_empty_file_is_named() throws Exception {
         Path empty = store("", StandardCharsets.UTF_8);
 
-        assertThatThrownBy(() -> report(empty)).hasMessageStartingWith(empty + ": has no line");
+        assertThatThrownBy(() -> report(empty)).hasMessageStartingWith(empty + ": contains no jobs");
         assertThatThrownBy(() -> report(folder.resolve("other"))).hasMessage(folder + "/other: cannot be read: No such file or directory");
-        assertThatThrownBy(ViewsTest::report).hasMessageStartingWith("say which file braid run --jsonl has written");
+        assertThatThrownBy(ViewsTest::report).hasMessageStartingWith("expected a file written by braid run --jsonl");
     }
 }

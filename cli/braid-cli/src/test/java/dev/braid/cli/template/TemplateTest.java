@@ -87,7 +87,8 @@ class TemplateTest {
                 .containsExactly("x", "p/q.jpg", "p/q.png", "5", "s", "r/s", "${name}", "{other one} text");
         assertThat(template.problem(line(names, "a", "b", "c"))).isEmpty();
         assertThat(Template.of(bytes("x", "{nme}"), 3).problem(line(names, "a", "b", "c")))
-                .isEqualTo("{nme}: no column has this name; there are {name}, {unit price}, {a.b}. If the braces are text, as for awk, put a blank after the first");
+                .isEqualTo("{nme}: unknown column; the columns are {name}, {unit price}, {a.b}. For literal braces, as in awk, "
+                        + "put a space after the opening brace");
         assertThat(Template.of(bytes("x"), 3).fill(line(names, "a", "b", "c"), 1)).hasSize(4);
     }
 

@@ -17,7 +17,7 @@ class EndedProcessTest {
 
     @Test
     void withoutCommand_removes_all_text_of_the_command() {
-        EndedProcess process = ended(Optional.empty(), OptionalInt.of(127), "curl -u me:s3cret: there is no such command on the PATH");
+        EndedProcess process = ended(Optional.empty(), OptionalInt.of(127), "curl -u me:s3cret: command not found");
 
         assertThat(process.withoutCommand()).isEqualTo(
                 new EndedProcess(7, List.of(), Optional.empty(), OptionalInt.of(127), Optional.empty(), Result.FAILURE, failure("")));
@@ -27,7 +27,8 @@ class EndedProcessTest {
 
     @Test
     void details_of_an_ended_process_are_kept() {
-        EndedProcess started = ended(Optional.of(new StartedProcess("/bin/sh", 12)), OptionalInt.of(127), "it left background processes");
+        EndedProcess started =
+                ended(Optional.of(new StartedProcess("/bin/sh", 12)), OptionalInt.of(127), "the job left background processes");
         EndedProcess unkept = ended(Optional.of(new StartedProcess("/bin/sh", 12)), OptionalInt.empty(), "its output could not be stored: s3cret/1/stdout: No space left on device");
 
         assertThat(started.withoutCommand().failure()).isEqualTo(started.failure());

@@ -49,7 +49,7 @@ class TraceLoaderTest {
         Trace trace = TraceLoader.load(variables("OTEL_TRACES_EXPORTER=otlp"), List.of(), messages::add);
 
         assertThat(trace).isSameAs(Trace.NONE);
-        assertThat(messages).singleElement().asString().startsWith("braid run: not traced: its module is not installed");
+        assertThat(messages).singleElement().asString().startsWith("braid run: tracing is disabled: the required module is not installed");
     }
 
     @Test

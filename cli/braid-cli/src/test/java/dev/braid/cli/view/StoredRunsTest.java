@@ -110,7 +110,7 @@ class StoredRunsTest {
     void a_file_of_something_else_is_not_read_to_its_end() {
         InputStream endless = textOf(() -> "y\n");
 
-        assertThatThrownBy(() -> new StoredRuns(endless)).hasMessage("its object 1 is not from braid run --jsonl");
+        assertThatThrownBy(() -> new StoredRuns(endless)).hasMessage("not the output of braid run --jsonl");
     }
 
     @Test
