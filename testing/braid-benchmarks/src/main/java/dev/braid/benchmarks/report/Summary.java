@@ -43,8 +43,8 @@ public record Summary(Path file, Path results) {
         if (begin < 0 || end < begin) {
             throw new IOException(file + " lacks the lines\n" + BEGIN + END + "\nbetween which the table belongs");
         }
-        var text = new StringBuilder("\n| work | Braid | best peer | Braid / best | usual peer | Braid / usual | targets |\n");
-        text.append("|---|---|---|---|---|---|---|\n");
+        var text = new StringBuilder("\n| Workload | Braid | Ratio to the usual choice | Ratio to the best, if different |\n");
+        text.append("|---|---|---|---|\n");
         for (Page page : measuredPages()) {
             for (Section section : page.sections(Size.FULL)) {
                 for (Row row : section.rows()) {
@@ -69,28 +69,16 @@ public record Summary(Path file, Path results) {
         ResultsPage.Line braid = first(table, Braid.NAME::equals);
         ResultsPage.Line best = first(table, Claim::isPeer);
         ResultsPage.Line usual = first(table, claim.usualPeer()::equals);
-        return "| [%s](%s) | %s %s | %s: %s | %s | %s: %s | %s | %s |%n".formatted(
-                claim.work(), link,
-                braid.median(), unit,
-                best.candidate(), best.median(), rounded(best.ratio()),
-                usual.candidate(), usual.median(), rounded(usual.ratio()),
-                targets(table));
+        return "| [%s](%s) | %s %s | %s | %s |%n".formatted(
+                claim.work(), link, braid.median(), unit, comparison(usual), best.equals(usual) ? "" : comparison(best));
     }
 
     private static ResultsPage.Line first(List<ResultsPage.Line> table, Predicate<String> candidate) {
         return table.stream().filter(line -> candidate.test(line.candidate())).findFirst().orElseThrow();
     }
 
-    private static String rounded(double ratio) {
-        return new BigDecimal(ratio).round(new MathContext(2)).toPlainString();
-    }
-
-    private static String targets(List<ResultsPage.Line> table) {
-        List<String> targets = table.stream().map(ResultsPage.Line::target).filter(target -> !target.isEmpty()).toList();
-        if (targets.isEmpty()) {
-            return "";
-        }
-        return targets.stream().anyMatch(target -> target.contains("missed")) ? "**missed**" : "met";
+    private static String comparison(ResultsPage.Line peer) {
+        return "**%s** %s".formatted(new BigDecimal(peer.ratio()).round(new MathContext(2)).toPlainString(), peer.candidate());
     }
 
     /** Returns a line for each run, with links to its pages of results. */

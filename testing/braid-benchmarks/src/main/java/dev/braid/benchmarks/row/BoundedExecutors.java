@@ -23,11 +23,11 @@ final class BoundedExecutors {
     static Section section(Size size) {
         return new Section(
                 "executors",
-                "Executors with a limit",
+                "Bounded executors",
                 "`CompletableFuture.supplyAsync` and `allOf` on `FanOut.limit(64).executor()`, and on an executor of virtual threads that"
                         + " each wait for a `Semaphore`.",
                 List.of(
-                        row("executor", "do next to nothing", size.of(200_000), MapMeasurement::trivial),
+                        row("executor", "do trivial work", size.of(200_000), MapMeasurement::trivial),
                         row("executor-blocks", "each block 1 ms", size.of(10_000), task -> Sleepers.sleep(task, 1)),
                         fewFutures(size.of(20_000))));
     }
@@ -40,7 +40,7 @@ final class BoundedExecutors {
     /** What most requests to a service need. */
     private static Row fewFutures(int calls) {
         var measurement = new MapMeasurement(5, MapMeasurement::trivial, calls);
-        return row("executor-5", "5 futures that do next to nothing, limit 64", "µs for all 5", peer -> measurement.microsPerCall(peer, 0));
+        return row("executor-5", "5 futures that do trivial work, limit 64", "µs for all 5", peer -> measurement.microsPerCall(peer, 0));
     }
 
     private static Row row(String id, String title, String unit, Function<Peer, Candidate> measurement) {

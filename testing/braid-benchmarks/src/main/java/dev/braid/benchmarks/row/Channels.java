@@ -37,9 +37,9 @@ final class Channels {
         return new Section(
                 "rendezvous",
                 "Channels: rendezvous",
-                "Senders and receivers share one channel without a buffer. Each is a virtual thread, a coroutine or a goroutine, and"
-                        + " handles the same number of elements. `LinkedTransferQueue` sends by `transfer`. `Exchanger` does not tell"
-                        + " senders from receivers, so it takes part only with one of each.",
+                "Senders and receivers share one unbuffered channel. Each is a virtual thread, a coroutine or a goroutine, and handles"
+                        + " the same number of elements. `LinkedTransferQueue` sends with `transfer`. `Exchanger` cannot distinguish"
+                        + " senders from receivers, so it is only measured with one of each.",
                 Stream.concat(
                                 manyToManyRows(0, size.of(1_000_000)),
                                 Stream.of(onPlatformThreads(new Topology.ManyToMany(0, 1, 1, size.of(100_000)))))
@@ -49,8 +49,8 @@ final class Channels {
     static Section buffered(Size size, int capacity) {
         return new Section(
                 "buffer-" + capacity,
-                "Channels: a buffer of %,d".formatted(capacity),
-                "The same with a buffer of %,d elements. `LinkedTransferQueue` has no bound, so it takes no part.".formatted(capacity),
+                "Channels: buffer of %,d".formatted(capacity),
+                "The same with a buffer of %,d elements. `LinkedTransferQueue` is unbounded, so it is omitted.".formatted(capacity),
                 Stream.concat(
                                 manyToManyRows(capacity, size.of(4_000_000)),
                                 Stream.of(new Topology.ManyToMany(capacity, 1, 1, size.of(1_000_000)))

@@ -43,11 +43,13 @@ final class Clusters {
         return new Section(
                 "cluster",
                 "Tasks on a cluster",
-                "One caller, a client, with three members that have " + SLOTS + " slots each. All four are processes of this machine, so they"
-                        + " share its processors. The peer is Hazelcast's own executor with `submitToMember`, one member after the other. \"Braid,"
-                        + " in this JVM\" is the same work in this JVM, with as many tasks at once as the members have slots.",
+                ("A client calls three members with %d slots each. All four processes share this machine's CPUs. The alternative is"
+                        + " Hazelcast's own executor, with `submitToMember` in round-robin order. \"Braid, in this JVM\" runs the same"
+                        + " work locally at the same concurrency. In the first table, Braid sends %,d tasks in batches, while the slower"
+                        + " executor gets only %,d and sends one message for each.")
+                        .formatted(SLOTS, trivial, rawTrivial),
                 List.of(
-                        new Row("cluster-trivial", "tasks that do next to nothing", "µs per task", Turns.ONE, () -> {
+                        new Row("cluster-trivial", "trivial tasks", "µs per task", Turns.ONE, () -> {
                             HazelcastInstance client = start(MEMBERS);
                             Engine cluster = HazelcastEngine.of(client);
                             return List.of(
@@ -62,13 +64,19 @@ final class Clusters {
                                     new Candidate(LOCAL, () -> microsPerTask(sleeping, () -> FanOut.limit(MEMBERS * SLOTS)
                                             .forEach(numbers(sleeping), Clusters::sleep))));
                         }, List.of(new Target.Ratio(LOCAL, 1 / 0.9))),
-                        new Row("cluster-few", "a call with 8 tasks that do next to nothing, one member", "µs per call", Turns.ONE, () -> {
-                            Engine cluster = HazelcastEngine.of(start(1));
+                        new Row("cluster-few", "a call with 8 trivial tasks, one member", "µs per call", Turns.ONE, () -> {
+                            HazelcastInstance client = start(1);
+                            Engine cluster = HazelcastEngine.of(client);
                             int calls = size.of(2_000);
                             return List.of(
                                     new Candidate(Braid.NAME, () -> microsPerTask(calls, () -> {
                                         for (int i = 0; i < calls; i++) {
                                             trivial(cluster, 8);
+                                        }
+                                    })),
+                                    new Candidate(RAW, () -> microsPerTask(calls, () -> {
+                                        for (int i = 0; i < calls; i++) {
+                                            raw(client, 8);
                                         }
                                     })),
                                     new Candidate(LOCAL, () -> microsPerTask(calls, () -> {
@@ -77,11 +85,11 @@ final class Clusters {
                                         }
                                     })));
                         }, List.of()),
-                        new Row("cluster-failure", "from a failure until the call has thrown, and nothing runs at any member", "ms", Turns.ONE, () -> {
+                        new Row("cluster-failure", "from a failure until all tasks have stopped", "ms", Turns.ONE, () -> {
                             Engine cluster = HazelcastEngine.of(start(MEMBERS));
                             return List.of(new Candidate(Braid.NAME, () -> millisToStop(cluster)));
                         }, List.of(new Target.Value(100))),
-                        new Row("cluster-killed", "from kill -9 of a member until its tasks run at others", "ms", Turns.ONE, () ->
+                        new Row("cluster-killed", "from kill -9 of a member until its tasks run elsewhere", "ms", Turns.ONE, () ->
                                 List.of(new Candidate(Braid.NAME, Clusters::millisToRunAgain)), List.of(new Target.Value(2_000)))));
     }
 

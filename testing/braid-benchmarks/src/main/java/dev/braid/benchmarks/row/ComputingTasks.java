@@ -39,7 +39,7 @@ final class ComputingTasks {
         return new Row(
                 id,
                 "%,d tasks that compute for %s each".formatted(tasks, duration),
-                "ms in all",
+                "ms",
                 Turns.WITH_GARBAGE,
                 () -> candidates(tasks, micros),
                 List.of(new Target.Ratio(ParallelStream.NAME, 1.05)));

@@ -19,9 +19,10 @@ final class CsvLines {
         int lines = size.of(300_000);
         return new Section(
                 "csv",
-                "Lines of CSV",
-                "The lines of a file are parsed by `parallel(FanOut.perCore(), …)`, by `map` in one thread, by a parallel stream, and by"
-                        + " Reactor's `parallel`, which keeps no order. Variants: `FanOut.limit(8)`, and a window of 1,024 results.",
+                "Parsing CSV",
+                "A file's lines are parsed with `parallel(FanOut.perCore(), …)`, with a single-threaded `map`, with a parallel stream,"
+                        + " and with Reactor's `parallel`, which does not preserve order. Two variants use `FanOut.limit(8)` and a"
+                        + " window of 1,024 results.",
                 List.of(new Row(
                         "csv",
                         "%,d lines of CSV".formatted(lines),

@@ -64,7 +64,7 @@ final class Deadlines {
                 List.of(new Row(
                         "deadlines-parts",
                         "%,d concurrent parts calls reach their deadlines".formatted(5 * calls),
-                        "ms in all",
+                        "ms",
                         Turns.ONE,
                         () -> List.of(
                                 new Candidate(Braid.NAME, () -> measure(parts(), 5 * calls).elapsedMillis()),

@@ -26,9 +26,9 @@ final class FirstFailure {
         return new Section(
                 "failure",
                 "First failure",
-                "The time from a task's failure until the call returns; all other tasks sleep and must be stopped. Only candidates that"
-                        + " stop and join their tasks take part: `mapConcurrent` waits for the first task, and does not notice that another"
-                        + " has failed.",
+                "The time from a task's failure until the call returns. All other tasks are asleep, and must be cancelled and joined."
+                        + " `mapConcurrent` is omitted because it does not notice the failure while it waits for the first task. Java"
+                        + " creates an exception with a stack trace in every cancelled task; Go does not.",
                 List.of(new Row(
                         "failure",
                         "first failure with %,d blocked siblings".formatted(siblings),

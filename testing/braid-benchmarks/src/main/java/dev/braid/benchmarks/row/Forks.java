@@ -23,8 +23,8 @@ final class Forks {
         return new Section(
                 "forks",
                 "Forks",
-                "A block forks tasks one by one and joins them: `FanOut.scope` beside `StructuredTaskScope` and the like. Each fork adds"
-                        + " one to a number.",
+                "A block forks tasks one at a time and joins them. Each fork adds one to a number. `FanOut.scope` reuses its threads,"
+                        + " while the alternatives start one per fork.",
                 List.of(manyForks(size.of(1_000_000)), fewForks(2, size.of(10_000)), fewForks(10, size.of(10_000))));
     }
 
@@ -40,7 +40,7 @@ final class Forks {
     private static Row manyForks(int forks) {
         return new Row(
                 "forks",
-                "%,d forks that do next to nothing".formatted(forks),
+                "%,d trivial forks".formatted(forks),
                 "ns per fork",
                 Turns.WITH_GARBAGE,
                 () -> {
@@ -53,7 +53,7 @@ final class Forks {
     private static Row fewForks(int forks, int scopes) {
         return new Row(
                 "forks-" + forks,
-                "a scope with %d forks that do next to nothing, from a platform thread".formatted(forks),
+                "a scope with %d trivial forks, from a platform thread".formatted(forks),
                 "µs per scope",
                 Turns.WITH_GARBAGE,
                 () -> {

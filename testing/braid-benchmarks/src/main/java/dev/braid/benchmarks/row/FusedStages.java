@@ -15,7 +15,7 @@ final class FusedStages {
         int elements = size.of(1_000_000);
         return new Section(
                 "fused",
-                "Stages in one thread",
+                "Sequential stages",
                 "Five stages map a number to a number, all in one thread. The plain loop has neither stages nor boxed numbers.",
                 List.of(new Row(
                         "fused",

@@ -25,9 +25,9 @@ final class HandOver {
     /** The capacity of Jox's and Go's channels. */
     private static final int CAPACITY = 100;
 
-    private static final String USUAL = Braid.NAME + ", the usual window";
-    private static final String TIMED = Braid.NAME + ", with a time-out";
-    private static final String USUAL_TIMED = USUAL + " and a time-out";
+    private static final String USUAL = Braid.NAME + ", default window";
+    private static final String TIMED = Braid.NAME + ", with a timeout";
+    private static final String USUAL_TIMED = USUAL + " and a timeout";
 
     private HandOver() {}
 
@@ -35,9 +35,10 @@ final class HandOver {
         List<Long> numbers = LongStream.range(0, size.of(300_000)).boxed().toList();
         return new Section(
                 "hand-over",
-                "Handing results over",
-                ("Tasks square numbers, and the caller or a collector adds up the squares. The version by hand has two threads and an"
-                        + " `ArrayBlockingQueue` of %,d. Braid's window is as large, or the usual one, which `collect` always has.")
+                "Result handoff",
+                ("Tasks square numbers, and the caller or a collector sums the squares. The handwritten version has two threads and an"
+                        + " `ArrayBlockingQueue` of %,d elements. Braid's window is the same size, except for `collect` and the variants"
+                        + " marked as default. Only Braid's `collect` and `parallel` preserve order.")
                         .formatted(WINDOW),
                 Stream.of(2, 64)
                         .flatMap(limit -> Stream.of(

@@ -30,7 +30,7 @@ final class Lateness {
         return new Section(
                 "lateness",
                 "Delay of other threads' timers",
-                "A virtual thread outside of the run has a timer every %d ms, while unlimited tasks of 1 µs keep all cores busy."
+                "A virtual thread outside the run has a timer every %d ms, while unlimited tasks of 1 µs keep all cores busy."
                         .formatted(PERIOD_MILLIS),
                 List.of(new Row(
                         "lateness",

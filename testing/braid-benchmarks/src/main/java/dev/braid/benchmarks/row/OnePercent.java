@@ -40,12 +40,12 @@ final class OnePercent {
         return new Section(
                 "one-percent",
                 "One task in a hundred blocks",
-                "Every hundredth task blocks for 1 ms, the others do almost nothing, like a cache in front of a slow service."
-                        + " `mapConcurrent` runs 1,000 at once, Reactor and RxJava 256.",
+                "Every hundredth task blocks for 1 ms and the others do almost nothing, like a cache in front of a slow service."
+                        + " `mapConcurrent` has a concurrency limit of 1,000, and Reactor and RxJava have 256.",
                 List.of(new Row(
                         "one-percent",
                         "%,d tasks of which 1 %% block 1 ms, unlimited".formatted(tasks),
-                        "ms in all",
+                        "ms",
                         Turns.ONE,
                         () -> candidates(tasks),
                         targets)));

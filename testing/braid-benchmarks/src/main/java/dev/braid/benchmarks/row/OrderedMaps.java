@@ -44,8 +44,8 @@ final class OrderedMaps {
         int tasks = size.of(100_000);
         return new Section(
                 "ordered-trivial",
-                "A parallel stage in order: trivial work",
-                ("A parallel stage maps a list to a list, in order, with %d elements at once. In Go one goroutine per element writes its"
+                "Ordered parallel stage: trivial work",
+                ("A parallel stage maps a list in order, with a concurrency limit of %d. In Go, one goroutine per element writes its"
                         + " result into a slice.")
                         .formatted(LIMIT),
                 List.of(row(
@@ -65,7 +65,7 @@ final class OrderedMaps {
         int tasks = size.of(100_000);
         return new Section(
                 "ordered-1us",
-                "A parallel stage in order: computing",
+                "Ordered parallel stage: CPU-bound work",
                 "The same with work that computes for 1 µs.",
                 List.of(row(
                         "ordered-1us",
@@ -85,12 +85,12 @@ final class OrderedMaps {
         int tasks = size.of(10_000);
         return new Section(
                 "ordered-1ms",
-                "A parallel stage in order: blocking",
+                "Ordered parallel stage: blocking work",
                 "The same with work that blocks for 1 ms.",
                 List.of(row(
                         "ordered-1ms",
                         "%,d elements in order, 1 ms of blocking, limit %d".formatted(tasks, LIMIT),
-                        "ms in all",
+                        "ms",
                         Turns.ONE,
                         () -> {
                             var measurement = new OrderedMapMeasurement(tasks, task -> Sleepers.sleep(task, 1));
@@ -106,20 +106,21 @@ final class OrderedMaps {
         FanOut wholeList = POLICY.withWindow(tasks);
         return new Section(
                 "ordered-slow-head",
-                "A parallel stage in order: a slow first element",
-                ("The first element takes %d ms, the others almost no time. With a window as long as the list the others are done by then,"
-                        + " and the run takes as long as its first element.")
+                "Ordered parallel stage: a slow first element",
+                ("The first element takes %d ms, and the others are trivial. Streaming candidates stall once their bounded buffers are"
+                        + " full. Candidates that buffer all results keep working: Go, parallel-collectors, `FanOut.map`, and the"
+                        + " variant whose window holds the whole list.")
                         .formatted(millis),
                 List.of(row(
                         "ordered-slow-head",
                         "%,d elements in order, the first %d ms, limit %d".formatted(tasks, millis, LIMIT),
-                        "ms in all",
+                        "ms",
                         Turns.ONE,
                         () -> {
                             var measurement = new OrderedMapMeasurement(
                                     tasks, task -> task == 0 ? Sleepers.sleep(task, millis) : MapMeasurement.trivial(task));
                             Stream<Peer> peers = Stream.concat(
-                                    Stream.of(new BraidPipeline(wholeList), new BraidPipeline("Braid, the usual window", POLICY)),
+                                    Stream.of(new BraidPipeline(POLICY), new BraidPipeline("Braid, whole-list window", wholeList)),
                                     others(Work.BLOCKING));
                             return GoProcess.combine(
                                     peers.map(peer -> measurement.in(TimeUnit.MILLISECONDS, peer)),

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /** Measures the CPU time that a task timeout adds while all tasks fail and back off. */
 final class Outage {
 
-    static final String NO_TIMEOUT = "the same without a task timeout";
+    static final String NO_TIMEOUT = "no task timeout";
 
     private static final int RETRIES = 2;
 

@@ -40,14 +40,14 @@ final class ShopPages {
         int uncounted = size.of(5_000);
         return new Section(
                 "shop",
-                "A page of a web shop",
-                "The [shop](../../../examples/braid-examples-service) runs in Spring Boot, with its security, traces and metrics. Each section of the page is a"
-                        + " call over HTTP that takes " + MILLIS + " ms, with a time-out and a retry. With Braid, each section also has a"
-                        + " span, metrics, the caller's MDC and a place on the live page; the version without telemetry passes on what that with"
-                        + " futures does. The lines are those of the controllers.",
+                "Product page",
+                ("The [shop](../../../examples/braid-examples-service) runs in Spring Boot, with security, tracing and metrics. Each"
+                        + " section of the page is an HTTP call that takes %d ms, with a timeout and a retry. Braid also records a span"
+                        + " and metrics for each section, propagates the MDC and feeds the live dashboard. The variant without telemetry"
+                        + " does the same work as the version with futures. The line counts cover the controllers.").formatted(MILLIS),
                 List.of(
                         row("page-latency", "ms per page", LEVEL, uncounted, millisPerPage(pages, _ -> System.nanoTime())),
-                        row("page-cpu", "ms of processor time per page", LEVEL, uncounted, millisPerPage(pages, ShopProcess::cpuNanos)),
+                        row("page-cpu", "ms of CPU time per page", LEVEL, uncounted, millisPerPage(pages, ShopProcess::cpuNanos)),
                         row("page-spans", "spans per page", List.of(), 1, (shop, page) -> {
                             long first = shop.spans();
                             long second = shop.spans();

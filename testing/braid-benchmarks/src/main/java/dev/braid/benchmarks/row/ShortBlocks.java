@@ -31,7 +31,7 @@ final class ShortBlocks {
         return new Section(
                 "blocks",
                 "Short waits",
-                "Each task blocks for 1 ms, like a call to a nearby service. The figure is the median time of a whole call beyond that.",
+                "Each task blocks for 1 ms, like a call to a nearby service. The figure is the median call time minus that 1 ms.",
                 IntStream.of(2, 10, 100).mapToObj(tasks -> row(tasks, turns)).toList());
     }
 

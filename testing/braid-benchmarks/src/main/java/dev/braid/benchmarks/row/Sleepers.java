@@ -37,12 +37,12 @@ final class Sleepers {
         int tasks = size.of(100_000);
         return new Section(
                 "sleepers",
-                "Many tasks asleep at once",
-                "All tasks sleep for a second at the same time. Kotlin's coroutines do so by `delay`, which needs no thread.",
+                "Many sleeping tasks",
+                "All tasks sleep for a second at the same time. Kotlin's coroutines use `delay`, which needs no thread.",
                 List.of(new Row(
                         "sleepers",
                         "%,d tasks that each sleep 1 s, unlimited".formatted(tasks),
-                        "ms in all",
+                        "ms",
                         size == Size.FULL ? TURNS : Turns.ONE,
                         () -> candidates(tasks),
                         List.of(new Target.Ratio(RawThreads.NAME, 1.05)))));
@@ -68,7 +68,7 @@ final class Sleepers {
         int tasks = size.of(100_000);
         return new Section(
                 "memory",
-                "Memory of a waiting task",
+                "Memory per blocked task",
                 "The growth of the live heap per task while all tasks sleep, after a full collection.",
                 List.of(new Row(
                         "memory",

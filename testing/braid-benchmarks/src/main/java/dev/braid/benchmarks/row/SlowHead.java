@@ -30,13 +30,13 @@ final class SlowHead {
         return new Section(
                 "slow-head",
                 "A slow first task",
-                "The first task takes 1,000 ms, forty others 100 ms each; four run at a time, and results are ordered. The ideal is 1,300"
-                        + " ms: in the first 1,000 ms one thread runs the first task and three run ten others each; the last ten take"
-                        + " another 300 ms.",
+                "The first task takes 1,000 ms, and 40 others take 100 ms each. Four run at a time. The ideal is 1,300 ms: while the"
+                        + " first task runs, three threads finish ten tasks each, and the last ten take another 300 ms. Reactor's"
+                        + " `flatMap` does not preserve order, and `mapConcurrent` streams its results instead of buffering them all.",
                 List.of(new Row(
                         "slow-head",
                         "1 × 1000 ms, then %d × 100 ms, limit %d, as a list".formatted(OTHERS, LIMIT),
-                        "ms in all",
+                        "ms",
                         Turns.ONE,
                         SlowHead::candidates,
                         List.of(new Target.Ratio(IDEAL, 1.05)))));

@@ -20,8 +20,8 @@ final class SlowingService {
     private static final int CAPACITY_AFTER = 10;
     private static final int CALL_MILLIS = 10;
 
-    static final String RIGHT_BEFORE = CAPACITY_BEFORE + " permits, right at first";
-    private static final String RIGHT_AFTER = CAPACITY_AFTER + " permits, right at last";
+    static final String RIGHT_BEFORE = CAPACITY_BEFORE + " fixed permits";
+    private static final String RIGHT_AFTER = CAPACITY_AFTER + " fixed permits";
 
     /** How many calls may wait for permits or hold them. */
     private static final int CALLERS = 200;
@@ -35,9 +35,9 @@ final class SlowingService {
                 "slowing-service",
                 "A service that slows down",
                 """
-                A service works on %d calls at once, for %d ms each, and lets the others wait; after %,d calls, on only %d, for the \
-                last %,d. At best that takes %,d ms. Braid's permits begin with 1 and find their number, up to %d; the others are \
-                fixed. A latency is the time from when a call has its permit.\
+                A service handles %d concurrent calls of %d ms each, and queues the rest. After %,d calls, its capacity drops to %d for \
+                the last %,d. The ideal total is %,d ms. All candidates use Braid's permits: adaptive ones that start at 1 and may grow \
+                to %d, or a fixed number. Latency is measured at the service, so it excludes the wait for a permit.\
                 """
                         .formatted(
                                 CAPACITY_BEFORE,
@@ -48,7 +48,7 @@ final class SlowingService {
                                 (before / CAPACITY_BEFORE + after / CAPACITY_AFTER) * CALL_MILLIS,
                                 CALLERS),
                 List.of(
-                        row("time", "all calls", "ms in all", before, after, Calls::millis, new Target.Ratio(RIGHT_BEFORE, 1.25)),
+                        row("time", "all calls", "ms", before, after, Calls::millis, new Target.Ratio(RIGHT_BEFORE, 1.25)),
                         row("p50", "latency after the service has slowed down", "ms, median", before, after,
                                 calls -> calls.percentile(50), Target.ahead(RIGHT_BEFORE)),
                         row("p99", "latency after the service has slowed down", "ms, 99th percentile", before, after,

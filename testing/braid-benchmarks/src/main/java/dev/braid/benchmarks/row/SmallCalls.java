@@ -39,7 +39,8 @@ final class SmallCalls {
         return new Section(
                 "calls",
                 "Small calls",
-                "The time of a whole call whose tasks do nothing, from a platform thread and from a virtual one.",
+                "The total time of a call whose tasks do nothing, made from a platform thread and from a virtual thread. A parallel"
+                        + " stream can run the tasks on the calling thread.",
                 rows);
     }
 

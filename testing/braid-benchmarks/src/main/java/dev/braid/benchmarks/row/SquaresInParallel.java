@@ -25,10 +25,10 @@ final class SquaresInParallel {
         return new Section(
                 "squares",
                 "gen → 2 × square → merge",
-                "The first pipeline of the Go blog's \"Pipelines and cancellation\": two tasks at a time square numbers, and the squares"
-                        + " are merged and added up. Go and Jox run that program, with a buffer of %d for each channel.".formatted(CAPACITY)
-                        + " Braid's parallel stage has its usual window, or one of 1,024 without a limit."
-                        + " The parallel stream is there for reference: it splits the range and hands no elements over.",
+                ("The first pipeline in the Go blog's \"Pipelines and cancellation\": two concurrent tasks square numbers, and the"
+                        + " squares are merged and summed. Go and Jox use channels with a buffer of %d. Braid uses its default window,"
+                        + " or 1,024 when it is unlimited. The parallel stream does less work: it splits the range and passes no"
+                        + " elements between threads.").formatted(CAPACITY),
                 List.of(new Row(
                         "squares",
                         "gen → 2 × square → merge, %,d elements".formatted(elements),

@@ -45,14 +45,15 @@ final class Telemetry {
         return new Section(
                 "telemetry",
                 "Cost of observers",
-                "Each task adds one to a number. Spans pass through the SDK's batch processor, whose queue is long enough for all of them,"
-                        + " to an exporter that discards them. *A few spans* is the [default](../../../docs/observability/tracing.md#which-tasks-have-a-span) of"
-                        + " `Tracing`.",
+                "Each task adds one to a number. Spans pass through the SDK's batch processor, whose queue holds all of them, to an"
+                        + " exporter that discards them. The handwritten version always creates a span per task, so only the last table"
+                        + " is like for like. By [default](../../../docs/observability/tracing.md#which-tasks-have-a-span), Braid"
+                        + " samples about 1,000. Only Braid emits task events for the Flight Recorder.",
                 List.of(
                         row("observed", "with different observers", tasks, Telemetry::observers, List.of()),
                         row("recorded", "with the Flight Recorder", tasks, Telemetry::recorded, List.of()),
-                        row("traced", "a few spans", tasks, map -> traced(map, UnaryOperator.identity()), TARGETS),
-                        row("traced-each", "a span for each", tasks, map -> traced(map, all -> all.withTaskSpans(tasks)), TARGETS)));
+                        row("traced", "only Braid samples spans", tasks, map -> traced(map, UnaryOperator.identity()), TARGETS),
+                        row("traced-each", "a span per task", tasks, map -> traced(map, all -> all.withTaskSpans(tasks)), TARGETS)));
     }
 
     private static Row row(String id, String what, int tasks, Function<MapMeasurement, List<Candidate>> candidates, List<Target> targets) {

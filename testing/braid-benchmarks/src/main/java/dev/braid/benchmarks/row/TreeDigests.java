@@ -27,15 +27,14 @@ final class TreeDigests {
         int files = size.of(2_000);
         return new Section(
                 "md5",
-                "MD5 of a tree of files",
-                ("The program MD5All of the Go blog's \"Pipelines and cancellation\", in its bounded form with %1$d digesters. All"
-                        + " candidates read at most %1$d files at once. `find` passes the files to `xargs`, which gives 50 to each"
-                        + " `md5sum`. The files are in the page cache.")
+                "MD5 of a directory tree",
+                ("The bounded MD5All program from the Go blog's \"Pipelines and cancellation\". All candidates read at most %d files"
+                        + " concurrently, from the page cache. `xargs` also has to start an `md5sum` process for every 50 files.")
                         .formatted(LIMIT),
                 List.of(new Row(
                         "md5",
                         "MD5 of %,d files of %,d bytes".formatted(files, BYTES_PER_FILE),
-                        "ms in all",
+                        "ms",
                         Turns.ONE,
                         () -> candidates(files),
                         List.of(new Target.Ratio(GoProcess.NAME, 1), new Target.Ratio(Digesters.XARGS, 1)))));

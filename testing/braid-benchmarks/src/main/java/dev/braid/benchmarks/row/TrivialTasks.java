@@ -37,9 +37,10 @@ final class TrivialTasks {
         return new Section(
                 "trivial",
                 "Trivial tasks",
-                "Each task adds one to a number, so this measures the fan-out itself. Reactor's and RxJava's `flatMap` take part only with"
-                        + " the limit: without one the time per task grows with the number of tasks. Reactor's `parallel` has one rail per"
-                        + " core, whatever the limit.",
+                "Each task adds one to a number, so this measures the fan-out itself. Braid and parallel streams run short tasks in"
+                        + " batches on a few threads. Reactor's and RxJava's `flatMap` are only measured with the limit, because"
+                        + " otherwise their time per task grows with the number of tasks. Reactor's `parallel` has one rail per core"
+                        + " regardless of the limit. These three do not preserve order.",
                 List.of(unlimited(tasks), limited(tasks)));
     }
 

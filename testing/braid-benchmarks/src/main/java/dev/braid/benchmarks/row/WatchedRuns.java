@@ -26,7 +26,7 @@ final class WatchedRuns {
     private static final double AT_MOST = 1.05;
     private static final String REPORT = "with a report";
     private static final String TRACE = "with a trace file";
-    private static final String PAGE = "with a live page";
+    private static final String PAGE = "with the live dashboard";
 
     private WatchedRuns() {}
 
@@ -34,7 +34,7 @@ final class WatchedRuns {
         int tasks = size.of(20_000);
         return new Section(
                 "watched",
-                "Cost of being watched",
+                "Cost of visualization",
                 "Each task sleeps for 1 ms. The [views](../../../docs/observability/visualizing.md) record each of them.",
                 List.of(new Row(
                         "watched",

@@ -54,8 +54,7 @@ class ResultsPageTest {
 
         assertThat(page.machine()).startsWith("2026-11-25. a processor").endsWith("Medians of 15 rounds.");
         assertThat(page.table(result.row()))
-                .containsExactly(
-                        new ResultsPage.Line(Braid.NAME, "10.0", 1, ""), new ResultsPage.Line("peer", "100", 0.1, "ahead: met"));
+                .containsExactly(new ResultsPage.Line(Braid.NAME, "10.0", 1), new ResultsPage.Line("peer", "100", 0.1));
     }
 
     private Result write(double braid, double peer) throws IOException {
