@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,8 +43,8 @@ class SnippetsTest {
             "docs/migrating/reactor.md",
             "docs/migrating/go.md");
 
-    /** The page that also quotes parts of the examples, which {@link QuotesTest} checks. */
-    private static final String QUOTING = "docs/migrating/go.md";
+    /** The pages that also have fragments. {@link QuotesTest} checks the Go page's, and a test below checks README's. */
+    private static final List<String> WITH_FRAGMENTS = List.of("README.md", "docs/migrating/go.md");
 
     /** Programs that give Braid a timeout or a hedge. They run in virtual time, which does not pass just because the machine is slow. */
     private static final Pattern TIMED = Pattern.compile("import dev\\.braid.*\\.with(Timeout|TaskTimeout|Hedge)\\(", Pattern.DOTALL);
@@ -55,7 +56,7 @@ class SnippetsTest {
         List<Snippet> all = new ArrayList<>();
         for (String page : PAGES) {
             List<Snippet> snippets = Snippet.of(Path.of("../..", page)).stream()
-                    .filter(snippet -> snippet.isProgram() || !page.equals(QUOTING))
+                    .filter(snippet -> snippet.isProgram() || !WITH_FRAGMENTS.contains(page))
                     .toList();
             assertThat(snippets).as("programs of " + page).isNotEmpty();
             all.addAll(snippets);
@@ -79,6 +80,26 @@ class SnippetsTest {
                 }
             }
         }
+    }
+
+    @Test
+    void the_call_at_the_top_of_the_readme_returns_the_pages_in_order() throws Throwable {
+        Snippet call = Snippet.of(Path.of("../../README.md")).getFirst();
+        String program = """
+                import dev.braid.*;
+
+                void main() throws IOException, InterruptedException {
+                    List<String> urls = List.of("/a", "/b");
+                    %s
+                    IO.print(pages);
+                }
+
+                String fetch(String url) throws IOException {
+                    return "page " + url;
+                }
+                """.formatted(call.code());
+
+        a_program_does_what_its_page_says(new Snippet(call.name(), program, "[page /a, page /b]"));
     }
 
     /** Compiles the code as a reader does: with nothing but its own imports. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.fixtures.shell.Shell;
 import dev.braid.fixtures.shell.Shell.Result;
+import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The jobs that README.md shows for the command. These are the launcher's only tests in the fast tier. */
@@ -23,9 +25,13 @@ class ReadmeIT {
 
     @Test
     void P2_a_failing_job_is_named_and_the_exit_status_is_1() throws Exception {
-        Result result = shell.run("printf '1\\n2\\nno such number\\n4\\n' | ./braid run -j 2 -- expr {} + 1");
+        String readme = Files.readString(Shell.launcher().resolveSibling("README.md"));
+        String example = readme.lines().filter(line -> line.startsWith("    printf ")).findFirst().orElseThrow();
+
+        Result result = shell.run(example);
 
         assertThat(result.status()).isEqualTo(1);
-        assertThat(result.err()).contains("stopped at the first failure, line 3 (\"no such number\")");
+        assertThat(List.of(result.err(), readme)).allSatisfy(text -> assertThat(text)
+                .contains("line 3 (\"0\"): exit status 2", ": expr 100 / 0", "stopped at the first failure, line 3 (\"0\")"));
     }
 }

@@ -5,7 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Lets the candidates of a row take turns, so that a noisy moment affects all of them. */
+/**
+ * Measures a row in rounds, in which the candidates take turns.
+ *
+ * <p>On a shared machine, the same measurement varies by a factor of two from one minute to the next, and by a fifth between JVMs. JMH runs
+ * benchmarks one after another, so its error bars hide that drift, whereas a comparison within a round cancels it out. The uncounted runs of
+ * a {@linkplain Turns turn} collect the previous candidate's garbage. JMH is used only for parts that have no peer; on a dedicated machine
+ * it could replace this class.
+ */
 public final class RowRunner {
 
     private RowRunner() {}

@@ -11,6 +11,8 @@ import dev.braid.benchmarks.row.Size;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +25,17 @@ class SummaryTest {
         Path page = Path.of("../../docs/benchmarks.md");
 
         assertThat(page).content().as("bench/side-by-side --summary writes it again").isEqualTo(new Summary(page, RESULTS).text());
+    }
+
+    @Test
+    void each_ratio_in_the_readme_is_on_the_benchmark_page_with_the_same_workload_and_peer() throws IOException {
+        List<String> page = Files.readString(Path.of("../../docs/benchmarks.md")).replace("`", "").lines().toList();
+        String readme = Files.readString(Path.of("../../README.md")).replace("`", "");
+        Pattern tableRow = Pattern.compile("\\| (?<workload>.+) \\| (?<peer>.+) \\| (?<ratio>[0-9.]+) \\|");
+
+        assertThat(tableRow.matcher(readme).results()).hasSizeGreaterThan(5).allSatisfy(row -> assertThat(page)
+                .filteredOn(line -> line.contains(row.group("workload")))
+                .anySatisfy(line -> assertThat(line).contains("**" + row.group("ratio") + "** " + row.group("peer"))));
     }
 
     @Test
