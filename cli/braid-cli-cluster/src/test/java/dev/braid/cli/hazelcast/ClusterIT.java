@@ -215,6 +215,10 @@ class ClusterIT {
                 .contains("--resources gpu=0: not a comma-separated list of NAME=COUNT pairs with positive counts");
     }
 
+    @Test void a_port_that_is_in_use_is_recognized_in_the_error_from_Hazelcast() throws Exception {
+        assertThat(run("braid member --bind $member").err()).contains("the port is already in use; omit it");
+    }
+
     @Test void a_port_where_nobody_listens_is_named() throws Exception {
         String address = FreeAddresses.find(1).getFirst();
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.CancellableContext;
 import dev.braid.Context;
+import dev.braid.EngineException;
 import dev.braid.cli.cluster.ProcessRequest.Failures;
 import dev.braid.cli.process.ProcessSpec;
 import dev.braid.cli.process.SpawnException;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -92,6 +94,25 @@ class RemoteProcessRunnerTest {
 
         assertThatThrownBy(job.end::get).cause().isInstanceOf(IOException.class).hasMessageNotContaining(MEMBER);
         assertThat(job.member).isEqualTo(MEMBER);
+    }
+
+    @Test void an_engine_failure_refers_to_the_job_instead_of_the_internal_task() {
+        Job job = new Job(Optional.empty(), "true");
+        cluster.engine = new Engine() {
+            @Override
+            protected List<String> members() {
+                return List.of(MEMBER);
+            }
+
+            @Override
+            protected CompletionStage<byte[]> send(String member, byte[] request) {
+                return CompletableFuture.failedFuture(new EngineException("is out of order"));
+            }
+        };
+
+        assertThatThrownBy(job.start().end::get).cause().isInstanceOf(IOException.class)
+                .hasMessageStartingWith("the job was not run")
+                .hasMessageContaining("is out of order");
     }
 
     @Test void the_timeout_does_not_run_while_a_job_waits_for_a_slot() throws Exception {
@@ -198,7 +219,9 @@ class RemoteProcessRunnerTest {
         volatile Consumer<byte[]> onResponse = _ -> {};
 
         private final TaskServer server = new TaskServer(1, OneMember.class.getClassLoader(), null);
-        private final Engine engine = new Engine() {
+
+        /** A test may replace it before it starts a job. */
+        Engine engine = new Engine() {
             @Override
             protected List<String> members() {
                 return List.of(MEMBER);

@@ -112,9 +112,13 @@ class ViewsTest {
 
     @Test
     void a_line_that_was_killed_is_not_titled_by_what_it_last_printed() throws Exception {
-        Command.reading("a\n").run("--report", page.toString(), "sh", "-c", "echo connected; kill -KILL $$");
+        String lines =
+                Command.reading("a\n").run("--jsonl", "--report", page.toString(), "sh", "-c", "echo connected; kill -KILL $$").out();
+        String expected = "\"kind\":\"killed by SIGKILL\",\"text\":\"\",\"detail\":\"connected\"";
 
-        assertThat(log()).contains("\"kind\":\"killed by SIGKILL\",\"text\":\"\",\"detail\":\"connected\"");
+        assertThat(log()).contains(expected);
+        report(store(lines, StandardCharsets.UTF_8), page);
+        assertThat(log()).as("from the JSON lines").contains(expected);
     }
 
     @Test
