@@ -7,14 +7,16 @@ import dev.braid.internal.context.Durations;
 import java.time.Duration;
 
 /**
- * A rule for starting a second attempt in parallel with a slow one, for {@link FanOut#withHedge}: the first result wins, and the other
- * attempt is cancelled. This reduces the tail latency of tasks that may safely run twice. Thread-safe. See Dean and Barroso,
- * <a href="https://doi.org/10.1145/2408776.2408794">The Tail at Scale</a>, 2013.
+ * A rule for hedged requests, used with {@link FanOut#withHedge}. When an attempt is slow, a second one starts in parallel. The first
+ * result wins, and the other attempt is cancelled. This reduces tail latency, but requires idempotent tasks. See Dean and Barroso,
+ * <a href="https://doi.org/10.1145/2408776.2408794">The Tail at Scale</a>, 2013. This class is thread-safe.
  *
- * <p>If the first attempt fails before the second starts, the task fails. Once both run, the task fails only when both have failed, with
- * the earlier failure, in which the later one is suppressed. Each attempt has its own permits, rate limit token, timeout and thread; the
- * second attempt does not count toward the run's concurrency limit. The delay, and the durations that {@link #afterP95} measures, count
- * from the start of the first attempt's function. So an attempt that is only waiting for permits or a token is never hedged.
+ * <p>If the first attempt fails before the second starts, the task fails. Once both are running, the task fails only if both fail. It then
+ * throws the earlier failure, with the later one attached as a suppressed exception.
+ *
+ * <p>Each attempt has its own permits, rate limit token, timeout and thread. The second attempt does not count toward the run's concurrency
+ * limit. The delay and the latencies that {@link #afterP95} records are measured from the start of the first attempt's function, so an
+ * attempt is never hedged while it is waiting for permits or a token.
  */
 public final class Hedge {
 
@@ -29,7 +31,7 @@ public final class Hedge {
     }
 
     /**
-     * Returns a hedge that starts a second attempt when the first has taken {@code delay}.
+     * Returns a hedge that starts a second attempt if the first is still running after {@code delay}.
      *
      * @throws IllegalArgumentException if the delay is not positive
      */
@@ -39,11 +41,11 @@ public final class Hedge {
     }
 
     /**
-     * Returns a hedge that starts a second attempt when the first has taken longer than the 95th percentile of recent attempts, measured
-     * over the last 256 successes of all calls that share this object. So about one attempt in twenty is hedged. Create one for each remote
-     * service, as a constant.
+     * Returns a hedge that starts a second attempt when the first exceeds the 95th percentile of recent latencies, so that about one
+     * attempt in twenty is hedged. The percentile covers the last 256 successes across all calls that share this object. Create one
+     * instance per remote service, typically as a constant.
      *
-     * @param initial the delay until there have been 32 successes
+     * @param initial the delay to use until 32 attempts have succeeded
      * @throws IllegalArgumentException if the delay is not positive
      */
     public static Hedge afterP95(Duration initial) {

@@ -13,8 +13,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool of permits that many runs share, such as one for the connections to a database: each attempt waits for a permit. Create one as a
- * constant, and give it to each {@link FanOut#withPermits policy} that uses the resource. Thread-safe.
+ * A shared semaphore, or bulkhead, that limits concurrent use of a resource such as a database connection pool. Each attempt acquires a
+ * permit before it starts. Create one instance per resource, typically as a constant, and pass it to every {@linkplain FanOut#withPermits
+ * policy} that uses the resource. This class is thread-safe.
  *
  * <pre>{@code
  * static final Permits DATABASE = Permits.of(20).withName("database");
@@ -22,18 +23,18 @@ import org.jspecify.annotations.Nullable;
  * static final FanOut REPORTS = FanOut.limit(4).withPermits(DATABASE.weighing(5));
  * }</pre>
  *
- * <p>Fair: permits are granted in the order of the requests, and a small request does not overtake a large one that waits. A wait ends when
- * its context is cancelled or its thread interrupted; it has then taken no permit, and the next request gets its turn. If a permit is
- * granted at the same moment, it is returned to the pool.
+ * <p><b>Fairness.</b> Permits are granted in arrival order, and a small request never overtakes a larger one. A waiter leaves the queue
+ * without any permits when its context is cancelled or its thread is interrupted. Permits that are granted at the same moment go back to
+ * the pool.
  *
  * <p><b>Overload</b> is the one exception to that order. While attempts are missing their deadlines, the pool skips waiters that have too
  * little time left to finish, so that its permits go to those that can. A skipped attempt keeps waiting until its deadline, and one without
  * a deadline is never skipped. To fail fast instead, {@linkplain #withMaxWaiting bound the queue}.
  *
- * <p>Code that holds permits must not wait for code that needs permits of the same pool: otherwise each could hold some and wait for more,
- * a deadlock. So a run under the same permits, called by a task that holds some, is rejected with an {@link IllegalStateException}, as is
- * {@link #call}; {@link #tryCall} does not wait, so it is allowed. Braid sees this by the {@link Context}, so not in threads that a task
- * starts by itself, nor in a {@linkplain Context#detached() detached} context.
+ * <p><b>Nesting.</b> Code that holds permits must not wait for code that needs permits from the same pool, because that can deadlock. If a
+ * task that holds permits starts a run on the same pool or invokes {@link #call}, it gets an {@link IllegalStateException}.
+ * {@link #tryCall} is allowed because it never waits. The check relies on the {@link Context}, so it does not cover
+ * {@linkplain Context#detached() detached} contexts or threads that a task starts itself.
  */
 public final class Permits {
 
@@ -49,7 +50,7 @@ public final class Permits {
     }
 
     /**
-     * Returns a new pool of {@code permits} permits, of which each attempt takes one.
+     * Creates a pool with the given number of permits. Each attempt acquires one.
      *
      * @throws IllegalArgumentException if {@code permits} is less than 1
      */
@@ -61,22 +62,24 @@ public final class Permits {
     }
 
     /**
-     * Returns a new pool that finds its own size, from {@code least} to {@code most}, by the latencies of the attempts and calls that hold
-     * its permits. It begins with {@code least}, grows as long as more attempts make the service no slower, and shrinks when they queue
-     * there. For a service whose capacity is unknown or changes, and which is used mainly through these permits. The size first changes
-     * after 16 attempts, so a {@code least} close to what the service can always handle saves time.
+     * Creates an adaptive concurrency limit: a pool that adjusts its size between {@code least} and {@code most} based on observed latency.
+     * Use it for a service whose capacity is unknown or varies, and that gets most of its load through this pool.
      *
-     * <p>The latency is the time for which an attempt holds its permits, including its wait for a {@linkplain FanOut#withRate rate}.
-     * Attempts that fail or time out make the pool shrink, and so do results that {@link Retry#onResult} rejects; cancelled attempts do
-     * not count. A pool that is not used up does not grow. After every 50 changes, and when the size has halved, the pool works at half of
-     * its size for a moment, to measure the latency without a queue.
+     * <p>The pool starts at {@code least}, grows as long as more concurrency does not slow the service down, and shrinks when requests
+     * start to queue at the service. The first adjustment takes 16 attempts, so set {@code least} close to what the service can always
+     * handle to shorten the ramp-up.
      *
-     * <p>The size follows the gradient rule of <a
-     * href="https://www.envoyproxy.io/docs/envoy/latest/configuration/http/http_filters/adaptive_concurrency_filter">Envoy</a> and
-     * Netflix's <a href="https://github.com/Netflix/concurrency-limits">concurrency-limits</a>, which stems from TCP Vegas (Brakmo and
+     * <p>Latency is measured as the time that an attempt or call holds its permits, including any wait for a {@linkplain FanOut#withRate
+     * rate limit}. Failures, timeouts and results that {@link Retry#onResult} rejects shrink the pool, while cancelled attempts are
+     * ignored. An underused pool does not grow. After every 50 adjustments, and whenever its size has halved, the pool briefly runs at half
+     * its size to measure the latency without queueing.
+     *
+     * <p>This is the gradient algorithm used by
+     * <a href="https://www.envoyproxy.io/docs/envoy/latest/configuration/http/http_filters/adaptive_concurrency_filter">Envoy</a> and
+     * Netflix's <a href="https://github.com/Netflix/concurrency-limits">concurrency-limits</a>, which derives from TCP Vegas (Brakmo and
      * Peterson, 1995).
      *
-     * @throws IllegalArgumentException if {@code least} is less than 1, or more than {@code most}
+     * @throws IllegalArgumentException if {@code least} is less than 1 or greater than {@code most}
      */
     public static Permits adaptive(int least, int most) {
         if (least < 1 || least > most) {
@@ -87,7 +90,7 @@ public final class Permits {
     }
 
     /**
-     * Returns the same pool with a name for messages.
+     * Returns a view of this pool that appears under the given name in messages.
      *
      * @throws IllegalArgumentException if the name is blank
      */
@@ -99,10 +102,10 @@ public final class Permits {
     }
 
     /**
-     * Returns the same pool, of which each attempt takes {@code weight} permits at once.
+     * Returns a view of this pool in which each attempt acquires {@code weight} permits atomically.
      *
-     * @throws IllegalArgumentException if {@code weight} is less than 1, or more than the largest {@linkplain #total() size} that the pool
-     *     has had, or may find if it is {@linkplain #adaptive adaptive}
+     * @throws IllegalArgumentException if {@code weight} is less than 1, or greater than the largest {@linkplain #total() size} that the
+     *     pool has had (for an {@linkplain #adaptive adaptive} pool, its maximum size)
      */
     public Permits weighing(int weight) {
         int largest = request.pool().largest();
@@ -114,24 +117,25 @@ public final class Permits {
     }
 
     /**
-     * Returns the same pool with a cost per task, which replaces any earlier weight: each attempt takes as many permits as {@code cost}
-     * returns. An attempt that costs 0 never waits, and one that costs more than the whole pool runs alone.
+     * Returns a view of this pool in which each attempt acquires as many permits as {@code cost} returns. The function replaces any earlier
+     * weight. An attempt that costs 0 never waits, and one that costs more than the whole pool runs alone.
      *
      * <pre>{@code
      * static final Permits MEMORY = Permits.of(500_000_000).weighing(Blob::size);
      * }</pre>
      *
-     * @param cost called before each attempt with the task's element; for tasks in a map, with the value; for a fork, with its argument.
-     *     Calls that have no element, such as {@link #call} and {@link FanOut#parts}, need a function that ignores its argument. If the
-     *     function throws or returns a negative number, the attempt fails
+     * @param cost called before each attempt with the task's element, which is the value for a map entry and the argument for a fork. Calls
+     *     that have no element, such as {@link #call} and {@link FanOut#parts}, need a function that ignores its argument. If the function
+     *     throws or returns a negative number, the attempt fails
      */
     public <T> Permits weighing(ToLongFunction<? super T> cost) {
         return new Permits(request.withCost(Cost.computedBy(cost, "Permits.weighing")));
     }
 
     /**
-     * Returns the same pool with load shedding: an attempt that would have to wait while {@code attempts} others are waiting fails at once
-     * with a {@link QueueFullException}. All waiters of the pool count, but only users of the returned object are rejected.
+     * Returns a view of this pool with load shedding. An attempt that would have to queue behind {@code attempts} others fails immediately
+     * with a {@link QueueFullException}. All of the pool's waiters count toward the bound, but only users of the returned view are
+     * rejected.
      *
      * @throws IllegalArgumentException if {@code attempts} is negative
      */
@@ -144,9 +148,9 @@ public final class Permits {
     }
 
     /**
-     * Changes the size of the pool, for all who use it. If there are more permits, waiting requests get them at once. If there are fewer,
-     * running attempts keep theirs, and nothing new begins until enough have been returned. An attempt whose {@linkplain #weighing weight}
-     * exceeds the new size runs alone. Does not block.
+     * Resizes the pool for all of its users, without blocking. If the pool grows, waiters get the new permits immediately. If it shrinks,
+     * running attempts keep their permits, and no new attempt starts until enough have been released. An attempt whose
+     * {@linkplain #weighing weight} exceeds the new size runs alone.
      *
      * @throws IllegalArgumentException if {@code permits} is less than 1
      * @throws IllegalStateException if this pool is {@linkplain #adaptive adaptive}
@@ -167,39 +171,40 @@ public final class Permits {
         return request.pool().total();
     }
 
-    /** Returns how many permits are taken at the moment; more than {@link #total()} for a while if the pool has become smaller. */
+    /** Returns the number of permits currently held. This can temporarily exceed {@link #total()} after the pool shrinks. */
     public int inUse() {
         return request.pool().held();
     }
 
-    /** Returns how many permits are free at the moment. */
+    /** Returns the number of permits currently available. */
     public int available() {
         return request.pool().free();
     }
 
-    /** Returns how many attempts and calls are waiting for permits at the moment. */
+    /** Returns the number of attempts and calls currently waiting for permits. */
     public int waiting() {
         return request.pool().waiting();
     }
 
-    /** Returns how many attempts and calls this pool has skipped under overload. One counts when it gives up without its permits. */
+    /** Returns the number of attempts and calls that were skipped under overload and then gave up without getting their permits. */
     public long skipped() {
         return request.pool().skipped();
     }
 
-    /** Returns how many attempts and calls this pool has rejected because its queue was {@linkplain #withMaxWaiting full}. */
+    /** Returns the number of attempts and calls that were rejected because the queue was {@linkplain #withMaxWaiting full}. */
     public long rejected() {
         return request.pool().rejected();
     }
 
     /**
-     * Waits for permits, runs {@code block} in the calling thread, and returns the permits.
+     * Runs {@code block} on the calling thread while holding permits, and returns its result. Waits for the permits if necessary, and
+     * releases them afterward.
      *
-     * @throws IllegalStateException if the calling code already holds permits of this pool
-     * @throws QueueFullException if {@linkplain #withMaxWaiting too many} are waiting
-     * @throws DeadlineExceededException if the deadline passed before the block began
-     * @throws CancelledException if the context was cancelled otherwise before the block began
-     * @throws InterruptedException if the calling thread was interrupted before the block began
+     * @throws IllegalStateException if the calling code already holds permits from this pool
+     * @throws QueueFullException if the queue is {@linkplain #withMaxWaiting full}
+     * @throws DeadlineExceededException if the deadline passed before the block started
+     * @throws CancelledException if the context was cancelled for another reason before the block started
+     * @throws InterruptedException if the calling thread was interrupted before the block started
      */
     public <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> block)
             throws X, InterruptedException {
@@ -224,7 +229,7 @@ public final class Permits {
         }
     }
 
-    /** Like {@link #call}, without a result. */
+    /** Like {@link #call}, but for a block that returns no result. */
     public <X extends Exception> void run(TaskRunnable<X> block) throws X, InterruptedException {
         TaskCallable<@Nullable Object, X> withoutResult = () -> {
             block.run();
@@ -234,13 +239,14 @@ public final class Permits {
     }
 
     /**
-     * Runs {@code block} in the calling thread, with permits, if enough are free and no request is waiting; otherwise runs {@code
-     * otherwise}, without permits. Because this never waits for permits, code that already holds some may call it.
+     * Runs {@code block} while holding permits if they are available immediately, or else runs {@code otherwise} without permits. Either
+     * one runs on the calling thread. Permits count as available only if no other request is waiting. This method never waits for permits,
+     * so it is safe to call while already holding some.
      *
-     * @throws X1 the exception of {@code block}
-     * @throws X2 the exception of {@code otherwise}
+     * @throws X1 if {@code block} throws it
+     * @throws X2 if {@code otherwise} throws it
      * @throws DeadlineExceededException if the deadline passed before the call
-     * @throws CancelledException if the context was cancelled otherwise before the call
+     * @throws CancelledException if the context was cancelled for another reason before the call
      * @throws InterruptedException if the calling thread was interrupted before the call
      */
     public <R extends @Nullable Object, X1 extends Exception, X2 extends Exception> R tryCall(
@@ -252,7 +258,7 @@ public final class Permits {
         return held == null ? otherwise.call() : callWith(held, block);
     }
 
-    /** Like {@link #tryCall}, without a result; returns whether the block was run. */
+    /** Like {@link #tryCall}, but for a block that returns no result. Returns whether the block ran. */
     public <X extends Exception> boolean tryRun(TaskRunnable<X> block) throws X, InterruptedException {
         Objects.requireNonNull(block, "block");
         return this.<Boolean, X, RuntimeException>tryCall(

@@ -3,8 +3,9 @@ package dev.braid;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Thrown instead of waiting for permits when the pool's queue has reached its {@linkplain Permits#withMaxWaiting bound}. The function has
- * not been called. Retrying would add to the overload, so a {@link Retry} does so only if {@link Retry#on} selects this exception.
+ * Thrown when an attempt is rejected because the queue for a pool's permits is {@linkplain Permits#withMaxWaiting full} (load shedding).
+ * The attempt's function has not been called. Retrying would add to the overload, so a {@link Retry} does so only if {@link Retry#on}
+ * selects this exception.
  */
 public final class QueueFullException extends RejectedExecutionException {
 

@@ -18,20 +18,21 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rate at which attempts may begin, over all calls that share it. For the quota of a service, such as 5000 requests per hour, take {@link
- * #slidingWindow}; to spread attempts evenly, {@link #of}. Create a rate as a constant, and give it to each {@link FanOut#withRate policy}
- * that calls the service. Thread-safe.
+ * A rate limiter that controls how often attempts may start, across all calls that share it. Use {@link #slidingWindow} to stay within a
+ * quota, such as 5,000 requests per hour, and {@link #of} to space attempts evenly. Create one instance per quota, typically as a constant,
+ * and pass it to every {@linkplain FanOut#withRate policy} that calls the service. This class is thread-safe.
  *
  * <pre>{@code
- * static final Rate QUOTA = Rate.slidingWindow(5_000, ofHours(1));     // never more than 5000 within an hour
- * static final Rate SEARCHES = Rate.of(100, ofSeconds(1)).burst(10);   // one every 10 ms, after a pause 10 at once
+ * static final Rate QUOTA = Rate.slidingWindow(5_000, ofHours(1));     // never more than 5,000 in any hour
+ * static final Rate SEARCHES = Rate.of(100, ofSeconds(1)).burst(10);   // one every 10 ms, in bursts of up to 10
  * }</pre>
  *
- * <p>What counts is the moment just before an attempt begins, however late a timer or a thread was until then. A service counts when
- * requests arrive: if it is strict, and their time on the way and pauses of the thread vary by 50 ms, make the period 50 ms longer.
+ * <p>An attempt is counted just before it actually starts, so a late timer or thread cannot cause the limit to be exceeded. A service,
+ * however, counts requests when they arrive. If it enforces its quota strictly, allow a margin: if network latency and thread pauses vary
+ * by 50 ms, make the period 50 ms longer.
  *
- * <p>Fair: attempts begin in the order in which they arrived. A wait ends when its context is cancelled or its thread interrupted; later
- * attempts then move up, and no turn is used up. Under overload, a rate skips waiters that have too little time left, as {@link Permits}
+ * <p><b>Fairness.</b> Attempts start in arrival order. A waiter leaves the queue without using a token when its context is cancelled or its
+ * thread is interrupted, and later waiters move up. Under overload, a rate skips waiters that have too little time left, as {@link Permits}
  * do.
  */
 public final class Rate {
@@ -48,12 +49,13 @@ public final class Rate {
     }
 
     /**
-     * Returns a rate of one attempt every {@code period / permits}: {@code of(100, ofSeconds(1))} allows one every 10 ms.
+     * Creates a token bucket that allows one attempt every {@code period / permits}. For example, {@code of(100, ofSeconds(1))} allows one
+     * every 10 ms.
      *
-     * <p>At least this interval lies between two attempts. Late timers and threads lower the average rate, by some 0.1 ms for each
-     * attempt; a {@linkplain #burst burst} compensates for them, and is needed to reach more than a few thousand attempts per second.
+     * <p>This interval is a minimum. Timer and scheduling delays add about 0.1 ms per attempt, which lowers the average rate. A
+     * {@linkplain #burst burst} compensates for these delays, and is required for more than a few thousand attempts per second.
      *
-     * @throws IllegalArgumentException if {@code permits} is less than 1, or {@code period} is not longer than zero
+     * @throws IllegalArgumentException if {@code permits} is less than 1, or {@code period} is not positive
      */
     public static Rate of(int permits, Duration period) {
         requirePermit(permits, period, "Rate.of");
@@ -61,14 +63,14 @@ public final class Rate {
     }
 
     /**
-     * Returns a rate of at most {@code permits} attempts within any {@code period}, wherever that begins. All of them may begin at once,
-     * and the next ones as soon as these are a period old.
+     * Creates a rate limit that allows at most {@code permits} attempts in any interval of length {@code period}. They may all start
+     * together, and each token becomes available again one period after it was used.
      *
-     * <p>Attempts of other JVMs, and of this one before a restart, are not counted.
+     * <p>The count is kept in memory, so it does not include attempts made by other JVMs or before a restart.
      *
-     * <p>With more than 10,000 permits, up to 0.01 % of them may be used again only later than that; this bounds the memory to 400 kB.
+     * <p>With more than 10,000 permits, up to 0.01% of the tokens may become available late. This caps memory use at 400 kB.
      *
-     * @throws IllegalArgumentException if {@code permits} is less than 1, or {@code period} is not longer than zero
+     * @throws IllegalArgumentException if {@code permits} is less than 1, or {@code period} is not positive
      */
     public static Rate slidingWindow(int permits, Duration period) {
         requirePermit(permits, period, "Rate.slidingWindow");
@@ -86,11 +88,12 @@ public final class Rate {
     }
 
     /**
-     * Returns a new rate like this one, which saves up to {@code attempts} unused turns, so that this number of attempts can begin at once.
-     * Within a period, as many more may begin than the rate has permits: {@code of(17, ofSeconds(30)).burst(17)} allows 34 in 30 seconds.
+     * Returns a new, independent rate limit that accumulates up to {@code attempts} unused tokens, so that this many attempts can start
+     * together. The burst is in addition to the steady rate: {@code of(17, ofSeconds(30)).burst(17)} allows up to 34 attempts in 30
+     * seconds.
      *
      * @throws IllegalArgumentException if {@code attempts} is less than 1
-     * @throws UnsupportedOperationException if this rate is a {@linkplain #slidingWindow sliding window}, which allows bursts anyway
+     * @throws UnsupportedOperationException if this rate is a {@linkplain #slidingWindow sliding window}, which already allows bursts
      */
     public Rate burst(int attempts) {
         if (attempts < 1) {
@@ -100,8 +103,8 @@ public final class Rate {
     }
 
     /**
-     * Returns the same rate with a cost per task: each attempt uses as many tokens as {@code cost} returns, instead of one. The numbers of
-     * permits and of the burst then count tokens.
+     * Returns a view of this rate limit in which each attempt uses as many tokens as {@code cost} returns, instead of one. The rate and its
+     * burst are then measured in tokens rather than attempts.
      *
      * <pre>{@code
      * static final Rate TOKENS = Rate.of(30_000, ofMinutes(1)).burst(30_000).weighing(Prompt::maxTokens);
@@ -121,8 +124,9 @@ public final class Rate {
      * Replaces the {@linkplain #weighing estimated cost} of the calling attempt with its actual cost. Call it in the task's function, once
      * the service has reported what it used. Does not block. An attempt that does not settle keeps its estimate, even if it fails.
      *
-     * <p>If the estimate was too low, the debit delays later attempts. If it was too high, the refund is available at once. But a rate
-     * never holds more tokens than its {@linkplain #burst burst}, and a sliding window refunds nothing once the charge has left the window.
+     * <p>If the estimate was too low, the extra charge delays later attempts. If it was too high, the refund is available immediately.
+     * However, a token bucket never holds more than its {@linkplain #burst burst}, and a sliding window refunds nothing once the charge has
+     * left the window.
      *
      * @throws IllegalArgumentException if {@code cost} is negative
      * @throws IllegalStateException if the calling code is not in the {@link Context} of an attempt that this rate has charged with a cost
@@ -140,12 +144,14 @@ public final class Rate {
     }
 
     /**
-     * Lets no attempt start under this rate for {@code duration}, in any policy; for example, after a 429 response with a
-     * {@link RetryAfterHeader Retry-After} header. Running attempts continue. Does not block.
+     * Prevents attempts from starting for {@code duration}, in every policy that uses this rate limit. Call it after a 429 response with a
+     * {@link RetryAfterHeader Retry-After} header, for example. Running attempts continue, and this method does not block.
      *
-     * <p>Afterward, attempts resume evenly spaced at the average rate, and the capacity for a burst has to build up again. So pause a
-     * per-second or per-minute rate rather than a daily quota. Pause before you {@linkplain #settle settle}, or the refund may let further
-     * attempts start. Overlapping pauses last until the later end, and a duration that is not positive has no effect.
+     * <p>After the pause, attempts resume evenly spaced at the average rate, and the burst capacity has to build up again. Pause a
+     * per-second or per-minute rate rather than a daily quota: 10,000 per day would resume at one attempt every 8.6 seconds.
+     *
+     * <p>Pause before you {@linkplain #settle settle}, or the refund may let more attempts start. If pauses overlap, the one that expires
+     * last applies. A zero or negative duration has no effect.
      */
     public void pause(Duration duration) {
         if (Objects.requireNonNull(duration, "duration").isPositive()) {
@@ -154,18 +160,18 @@ public final class Rate {
     }
 
     /**
-     * Waits for a turn, then runs {@code block} in the calling thread.
+     * Waits until the rate limit allows another attempt, then runs {@code block} on the calling thread and returns its result.
      *
-     * @throws DeadlineExceededException if the deadline passed before the block began
-     * @throws CancelledException if the context was cancelled otherwise before the block began
-     * @throws InterruptedException if the calling thread was interrupted before the block began
+     * @throws DeadlineExceededException if the deadline passed before the block started
+     * @throws CancelledException if the context was cancelled for another reason before the block started
+     * @throws InterruptedException if the calling thread was interrupted before the block started
      */
     public <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> block)
             throws X, InterruptedException {
         return this.<R, X>callWithTokens(block, block);
     }
 
-    /** Like {@link #call}, without a result. */
+    /** Like {@link #call}, but for a block that returns no result. */
     public <X extends Exception> void run(TaskRunnable<X> block) throws X, InterruptedException {
         this.<@Nullable Object, X>callWithTokens(block, () -> {
             block.run();

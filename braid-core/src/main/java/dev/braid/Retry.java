@@ -18,19 +18,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable rule for {@link FanOut#withRetry}: which tasks are retried, how often, and after which delay.
+ * An immutable rule that determines which tasks are retried, how many times, and after what delay. Pass it to {@link FanOut#withRetry}.
  *
  * <pre>{@code
  * Retry.times(3).backoff(ofMillis(50), 2.0).jitter(0.2).on(IOException.class).onTimeout()
  * }</pre>
  *
- * <p>By default a task is retried at once after any exception. Never retried are a cancelled task, one that ended with an {@link
- * InterruptedException} or a {@link CancellationException}, and, unless {@link #on} names it, one that ended with an {@link Error} or a
- * {@link QueueFullException}.
+ * <p>By default, a task is retried immediately after any exception, except that an {@link Error} or a {@link QueueFullException} is retried
+ * only if {@link #on} selects it. A task is never retried if it was cancelled, or if it threw an {@link InterruptedException} or a
+ * {@link CancellationException}.
  *
- * <p>A task without further retries fails with the exception of its last attempt, in which at most 16 exceptions of earlier attempts are
- * suppressed, if it allows that. While a task waits for a retry, it keeps its slot but holds no permits. The wait ends when the run is
- * cancelled. A task whose wait would outlast the deadline fails at once.
+ * <p>When its retries are exhausted, a task fails with the exception from its last attempt. Up to 16 exceptions from earlier attempts are
+ * attached to it as suppressed exceptions, if it allows suppression.
+ *
+ * <p>During backoff, a task keeps its slot but holds no permits, and it stops waiting if the run is cancelled. If the delay would outlast
+ * the deadline, the task gives up immediately, as if its retries were exhausted.
+ *
+ * <p>Calls to {@code on}, {@code onCause}, {@code onTimeout}, {@code unless}, {@code unlessCause} and {@code delayFrom} are cumulative.
+ * Every other method replaces the earlier setting.
  */
 public final class Retry {
 
@@ -48,8 +53,8 @@ public final class Retry {
     }
 
     /**
-     * Returns a rule for up to {@code times} more attempts after the first: {@code times(3)} allows four attempts in all, and
-     * {@code times(0)} means no retry.
+     * Returns a rule that retries a task up to {@code times} times. For example, {@code times(3)} allows four attempts in total, and
+     * {@code times(0)} disables retries.
      *
      * @throws IllegalArgumentException if {@code times} is negative
      */
@@ -63,27 +68,29 @@ public final class Retry {
     // The delay
 
     /**
-     * Returns this rule with the same delay before each retry.
+     * Returns a copy of this rule with a fixed delay before each retry.
      *
-     * @throws IllegalArgumentException if {@code delay} is not longer than zero
+     * @throws IllegalArgumentException if {@code delay} is not positive
      */
     public Retry backoff(Duration delay) {
         return backoff(delay, 1);
     }
 
     /**
-     * Returns this rule with a delay of {@code first} before the first retry, multiplied by {@code factor} for each further one.
+     * Returns a copy of this rule with uncapped exponential backoff. The delay starts at {@code first} and is multiplied by {@code factor}
+     * for each subsequent retry.
      *
-     * @throws IllegalArgumentException if {@code first} is not longer than zero, or {@code factor} less than 1 or infinite
+     * @throws IllegalArgumentException if {@code first} is not positive, or {@code factor} is less than 1 or not finite
      */
     public Retry backoff(Duration first, double factor) {
         return exponential(first, factor, Durations.MAX_NANOS);
     }
 
     /**
-     * Like {@link #backoff(Duration, double)}, with no delay longer than {@code longest}.
+     * Like {@link #backoff(Duration, double)}, but caps the delay at {@code longest}.
      *
-     * @throws IllegalArgumentException also if {@code longest} is shorter than {@code first}
+     * @throws IllegalArgumentException if {@code first} is not positive or exceeds {@code longest}, or {@code factor} is less than 1 or not
+     *     finite
      */
     public Retry backoff(Duration first, double factor, Duration longest) {
         return exponential(first, factor, longestNanos(first, longest, "Retry.backoff"));
@@ -99,12 +106,12 @@ public final class Retry {
     }
 
     /**
-     * Returns this rule with a random delay before each retry, from {@code first} to three times the previous delay, and no longer than
-     * {@code longest}. This "decorrelated jitter" keeps callers that failed together from retrying together.
+     * Returns a copy of this rule with decorrelated jitter, which keeps callers that failed together from retrying together. Each delay is
+     * chosen at random between {@code first} and three times the previous delay, and is capped at {@code longest}.
      *
      * @see <a href="https://aws.amazon.com/blogs/architecture/exponential-backoff-and-jitter/">Marc Brooker, Exponential Backoff And
      *     Jitter, 2015</a>
-     * @throws IllegalArgumentException if {@code first} is not longer than zero, or longer than {@code longest}
+     * @throws IllegalArgumentException if {@code first} is not positive or exceeds {@code longest}
      */
     public Retry decorrelated(Duration first, Duration longest) {
         Durations.requirePositive(first, "delay", "Retry.decorrelated");
@@ -120,18 +127,19 @@ public final class Retry {
     }
 
     /**
-     * Returns this rule with delays that exceptions or results of {@code type} ask for, such as a response with the header {@link
-     * RetryAfterHeader Retry-After}. Such a delay replaces that of the back-off, which applies if {@code delay} returns none. With several
-     * types, the first function that returns a delay decides.
+     * Returns a copy of this rule that takes the delay from an exception or result of the given type, such as a response with a
+     * {@link RetryAfterHeader Retry-After} header. That delay overrides the backoff, which still applies when the function returns an empty
+     * {@code Optional}. If you register several functions, the first one to return a delay wins.
      *
      * <pre>{@code
      * retry.delayFrom(HttpResponse.class, answer -> answer.headers().firstValue("Retry-After").flatMap(RetryAfterHeader::parse))
      * }</pre>
      *
-     * <p>{@link #on} and {@link #onResult} decide what is retried. A task is not retried if the delay would outlast its deadline; without a
-     * deadline it waits, however long. If {@code delay} throws, the task fails with that exception, and is not retried.
+     * <p>This method only sets the delay; {@link #on} and {@link #onResult} determine what is retried. A task is not retried if the delay
+     * would outlast its deadline. Without a deadline, the delay has no upper bound. If {@code delay} throws, the task fails with that
+     * exception and is not retried.
      *
-     * @param type the type of an exception or of a result
+     * @param type the exception or result type to which {@code delay} applies
      */
     public <T> Retry delayFrom(Class<T> type, Function<? super T, Optional<Duration>> delay) {
         Objects.requireNonNull(type, "type");
@@ -142,11 +150,11 @@ public final class Retry {
     }
 
     /**
-     * Returns this rule with random variation: each delay becomes longer or shorter by up to this fraction of it. With 0.2, 100 ms become
-     * 80 to 120 ms. The range stops at the longest backoff: if that is 100 ms, they become 80 to 100 ms. A delay from {@link #delayFrom}
-     * is not capped, and becomes only longer: 100 to 120 ms.
+     * Returns a copy of this rule with jitter, which randomly lengthens or shortens each delay by up to the given fraction. With 0.2, a 100
+     * ms delay becomes 80 to 120 ms, or 80 to 100 ms if the backoff is capped at 100 ms. A delay from {@link #delayFrom} is neither capped
+     * nor shortened, so it becomes 100 to 120 ms.
      *
-     * @throws IllegalArgumentException if {@code fraction} is not within 0 to 1
+     * @throws IllegalArgumentException if {@code fraction} is not between 0 and 1
      */
     public Retry jitter(double fraction) {
         if (!(fraction >= 0 && fraction <= 1)) {
@@ -158,7 +166,8 @@ public final class Retry {
     // What is retried
 
     /**
-     * Returns this rule for exceptions of these types only, and for those that other calls of the {@code on…} methods name.
+     * Returns a copy of this rule that retries only exceptions of the given types, plus any selected by other calls to the {@code on…}
+     * methods.
      *
      * @throws IllegalArgumentException if no type is given
      */
@@ -169,8 +178,8 @@ public final class Retry {
     }
 
     /**
-     * Like {@link #on(Class...)}, for exceptions that {@code predicate} accepts. If the predicate throws, the task fails with that
-     * exception, and is not retried.
+     * Like {@link #on(Class...)}, but selects the exceptions that match {@code predicate}. If the predicate throws, the task fails with
+     * that exception and is not retried.
      *
      * <pre>{@code
      * Retry.times(3).on(e -> e instanceof HttpFailure http && http.status() >= 500)
@@ -181,8 +190,8 @@ public final class Retry {
     }
 
     /**
-     * Like {@link #on(Class...)}, also for exceptions that have one of these types among their causes: {@code onCause(IOException.class)}
-     * retries after an {@link java.io.UncheckedIOException}, too.
+     * Like {@link #on(Class...)}, but also searches the exception's cause chain. For example, {@code onCause(IOException.class)} also
+     * retries an {@link java.io.UncheckedIOException}.
      *
      * @throws IllegalArgumentException if no type is given
      */
@@ -193,15 +202,15 @@ public final class Retry {
     }
 
     /**
-     * Returns this rule for attempts that exceeded their {@linkplain FanOut#withTaskTimeout time-out}, and for exceptions named by {@link
-     * #on}. The same as {@code on(TaskTimeoutException.class)}: alone, it retries time-outs only.
+     * Returns a copy of this rule that retries attempts that exceed their {@linkplain FanOut#withTaskTimeout timeout}. This is equivalent
+     * to {@code on(TaskTimeoutException.class)}, so other exceptions are retried only if you also select them with {@link #on}.
      */
     public Retry onTimeout() {
         return on(TaskTimeoutException.class);
     }
 
     /**
-     * Returns this rule without retries after exceptions of these types, even if {@link #on} names them or their supertypes.
+     * Returns a copy of this rule that never retries exceptions of the given types, even if {@link #on} selects them or a supertype.
      *
      * @throws IllegalArgumentException if no type is given
      */
@@ -212,7 +221,7 @@ public final class Retry {
     }
 
     /**
-     * Like {@link #unless}, also for exceptions that have one of these types among their causes.
+     * Like {@link #unless}, but also searches the exception's cause chain.
      *
      * @throws IllegalArgumentException if no type is given
      */
@@ -242,17 +251,17 @@ public final class Retry {
     }
 
     /**
-     * Returns this rule with retries also after results, null included, that {@code predicate} accepts. When no retries remain, such a
-     * result is returned like any other. If the predicate throws, the task fails with that exception, and is not retried.
+     * Returns a copy of this rule that also retries when the result, which may be null, matches {@code predicate}. Once the retries are
+     * exhausted, the last result is returned normally. If the predicate throws, the task fails with that exception and is not retried.
      *
-     * <p>To {@linkplain Permits#adaptive adaptive permits}, such a result is a failure.
+     * <p>{@linkplain Permits#adaptive Adaptive permits} count a matching result as a failure.
      */
     public Retry onResult(Predicate<@Nullable Object> predicate) {
         Objects.requireNonNull(predicate, "predicate");
         return new Retry(rule.withResults(predicate));
     }
 
-    /** Returns this rule with a budget, which other rules may share: a task is retried only while the budget lasts. */
+    /** Returns a copy of this rule that retries only while the given budget lasts. Several rules can share one budget. */
     public Retry within(RetryBudget shared) {
         return new Retry(rule.with(Objects.requireNonNull(shared, "budget").tokens()));
     }

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The HTTP header {@code Retry-After}, with which a server says when to try again, mostly in a response with status 429 or 503. For {@link
- * Retry#delayFrom}.
+ * Parses the HTTP {@code Retry-After} header for use with {@link Retry#delayFrom}. Servers send this header, usually with status 429 or
+ * 503, to tell clients when to retry.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc9110.html#name-retry-after">RFC 9110, section 10.2.3</a>
  */
@@ -30,9 +30,8 @@ public final class RetryAfterHeader {
     private RetryAfterHeader() {}
 
     /**
-     * Returns the delay that the value of such a header asks for: a number of seconds, or the time until an HTTP date, by the clock of the
-     * calling context, which is that of a test in virtual time. Empty if the value asks for no delay, as does 0 or a date in the past, and
-     * if it is neither of the two.
+     * Parses a header value, either a number of seconds or an HTTP date, and returns the delay. The result is empty if the value is
+     * malformed, zero, or a date in the past. Dates are compared with the current context's clock, so they also work in virtual-time tests.
      */
     public static Optional<Duration> parse(String value) {
         String text = Objects.requireNonNull(value, "value").strip();

@@ -3,12 +3,12 @@ package dev.braid;
 import dev.braid.internal.attempt.RetryTokens;
 
 /**
- * Limits the retries of all calls that share it, so that retries do not multiply the load on a service that is already failing. Create one
- * for each service, as a constant, and give it to each {@link Retry} for that service. Thread-safe.
+ * Limits the total number of retries across calls, to prevent a retry storm against a service that is already failing. Create one budget
+ * per service, typically as a constant, and pass it to every {@link Retry} for that service. This class is thread-safe.
  *
- * <p>The budget starts full. Each task adds a fraction of a retry, and each retry takes one; while less than one remains, failures are
- * final. So among any number of tasks there are at most {@code most + fraction × tasks} retries. Retry budgets are known from <a
- * href="https://finagle.github.io/blog/2016/02/08/retry-budgets/">Finagle</a>; gRPC's retry throttling (proposal A6) is similar.
+ * <p>The budget starts full. Each task deposits a fraction of a retry, and each retry withdraws a whole one. While the balance is below
+ * one, failures are not retried. The total number of retries therefore never exceeds {@code most + fraction × tasks}. The idea comes from
+ * <a href="https://finagle.github.io/blog/2016/02/08/retry-budgets/">Finagle</a>, and gRPC's retry throttling (proposal A6) is similar.
  */
 public final class RetryBudget {
 
@@ -19,11 +19,10 @@ public final class RetryBudget {
     }
 
     /**
-     * Returns a budget that starts with {@code most} retries, holds no more than that, and gains {@code fraction} of a retry with each
-     * task.
+     * Creates a full budget that holds up to {@code most} retries and earns {@code fraction} of a retry per task.
      *
-     * @param fraction 0.1 for one retry in ten tasks; rounded to millionths
-     * @throws IllegalArgumentException if {@code fraction} is not within 0 to 1, or {@code most} is less than 1
+     * @param fraction the retries earned per task, such as 0.1 for one retry per ten tasks; rounded to six decimal places
+     * @throws IllegalArgumentException if {@code fraction} is not between 0 and 1, or {@code most} is less than 1
      */
     public static RetryBudget of(double fraction, int most) {
         if (!(fraction >= 0 && fraction <= 1)) {
@@ -37,7 +36,7 @@ public final class RetryBudget {
         return new RetryBudget(new RetryTokens(fraction, most));
     }
 
-    /** Returns how many retries the budget allows at the moment. */
+    /** Returns the number of retries currently available. */
     public int available() {
         return tokens.available();
     }

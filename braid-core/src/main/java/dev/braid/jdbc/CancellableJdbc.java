@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  *       {@linkplain Connection#abort aborted}.
  * </ul>
  *
- * <p>Wrapped objects implement the public interfaces of the originals. Objects from {@link java.sql.Wrapper#unwrap} are not wrapped.
+ * <p>Wrapped objects are proxies that implement the public interfaces of the originals, so use {@link java.sql.Wrapper#unwrap} instead of
+ * casting to a driver class. The objects that it returns are not wrapped.
  */
 @SuppressWarnings("exports") // java.sql is optional, and code that uses this class requires it anyway
 public final class CancellableJdbc {
@@ -60,7 +61,7 @@ public final class CancellableJdbc {
     }
 
     /**
-     * Returns whether the calling code is in a task or in the block of a scope. Elsewhere, wrapped objects only forward their calls, so a
+     * Returns whether the calling code is in a task or in a scope's block. Elsewhere, wrapped objects only forward their calls, so a
      * framework may hand out the originals.
      */
     public static boolean appliesToCaller() {
@@ -68,15 +69,15 @@ public final class CancellableJdbc {
     }
 
     /**
-     * Calls {@code function}, and cancels {@code statement} repeatedly if the {@linkplain Context#current() current context} is cancelled
-     * meanwhile. This is for code that Braid does not interrupt, such as a request's own thread; it does not defer interrupts.
+     * Calls {@code function}, and repeatedly cancels {@code statement} if the {@linkplain Context#current() current context} is cancelled
+     * during the call. Use this method in code that Braid does not interrupt, such as a request thread. It does not defer interrupts.
      *
      * <p>This method waits for a cancel request in flight, which could otherwise hit the next statement. If the requests fail or hang for
      * one second, it aborts the connection.
      *
      * @throws dev.braid.DeadlineExceededException if the deadline had passed before the call
      * @throws dev.braid.CancelledException if the context was cancelled for another reason before the call
-     * @throws X what {@code function} threw, including the driver's exception for a cancelled statement
+     * @throws X if {@code function} throws it, including the driver's exception for a cancelled statement
      */
     public static <S extends Statement, R extends @Nullable Object, X extends Exception> R call(
             S statement, TaskFunction<? super S, ? extends R, X> function) throws X, InterruptedException {

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the functions of tasks behind a circuit breaker. */
+/**
+ * Wraps a task's function in a circuit breaker. {@code BreakerDecoratorTest} shows how to test it with a manual clock
+ * ({@code CircuitBreakerConfig.clock}).
+ */
 public final class BreakerDecorator {
 
     private BreakerDecorator() {}
@@ -40,8 +43,11 @@ public final class BreakerDecorator {
     }
 
     /**
-     * Whether an attempt ended because it was cancelled, which tells nothing about the service: another task has won or failed, or the
-     * deadline has passed. An attempt that exceeded its own time-out was cancelled too, but counts as a failure of the service.
+     * Returns whether an attempt threw because it was cancelled, which says nothing about the service: it lost a race or a hedge, another
+     * task failed, or the deadline passed. Such an attempt must release its permission, or a half-open breaker would run out of them.
+     * Clients wrap interrupts in different ways, so this checks the context instead of relying on {@code ignoreExceptions}.
+     *
+     * <p>An attempt that exceeded its own timeout, or an enclosing task's timeout, was cancelled too, but counts as a service failure.
      */
     private static boolean isCancelled(Throwable thrown) {
         Optional<Throwable> cause = Context.current().cause();
