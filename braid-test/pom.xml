@@ -11,7 +11,7 @@
 
   <artifactId>braid-test</artifactId>
   <name>Braid test</name>
-  <description>Tests of code that uses Braid: virtual time, schedules that a seed decides, a recording observer, assertions</description>
+  <description>Test support for code that uses Braid: virtual time, reproducible schedules, a recording observer, assertions</description>
 
   <properties>
     <!-- Most other modules wait for this one. -->
@@ -39,7 +39,8 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
       </plugin>
-      <!-- Apart, because the tests of braid-core compile it too: ADR 019. -->
+      <!-- A separate source directory, because braid-core's tests compile it too. They cannot depend on this module, which depends on
+           the core. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>

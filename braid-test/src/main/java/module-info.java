@@ -1,4 +1,4 @@
-/** Tests of code that uses Braid. Needs JUnit only for its JUnit extension. */
+/** Test support for code that uses Braid. JUnit is required only for the JUnit extension. */
 module dev.braid.test {
     requires transitive dev.braid;
     requires static transitive org.junit.jupiter.api;

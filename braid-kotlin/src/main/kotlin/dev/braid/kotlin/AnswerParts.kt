@@ -4,24 +4,25 @@ import dev.braid.FanOut
 import dev.braid.Outcome
 import dev.braid.Parts
 
-/** The parts of one answer, in the block of [parts]. [Parts] says what each function does. */
+/** The receiver of a [parts] block, which fetches the parts of one response concurrently. See [Parts] for details. */
 public class AnswerParts internal constructor(private val parts: Parts) {
 
-    /** Begins a part without which there is no answer. */
+    /** Starts a required part. If it fails, the whole call fails. */
     public fun <R> required(name: String, call: () -> R): Parts.Required<R> = parts.required<R, Exception>(name, call)
 
-    /** Begins a part that may fail or be late. */
+    /** Starts an optional part, which is allowed to fail or time out. */
     public fun <R> optional(name: String, call: () -> R): Parts.Optional<R> = parts.optional(name, call)
 
-    /** Waits for all optional parts, and returns the names of those that have failed or were late. */
+    /** Waits for all optional parts, and returns the names of the parts that failed or timed out. */
     public fun missing(): List<String> = parts.missing()
 }
 
-/** Waits for the part and returns it, or null if it has failed or was late. */
+/** Waits for this part and returns its value, or null if it failed or timed out. */
 public fun <R : Any> Parts.Optional<R>.orNull(): R? = (outcome() as? Outcome.Success)?.value
 
 /**
- * Runs [block] in the caller, which fetches the parts of an answer in parallel under [policy], and returns its result. Blocking.
+ * Runs [block] on the calling thread and returns its result. The parts that it starts run concurrently under [policy], and this function
+ * blocks until they have finished.
  *
  *     val page = parts(policy) {
  *         val product = required("product") { products.get(id) }
@@ -29,6 +30,6 @@ public fun <R : Any> Parts.Optional<R>.orNull(): R? = (outcome() as? Outcome.Suc
  *         Page(product.get(), reviews.or(listOf()), missing())
  *     }
  *
- * @throws Exception the exception of [block], or the first failure of a required part
+ * @throws Exception the exception thrown by [block], or the first failure of a required part
  */
 public fun <R> parts(policy: FanOut, block: AnswerParts.() -> R): R = policy.parts<R, Exception> { AnswerParts(it).block() }

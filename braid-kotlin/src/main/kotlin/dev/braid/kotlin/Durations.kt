@@ -7,22 +7,22 @@ import dev.braid.Retry
 import kotlin.time.Duration
 import kotlin.time.toJavaDuration
 
-/** Returns this policy with a deadline for each call, [timeout] after its start. */
+/** Returns a copy of this policy in which each call times out [timeout] after it starts. */
 public fun FanOut.withTimeout(timeout: Duration): FanOut = withTimeout(timeout.toJavaDuration())
 
-/** Returns this policy with a time-out for each attempt of a task. */
+/** Returns a copy of this policy with a timeout for each attempt of a task. */
 public fun FanOut.withTaskTimeout(timeout: Duration): FanOut = withTaskTimeout(timeout.toJavaDuration())
 
-/** Returns this policy with a deadline that is [margin] earlier than the enclosing one, which leaves the caller time to respond. */
+/** Returns a copy of this policy whose deadline is [margin] before the enclosing deadline, leaving the caller time to respond. */
 public fun FanOut.withMargin(margin: Duration): FanOut = withMargin(margin.toJavaDuration())
 
-/** Returns this policy with a second attempt beside each one that takes longer than [delay]; the first answer wins. */
+/** Returns a copy of this policy that starts a hedged attempt when an attempt takes longer than [delay]. The first result wins. */
 public fun FanOut.withHedge(delay: Duration): FanOut = withHedge(delay.toJavaDuration())
 
-/** Returns this rule with a delay of [first] before the first retry, multiplied by [factor] for each further one. */
+/** Returns a copy of this rule that waits [first] before the first retry, and multiplies the delay by [factor] for each later retry. */
 public fun Retry.backoff(first: Duration, factor: Double = 1.0): Retry = backoff(first.toJavaDuration(), factor)
 
-/** Returns this rule with an exponential backoff that starts at [first], grows by [factor], and is capped at [max]. */
+/** Returns a copy of this rule with exponential backoff that starts at [first], grows by [factor], and is capped at [max]. */
 public fun Retry.backoff(first: Duration, factor: Double, max: Duration): Retry =
     backoff(first.toJavaDuration(), factor, max.toJavaDuration())
 
@@ -32,5 +32,5 @@ public fun rateOf(permits: Int, period: Duration): Rate = Rate.of(permits, perio
 /** Returns a rate limit of at most [permits] within any [period]. See [Rate.slidingWindow]. */
 public fun slidingWindowRateOf(permits: Int, period: Duration): Rate = Rate.slidingWindow(permits, period.toJavaDuration())
 
-/** Lets no attempt start under this rate for [duration], in any policy. Does not block. See [Rate.pause]. */
+/** Pauses this rate limit for [duration], so that no attempt starts in any policy that uses it. Does not block. See [Rate.pause]. */
 public fun Rate.pause(duration: Duration): Unit = pause(duration.toJavaDuration())

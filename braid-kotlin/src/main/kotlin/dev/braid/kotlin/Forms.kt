@@ -12,47 +12,52 @@ import dev.braid.Rate
 import dev.braid.Scope
 
 /**
- * Runs [function] on each element under [policy], and returns the results, ordered. Blocking, fail-fast.
+ * Applies [function] to each element concurrently under [policy], and returns the results in input order. Blocks until all tasks have
+ * finished; the first failure cancels the rest.
  *
  *     val pages = urls.map(FanOut.limit(8)) { fetch(it) }
  *
- * A collection is copied at the call. Any other iterable may be long or lazy: its elements are taken one by one as threads become free. The
- * same holds for the other functions here.
+ * A collection is copied when the call starts. Any other iterable is consumed lazily as threads become available, so it can be very long.
+ * The other `Iterable` extensions behave the same way.
  *
- * @throws Exception the first failure of [function], unchanged
- * @see FanOut for the exceptions that all forms throw
+ * @throws Exception the first exception thrown by [function], not wrapped
+ * @see FanOut for the exceptions that any run can throw
  */
 public fun <T : Any, R> Iterable<T>.map(policy: FanOut, function: (T) -> R): List<R> =
     if (this is Collection) policy.map<T, R, Exception>(this, function) else policy.map<T, R, Exception>(iterator(), function)
 
 /**
- * Runs [action] on each element under [policy]. Blocking, fail-fast. Memory use does not grow with the number of elements, except for a
- * collection.
+ * Performs [action] on each element concurrently under [policy]. Blocks until all tasks have finished; the first failure cancels the rest.
+ * Memory use does not grow with the number of elements, except that a collection is copied.
  *
- * @throws Exception the first failure of [action], unchanged
+ * @throws Exception the first exception thrown by [action], not wrapped
  */
 public fun <T : Any> Iterable<T>.forEach(policy: FanOut, action: (T) -> Unit): Unit =
     if (this is Collection) policy.forEach<T, Exception>(this, action) else policy.forEach<T, Exception>(iterator(), action)
 
-/** Runs [function] on each element under [policy], and returns an outcome for each, ordered. Blocking, settling. */
+/**
+ * Applies [function] to each element concurrently under [policy], and returns the outcomes in input order. Blocks until all tasks have
+ * finished. A failure is reported as an outcome instead of being thrown.
+ */
 public fun <T : Any, R> Iterable<T>.outcomes(policy: FanOut, function: (T) -> R): List<Outcome<R>> =
     if (this is Collection) policy.outcomes(this, function) else policy.outcomes(iterator(), function)
 
 /**
- * Runs [function] on the elements under [policy] until one call succeeds, cancels the others, and returns its result. Blocking.
+ * Applies [function] to the elements concurrently under [policy], and returns the first successful result. Cancels the remaining tasks and
+ * blocks until they have finished.
  *
- * @throws IllegalArgumentException if there is no element
- * @throws Exception the first failure of [function], if all calls have failed
+ * @throws IllegalArgumentException if there are no elements
+ * @throws Exception the first exception thrown by [function], if every task fails
  */
 public fun <T : Any, R> Iterable<T>.firstSuccess(policy: FanOut, function: (T) -> R): R =
     if (this is Collection) policy.firstSuccess<T, R, Exception>(this, function)
     else policy.firstSuccess<T, R, Exception>(iterator(), function)
 
 /**
- * Runs [function] on each element under [policy], and returns the results in input order. Blocking, fail-fast. Unlike the standard
- * library's `map`, this is a terminal operation. The run's threads iterate the sequence once, one at a time, as they become free.
+ * Like [Iterable.map], for a sequence. Unlike the standard library's `map`, this is a terminal operation that blocks until all tasks have
+ * finished. The sequence is iterated once, by one of the run's threads at a time, as they become available.
  *
- * @throws Exception the first failure of [function], unchanged
+ * @throws Exception the first exception thrown by [function], not wrapped
  */
 public fun <T : Any, R> Sequence<T>.map(policy: FanOut, function: (T) -> R): List<R> = asIterable().map(policy, function)
 
@@ -66,10 +71,12 @@ public fun <T : Any, R> Sequence<T>.outcomes(policy: FanOut, function: (T) -> R)
 public fun <T : Any, R> Sequence<T>.firstSuccess(policy: FanOut, function: (T) -> R): R = asIterable().firstSuccess(policy, function)
 
 /**
- * Runs [function] on each value under [policy], and returns the results under the same keys, in this map's order. Blocking, fail-fast.
- * Like the policy's key and cost functions, [function] receives the value, not the entry; use `entries.map(policy)` if it needs both.
+ * Applies [function] to each value concurrently under [policy], and returns the results under the same keys, in this map's order. Blocks
+ * until all tasks have finished; the first failure cancels the rest.
  *
- * @throws Exception the first failure of [function], unchanged
+ * Like the policy's key and cost functions, [function] receives the value, not the entry. Use `entries.map(policy)` if it needs both.
+ *
+ * @throws Exception the first exception thrown by [function], not wrapped
  */
 public fun <K : Any, T : Any, R> Map<out K, T>.mapValues(policy: FanOut, function: (T) -> R): Map<K, R> =
     policy.map<K, T, R, Exception>(this, function)
@@ -87,9 +94,9 @@ public fun <K : Any, T : Any, R> Map<out K, T>.firstSuccess(policy: FanOut, func
     policy.firstSuccess<K, T, R, Exception>(this, function)
 
 /**
- * Runs [block] as a single task, with the retries, time-outs, permits and other options of [policy], and returns its result. Blocking.
+ * Runs [block] as a single task with the retries, timeouts, permits and other options of [policy], and waits for its result.
  *
- * @throws Exception the exception of [block], after its last attempt
+ * @throws Exception the exception thrown by [block], once it is no longer retried
  */
 public fun <R> call(policy: FanOut, block: () -> R): R = policy.call<R, Exception>(block)
 
@@ -106,8 +113,8 @@ public inline fun <R> call(permits: Permits, crossinline block: () -> R): R = pe
 public inline fun <R> call(rate: Rate, crossinline block: () -> R): R = rate.call<R, Exception> { block() }
 
 /**
- * Runs [block] in the caller, with a [Scope] that forks tasks under [policy], and returns its result when all of them have ended. Blocking,
- * fail-fast.
+ * Runs [block] on the calling thread with a [Scope] that forks tasks under [policy], and returns the block's result. Blocks until all forks
+ * have finished; the first failure cancels the rest.
  *
  *     val reply = scope(FanOut.unlimited()) {
  *         val user = fork { findUser(id) }
@@ -116,6 +123,6 @@ public inline fun <R> call(rate: Rate, crossinline block: () -> R): R = rate.cal
  *         Reply(user.get(), order.get())
  *     }
  *
- * @throws Exception the exception of [block]; or the first failure of a fork, unless the block caught it from a join
+ * @throws Exception the exception thrown by [block], or the first failure of a fork unless the block caught it from a join
  */
 public fun <R> scope(policy: FanOut, block: Scope<Exception>.() -> R): R = policy.scope<R, Exception>(block)

@@ -12,7 +12,7 @@ import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Assertions on outcomes, on recorded events, and on leaks. They throw an {@link AssertionError}. */
+/** Assertions for outcomes, recorded events and leaks. A failed assertion throws an {@link AssertionError}. */
 public final class BraidAssertions {
 
     private BraidAssertions() {}
@@ -27,18 +27,18 @@ public final class BraidAssertions {
         return assertRecorded(observer.recording());
     }
 
-    /** Returns assertions on a recording, which may be a part of another, such as {@link Recording#of(String)}. */
+    /** Returns assertions on a recording, which may be a filtered one, such as the result of {@link Recording#of(String)}. */
     public static RecordingAssert assertRecorded(Recording recording) {
         return new RecordingAssert(recording);
     }
 
     /**
-     * Runs {@code block} in the calling thread, in real time, and asserts that no thread that Braid started, and no timer, is left. Waits
-     * up to some seconds for threads that are about to end. {@link VirtualTime#run} checks this by itself.
+     * Runs {@code block} on the calling thread, in real time, and asserts that it leaks no Braid threads or timers. Threads that are about
+     * to exit get a few seconds to do so. {@link VirtualTime#run} performs this check automatically.
      *
-     * @throws AssertionError if a thread or a timer is left; suppressed in the block's exception if it throws one
-     * @throws IllegalStateException if called in a task or in {@link Context#call}, where the threads of runs cannot be observed
-     * @throws X what the block throws, unchanged
+     * @throws AssertionError if a thread or timer leaked; if the block also threw, this error is added to its exception as suppressed
+     * @throws IllegalStateException if called inside a task or {@link Context#call}, where new threads cannot be tracked
+     * @throws X if the block throws it; the exception is not wrapped
      */
     public static <X extends Exception> void assertNothingLeaks(TaskRunnable<X> block) throws X, InterruptedException {
         Objects.requireNonNull(block, "block");
@@ -63,14 +63,14 @@ public final class BraidAssertions {
         String leaks = host.describeLeaks();
         return leaks.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new AssertionError("left behind, though the block has ended:\n" + leaks));
+                : Optional.of(new AssertionError("the block finished, but leaked the following:\n" + leaks));
     }
 
     /** Throws if the caller runs in a context, which would use its own host instead of {@code host}. */
     private static void requireWatched(WatchedHost host) {
         Context.shielded().withTimeout(Duration.ofDays(1));
         if (!host.isClockRead()) {
-            throw new IllegalStateException("assertNothingLeaks was called in a task or in Context.call; call it around the whole run");
+            throw new IllegalStateException("assertNothingLeaks cannot be called inside a task or Context.call; wrap the whole run");
         }
     }
 }

@@ -12,8 +12,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a block of code in which all tasks run in the thread that called their run, one after another: for mocks, transactions and
- * thread-locals that are bound to a thread, and for stepping through tasks in a debugger.
+ * Runs a block of code so that all tasks execute sequentially on the calling thread. Use it with thread-bound mocks, transactions and
+ * thread-locals, or to step through tasks in a debugger.
  *
  * <pre>{@code
  * CallerThread.run(() -> {
@@ -21,23 +21,23 @@ import org.jspecify.annotations.Nullable;
  * });
  * }</pre>
  *
- * <p>All forms work, nested runs too, with all policies. This is different from a real run:
+ * <p>All {@code FanOut} methods and policies are supported, as are nested runs. The behavior differs from a concurrent run as follows:
  *
  * <ul>
- * <li>Whatever the limit, a task begins when the one before it has ended. A stream's tasks run while it is read, up to a window ahead; the
- *     forks of a scope run when its block joins them or ends; a task of an {@linkplain dev.braid.FanOut#executor() executor} that was
- *     created in the block runs while it is submitted.
- * <li>Tasks that wait for each other, by a latch or a channel for instance, cannot work. A task that waits for ten seconds while others
- *     have not begun is interrupted, and the block fails with an {@link AssertionError} that shows where it waited. If a time-out or a
- *     deadline is set, that ends the wait instead. A pipeline whose stages need threads of their own fails in the same way, unless the
- *     elements fit into their buffers. Use {@link VirtualTime} for these.
- * <li>A hedge's second attempt begins only when the first has failed, if at all.
- * <li>Locks and thread-locals do not tell tasks from each other or from the caller.
- * <li>An interrupt of the caller reaches the task that runs, which fails.
+ * <li>Each task starts after the previous one finishes, regardless of the concurrency limit. A stream's tasks run as the stream is read, up
+ *     to one window ahead. A scope's forks run when its block joins them or exits. An {@linkplain dev.braid.FanOut#executor() executor}
+ *     created inside the block runs each task during submission.
+ * <li>Tasks cannot wait for each other, for example on a latch or a channel. If a task blocks for ten seconds while others have yet to
+ *     start, it is interrupted, and the block fails with an {@link AssertionError} that shows where the task was waiting. If a timeout or
+ *     deadline is set, it interrupts the wait instead. A pipeline whose stages need their own threads fails in the same way, unless all
+ *     elements fit in its buffers. Use {@link VirtualTime} to test such code.
+ * <li>A hedged attempt starts only after the original attempt has failed, if at all.
+ * <li>Locks and thread-locals cannot distinguish tasks from each other or from the caller.
+ * <li>Interrupting the caller interrupts the running task, which then fails.
  * </ul>
  *
- * <p>Deadlines, time-outs and cancels interrupt the running task, as always. They take real time, unless the block is in
- * {@link VirtualTime}. While a task runs, the thread has its name; afterwards its name and its interrupt flag are as before.
+ * <p>Deadlines, timeouts and cancellation interrupt the running task as usual. They use real time unless the block runs in
+ * {@link VirtualTime}. The thread takes the name of the task it is running, and its name and interrupt status are restored afterward.
  */
 public final class CallerThread {
 
@@ -46,11 +46,11 @@ public final class CallerThread {
     private CallerThread() {}
 
     /**
-     * Runs {@code block} in the calling thread. Blocking.
+     * Runs {@code block} and all its tasks on the calling thread.
      *
-     * @throws AssertionError if a task waited for others, which could not begin
-     * @throws IllegalStateException if called in a task or in {@link Context#call}, whose runs have threads
-     * @throws X what the block throws, unchanged
+     * @throws AssertionError if a task blocked while waiting for tasks that could not start
+     * @throws IllegalStateException if called inside a task or {@link Context#call}, where runs always use their own threads
+     * @throws X if the block throws it; the exception is not wrapped
      */
     public static <X extends Exception> void run(TaskRunnable<X> block) throws X, InterruptedException {
         Objects.requireNonNull(block, "block");
@@ -60,7 +60,7 @@ public final class CallerThread {
         });
     }
 
-    /** Runs {@code block} as {@link #run} does, and returns its result. */
+    /** Like {@link #run}, but returns the block's result. */
     public static <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> block)
             throws X, InterruptedException {
         Objects.requireNonNull(block, "block");
@@ -76,7 +76,7 @@ public final class CallerThread {
             result = ScopedValue.where(Host.CURRENT, host).<R, Exception>call(() -> {
                 if (Host.ofCaller() != host) {
                     throw new IllegalStateException(
-                            "CallerThread.run was called in a task or in Context.call; call it around the whole run");
+                            "CallerThread.run cannot be called inside a task or Context.call; wrap the whole run");
                 }
                 return block.call();
             });

@@ -10,7 +10,7 @@ import java.util.StringJoiner;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Assertions on the outcomes of tasks. Each returns this object, and throws an {@link AssertionError} if it does not hold. */
+/** Fluent assertions on task outcomes. Each assertion returns this object, or throws an {@link AssertionError} if it fails. */
 public final class OutcomesAssert {
 
     private static final int MAX_LINES = 50;
@@ -52,13 +52,13 @@ public final class OutcomesAssert {
     /** Asserts that the task at {@code index} succeeded with {@code value}. */
     public OutcomesAssert succeededAt(int index, @Nullable Object value) {
         boolean holds = outcomeAt(index) instanceof Outcome.Success<?>(var actual, _) && Objects.equals(actual, value);
-        return require(holds, "task " + index + " to succeed: " + value);
+        return require(holds, "task " + index + " to succeed with " + value);
     }
 
     /** Asserts that the task at {@code index} failed with an exception of this type. */
     public OutcomesAssert failedAt(int index, Class<? extends Throwable> type) {
         boolean holds = outcomeAt(index) instanceof Outcome.Failure<?>(var exception, _) && type.isInstance(exception);
-        return require(holds, "task " + index + " to fail by a " + type.getName());
+        return require(holds, "task " + index + " to fail with " + type.getName());
     }
 
     /** Asserts that the task at {@code index} was cancelled. */
@@ -68,7 +68,7 @@ public final class OutcomesAssert {
 
     private Outcome<?> outcomeAt(int index) {
         if (index < 0 || index >= outcomes.size()) {
-            throw failure("a task " + index);
+            throw failure("a task at index " + index);
         }
         return outcomes.get(index);
     }
@@ -88,7 +88,7 @@ public final class OutcomesAssert {
 
     private AssertionError failure(String expected) {
         StringJoiner lines = new StringJoiner("\n");
-        lines.add("expected " + expected + "; of " + Texts.count(outcomes.size(), "task") + ":");
+        lines.add("expected " + expected + "; outcomes of " + Texts.count(outcomes.size(), "task") + ":");
         for (int index = 0; index < Math.min(MAX_LINES, outcomes.size()); index++) {
             lines.add("    " + index + " " + Texts.outcome(outcomes.get(index)));
         }

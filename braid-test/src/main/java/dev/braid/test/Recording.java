@@ -10,9 +10,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Events that a {@link RecordingObserver} has recorded.
+ * An immutable snapshot of the events recorded by a {@link RecordingObserver}.
  *
- * @param events in the order in which the observer received them: a task starts before it ends, both within its run
+ * @param events the events in the order received; a task's start precedes its completion, and both fall between the start and completion of
+ *     its run
  */
 public record Recording(List<Event> events) {
 
@@ -26,10 +27,10 @@ public record Recording(List<Event> events) {
         Run run();
     }
 
-    /** An event of a task. */
+    /** An event that concerns a single task. */
     public sealed interface TaskEvent extends Event {
 
-        /** Returns the task of the event. */
+        /** Returns the task that this event concerns. */
         Task task();
 
         @Override
@@ -38,25 +39,25 @@ public record Recording(List<Event> events) {
         }
     }
 
-    /** A run began. */
+    /** A run started. */
     public record RunStarted(Duration at, Run run) implements Event {}
 
-    /** A task began. */
+    /** A task started. */
     public record TaskStarted(Duration at, Task task) implements TaskEvent {}
 
-    /** An attempt of a task ended, and the next one begins after {@code backOff}. */
+    /** An attempt finished, and the task will be retried after {@code backOff}. */
     public record TaskRetried(Duration at, Task task, Outcome<?> attempt, Duration backOff) implements TaskEvent {}
 
-    /** A task's second, parallel attempt began, {@code after} the start of the first. */
+    /** A hedged attempt started; {@code after} is the time since the original attempt started. */
     public record TaskHedged(Duration at, Task task, Duration after) implements TaskEvent {}
 
-    /** A task ended, {@code elapsed} after its start. */
+    /** A task finished; {@code elapsed} is the time since it started. */
     public record TaskEnded(Duration at, Task task, Outcome<?> outcome, Duration elapsed) implements TaskEvent {}
 
-    /** A task still ran, with this {@code stack}, although it had been cancelled {@code late} earlier. */
+    /** A cancelled task was still running, with the given {@code stack}; {@code late} is the time since its cancellation. */
     public record TaskStuck(Duration at, Task task, Duration late, List<StackTraceElement> stack) implements TaskEvent {}
 
-    /** A run ended. */
+    /** A run finished. */
     public record RunEnded(Duration at, Run run, Summary summary) implements Event {}
 
     /** Creates a recording of {@code events}. */
@@ -78,42 +79,42 @@ public record Recording(List<Event> events) {
         return new Recording(events.stream().filter(wanted).toList());
     }
 
-    /** Returns the runs, in the order in which they began. */
+    /** Returns the runs in start order. */
     public List<Run> runs() {
         return eventsOf(RunStarted.class).stream().map(RunStarted::run).toList();
     }
 
-    /** Returns the tasks that have started, in the order in which they did. */
+    /** Returns the tasks that have started, in start order. */
     public List<Task> started() {
         return eventsOf(TaskStarted.class).stream().map(TaskStarted::task).toList();
     }
 
-    /** Returns the ends of tasks, as completed. */
+    /** Returns the task completion events in completion order. */
     public List<TaskEnded> ended() {
         return eventsOf(TaskEnded.class);
     }
 
-    /** Returns the outcomes of the tasks that have ended, as completed. */
+    /** Returns the outcomes of the finished tasks in completion order. */
     public List<Outcome<?>> outcomes() {
         return ended().stream().<Outcome<?>>map(TaskEnded::outcome).toList();
     }
 
-    /** Returns the retries, in the order in which they were decided. */
+    /** Returns the retries in the order they were scheduled. */
     public List<TaskRetried> retried() {
         return eventsOf(TaskRetried.class);
     }
 
-    /** Returns the hedges: second attempts beside slow first ones. */
+    /** Returns the hedged attempts, which were started because the original attempt was slow. */
     public List<TaskHedged> hedged() {
         return eventsOf(TaskHedged.class);
     }
 
-    /** Returns the reports of tasks that still ran when the grace period after their cancellation was over. */
+    /** Returns the reports of cancelled tasks that were still running when their grace period expired. */
     public List<TaskStuck> stuck() {
         return eventsOf(TaskStuck.class);
     }
 
-    /** Returns the highest number of tasks that ran at once. */
+    /** Returns the peak number of concurrently running tasks. */
     public int mostAtOnce() {
         int now = 0;
         int most = 0;
@@ -140,18 +141,18 @@ public record Recording(List<Event> events) {
     private static String line(Event event) {
         return Texts.time(event.at()) + "  "
                 + switch (event) {
-                    case RunStarted(var at, var run) -> run.name() + " begins"
-                            + (run.limit().isPresent() ? ", " + run.limit().getAsInt() + " at once" : "")
+                    case RunStarted(var at, var run) -> run.name() + " started"
+                            + (run.limit().isPresent() ? ", limit " + run.limit().getAsInt() : "")
                             + (run.tasks().isPresent() ? ", " + Texts.count(run.tasks().getAsLong(), "task") : "");
-                    case TaskStarted(var at, var task) -> task.name() + " begins";
+                    case TaskStarted(var at, var task) -> task.name() + " started";
                     case TaskEnded(var at, var task, var outcome, var elapsed) -> task.name() + " " + Texts.outcome(outcome)
                             + ", after " + Texts.time(elapsed);
                     case TaskRetried(var at, var task, var attempt, var backOff) -> task.name() + " " + Texts.outcome(attempt)
-                            + "; again in " + Texts.time(backOff);
-                    case TaskHedged(var at, var task, var after) -> task.name() + " begins a second time, after " + Texts.time(after);
+                            + "; retrying in " + Texts.time(backOff);
+                    case TaskHedged(var at, var task, var after) -> task.name() + " hedged after " + Texts.time(after);
                     case TaskStuck(var at, var task, var late, var stack) -> task.name() + " was cancelled " + Texts.time(late)
                             + " ago and is still running";
-                    case RunEnded(var at, var run, var summary) -> run.name() + " is over: " + summary.succeeded() + " succeeded, "
+                    case RunEnded(var at, var run, var summary) -> run.name() + " finished: " + summary.succeeded() + " succeeded, "
                             + summary.failed() + " failed, " + summary.cancelled() + " cancelled"
                             + (summary.notStarted().orElse(0) == 0 ? "" : ", " + summary.notStarted().getAsLong() + " not started");
                 };

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Records the events of all runs whose policy has this observer.
+ * An observer that records run and task events for later assertions.
  *
  * <pre>{@code
  * var observer = new RecordingObserver();
@@ -18,7 +18,7 @@ import java.util.function.Function;
  * BraidAssertions.assertRecorded(observer).atMostAtOnce(4).started(urls.size());
  * }</pre>
  *
- * <p>Thread-safe. {@link Recording#of(String)} selects the events of single runs.
+ * <p>This class is thread-safe and can observe many runs. Use {@link Recording#of(String)} to filter the events by run name.
  */
 public final class RecordingObserver implements Observer {
 
@@ -26,7 +26,7 @@ public final class RecordingObserver implements Observer {
     private final List<Recording.Event> events = new ArrayList<>();
     private long origin;
 
-    /** Creates an observer that has recorded nothing. */
+    /** Creates an observer with an empty recording. */
     public RecordingObserver() {}
 
     /** Returns the events recorded so far. */

@@ -6,13 +6,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An order in which threads take turns in {@link VirtualTime}.
+ * A reproducible interleaving of threads in {@link VirtualTime}.
  *
- * @param seed determines the order
+ * @param seed the seed that determines the interleaving
  */
 public record Schedule(long seed) {
 
-    /** Runs {@code block} as {@link VirtualTime#run} does, in this order. */
+    /** Like {@link VirtualTime#run}, but uses this schedule. */
     public <X extends Exception> void run(TaskRunnable<X> block) throws X, InterruptedException {
         Objects.requireNonNull(block, "block");
         this.<@Nullable Object, X>call(() -> {
@@ -21,17 +21,17 @@ public record Schedule(long seed) {
         });
     }
 
-    /** Runs {@code block} as {@link VirtualTime#call} does, in this order. */
+    /** Like {@link VirtualTime#call}, but uses this schedule. */
     public <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> block)
             throws X, InterruptedException {
         Objects.requireNonNull(block, "block");
         if (VirtualTime.currentHost().isPresent()) {
-            throw new IllegalStateException("VirtualTime.run was called in virtual time; one block is enough for all that is called in it");
+            throw new IllegalStateException("VirtualTime.run cannot be nested: this code is already running in virtual time");
         }
         return new VirtualRun<R, X>(seed, block).call();
     }
 
-    /** Returns the seed in hexadecimal, a form that the system property {@code braid.seed} accepts. */
+    /** Returns the seed in hexadecimal, as accepted by the {@code braid.seed} system property. */
     @Override
     public String toString() {
         return "0x" + Long.toHexString(seed);

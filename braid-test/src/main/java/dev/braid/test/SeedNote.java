@@ -19,11 +19,11 @@ final class SeedNote extends RuntimeException {
      * @param timedWait the thread that waited in real time, and where, if there was one
      */
     static void attach(Throwable failure, Schedule schedule, Optional<String> timedWait) {
-        String text = "virtual time, seed " + schedule + "; to run it again: -Dbraid.seed=" + schedule + ", or VirtualTime.withSeed("
+        String text = "virtual time, seed " + schedule + "; reproduce with -Dbraid.seed=" + schedule + ", or VirtualTime.withSeed("
                 + schedule + "L)";
         if (timedWait.isPresent()) {
-            text += "; that may run in another order, because " + timedWait.get() + " waited in real time. Virtual time may pass its next time-out"
-                    + " meanwhile, so let fakes wait with Context.sleep";
+            text += "; the schedule may differ because " + timedWait.get() + " waited in real time. A virtual timeout can expire"
+                    + " during such a wait, so use Context.sleep in test doubles";
         }
         var note = new SeedNote(text);
         failure.addSuppressed(note);

@@ -18,8 +18,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster in the test's own JVM, whose members die, hang and come back on command. Functions, elements and results are serialised as for
- * a real one, so a test shows what cannot travel. In {@link VirtualTime}, lost members are noticed without waiting.
+ * An in-process cluster whose members a test can kill, hang and restart. Functions, elements and results are serialized as on a real
+ * cluster, so tests catch serialization errors. In {@link VirtualTime}, failure detection takes no real time.
  *
  * <pre>{@code
  * VirtualTime.run(() -> {
@@ -29,9 +29,10 @@ import org.jspecify.annotations.Nullable;
  * });
  * }</pre>
  *
- * <p>A task that gives commands finds the cluster in a static field, because what it captures is serialised.
+ * <p>Create the cluster inside the block that uses it. To inject faults from within a task, keep the cluster in a static field, because
+ * everything that a task captures is serialized.
  *
- * <p>Create it in the block that uses it. Thread-safe.
+ * <p>This class is thread-safe.
  */
 public final class TestCluster extends Engine {
 
@@ -57,15 +58,15 @@ public final class TestCluster extends Engine {
         this.members = members;
     }
 
-    /** Returns a cluster of members with these names and 4 slots each. */
+    /** Creates a cluster with the given member names and 4 slots per member. */
     public static TestCluster of(String... members) {
         return ofSlots(SLOTS, members);
     }
 
     /**
-     * Returns a cluster of members with these names.
+     * Creates a cluster with the given member names and number of slots.
      *
-     * @param slots how many tasks of one run each member runs at once
+     * @param slots the number of tasks that each member executes concurrently for each run
      * @throws IllegalArgumentException if {@code slots} is less than 1
      */
     public static TestCluster ofSlots(int slots, String... members) {
@@ -85,7 +86,7 @@ public final class TestCluster extends Engine {
         return cluster;
     }
 
-    /** Returns another caller of the same members, like one in another process. */
+    /** Returns an independent caller connected to the same members, which simulates a caller in another process. */
     public TestCluster newCaller() {
         return newCaller(secret);
     }
@@ -98,9 +99,9 @@ public final class TestCluster extends Engine {
     // Commands
 
     /**
-     * Starts a member, with this caller's secret if it has one.
+     * Starts a member, using this caller's secret if it has one.
      *
-     * @throws IllegalArgumentException if there is one with that name
+     * @throws IllegalArgumentException if a member with that name already exists
      */
     public synchronized void start(String name) {
         start(name, MemberProfile.ofSlots(slots));
@@ -110,13 +111,14 @@ public final class TestCluster extends Engine {
     public void start(String name, MemberProfile profile) {
         synchronized (members) {
             if (members.containsKey(name)) {
-                throw new IllegalArgumentException("TestCluster.start(\"" + name + "\"): this member is there; kill it first");
+                throw new IllegalArgumentException(
+                        "TestCluster.start(\"" + name + "\"): this member is already running; kill it first");
             }
             members.put(name, new TestMember(profile, secret));
         }
     }
 
-    /** Lets a member die: nobody hears of it again. Its tasks are interrupted, because they share the JVM with the test. */
+    /** Simulates a crash: the member never responds again. Its tasks are interrupted, because they run in the test's JVM. */
     public void kill(String name) {
         TestMember member;
         synchronized (members) {
@@ -127,7 +129,8 @@ public final class TestCluster extends Engine {
     }
 
     /**
-     * Lets a member leave in order: it takes no more tasks, and is gone when those that run have ended, or after {@code timeout}. Blocking.
+     * Shuts a member down gracefully. The member stops accepting tasks, and leaves the cluster when its running tasks finish or
+     * {@code timeout} expires. Blocks until it has left.
      *
      * @throws InterruptedException if the calling thread is interrupted
      */
@@ -140,32 +143,39 @@ public final class TestCluster extends Engine {
         member.die();
     }
 
-    /** Lets a member hang, or its network: it is still listed, but no message arrives or leaves. Its tasks go on. */
+    /**
+     * Simulates an unresponsive member or network. The member stays in the member list and its tasks keep running, but all messages to and
+     * from it are held back.
+     */
     public synchronized void hang(String name) {
         require(name, "hang").hang();
     }
 
-    /** Cuts this caller off from a member: their messages are lost, and after 5 seconds the member is not listed here. Other callers reach it. */
+    /**
+     * Simulates a network partition between this caller and a member. Messages between them are dropped, and the member disappears from
+     * this caller's member list after 5 seconds. Other callers can still reach it.
+     */
     public synchronized void cut(String name) {
         require(name, "cut");
         links.put(name, new CutLink(host.nanoTime()));
     }
 
     /**
-     * Lets the link between this caller and a member carry only {@code bytesPerSecond} in each direction. Messages on their way have timers,
-     * so in virtual time wait for them before the block ends.
+     * Throttles the link between this caller and a member to {@code bytesPerSecond} in each direction. In virtual time, wait for in-flight
+     * messages to arrive before leaving the block, or their timers are reported as leaks.
      *
      * @throws IllegalArgumentException if {@code bytesPerSecond} is less than 1
      */
     public synchronized void slow(String name, long bytesPerSecond) {
         if (bytesPerSecond < 1) {
-            throw new IllegalArgumentException("TestCluster.slow(\"" + name + "\", " + bytesPerSecond + "): the rate must be at least 1; use cut");
+            throw new IllegalArgumentException("TestCluster.slow(\"" + name + "\", " + bytesPerSecond + "):"
+                    + " bytesPerSecond must be at least 1; use cut to drop all messages");
         }
         require(name, "slow");
         links.put(name, new SlowLink(new Throttle(host, bytesPerSecond), new Throttle(host, bytesPerSecond)));
     }
 
-    /** Ends {@link #hang}, so that the messages that were held back arrive, and this caller's {@link #cut} and {@link #slow}. */
+    /** Undoes {@link #hang} and delivers the held-back messages. Also undoes this caller's {@link #cut} or {@link #slow}. */
     public void resume(String name) {
         TestMember member;
         synchronized (this) {
@@ -187,7 +197,7 @@ public final class TestCluster extends Engine {
             TestMember member = find(name);
             if (member == null) {
                 throw new IllegalArgumentException(
-                        "TestCluster." + method + "(\"" + name + "\"): there is no such member, but " + members.keySet());
+                        "TestCluster." + method + "(\"" + name + "\"): no such member; the members are " + members.keySet());
             }
             return member;
         }

@@ -55,6 +55,6 @@ final class Texts {
     }
 
     private static String at(int attempts) {
-        return attempts == 1 ? "" : " at attempt " + attempts;
+        return attempts == 1 ? "" : " on attempt " + attempts;
     }
 }

@@ -100,30 +100,29 @@ final class VirtualRun<R extends @Nullable Object, X extends Exception> {
         if (hostFailure != null) {
             problems.add(new AssertionError("virtual time failed", hostFailure));
         } else if (!withinMaxSteps) {
-            problems.add(errorAtCall("does not end: after " + MAX_STEPS + " thread switches, at "
-                    + Texts.time(elapsed()) + ", these threads are left:\n" + host.stacks()));
+            problems.add(errorAtCall("the block did not finish within " + MAX_STEPS + " thread switches; at "
+                    + Texts.time(elapsed()) + " these threads are still alive:\n" + host.stacks()));
         } else if (!ended) {
             problems.add(errorAtCall("deadlock: no thread can run and no timer is pending; at " + Texts.time(elapsed())
-                    + " these threads wait:\n" + host.stacks()
-                    + "\nA thread that waits for something outside of virtual time (a socket, a thread that the test started itself) counts"
-                    + " as waiting, too; only threads of Braid and of VirtualTime.threads() are in virtual time."));
+                    + " these threads are waiting:\n" + host.stacks()
+                    + "\nWaiting for something outside virtual time, such as a socket or a thread that the test started, also looks like"
+                    + " a deadlock. Only threads created by Braid or VirtualTime.threads() run in virtual time."));
         } else {
             addLeaks(problems);
         }
-        host.uncaught().forEach(escaped -> problems.add(new AssertionError("a background action of Braid failed", escaped)));
+        host.uncaught().forEach(escaped -> problems.add(new AssertionError("one of Braid's background actions failed", escaped)));
         return problems;
     }
 
     private void addLeaks(List<AssertionError> problems) {
         int threads = host.liveThreads().size();
         if (threads > 0) {
-            problems.add(errorAtCall(Texts.count(threads, "thread") + " left that the block started and that still "
-                    + (threads == 1 ? "waits" : "wait") + ":\n" + host.stacks()));
+            problems.add(errorAtCall(Texts.count(threads, "thread") + " leaked, still waiting after the block finished:\n" + host.stacks()));
         }
         int timers = host.pendingTimers();
         if (timers > 0) {
-            problems.add(errorAtCall(Texts.count(timers, "timer") + " left that " + (timers == 1 ? "was" : "were")
-                    + " not cancelled: a stream that is not closed, or an onCancel registration of a context with a deadline"));
+            problems.add(errorAtCall(Texts.count(timers, "timer") + " leaked, still pending after the block finished;"
+                    + " look for an unclosed stream, or an onCancel registration on a context with a deadline"));
         }
     }
 

@@ -19,9 +19,9 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a block of code in virtual time: the clock stands still while any thread can run, and then jumps to the next timer. So deadlines,
- * time-outs and {@link dev.braid.Context#sleep} take no real time, and expire in order. The threads take turns, in an order that a seed
- * determines: other seeds give other orders, and the same seed repeats a run.
+ * Runs a block of code in virtual time. The clock is frozen while any thread is runnable, and then jumps to the next timer, so deadlines,
+ * timeouts and {@link dev.braid.Context#sleep} expire in order without taking real time. Threads run one at a time, in an interleaving (a
+ * <em>schedule</em>) determined by a seed. Different seeds explore different schedules, and the same seed reproduces a run.
  *
  * <pre>{@code
  * VirtualTime.run(() -> {
@@ -30,36 +30,37 @@ import org.jspecify.annotations.Nullable;
  * });
  * }</pre>
  *
- * <p><b>Seeds.</b> An exception that the block throws is thrown unchanged, with a note that names the seed
- * {@linkplain Throwable#getSuppressed() suppressed} in it. {@link #withSeed} repeats that order. So does the system property
- * {@code braid.seed}, which applies to all runs without a seed of their own. Without the property, each run has a new seed.
+ * <p><b>Seeds.</b> If the block throws, its exception is rethrown with a {@linkplain Throwable#getSuppressed() suppressed} exception that
+ * reports the seed. To reproduce the failure, pass that seed to {@link #withSeed}, or set the {@code braid.seed} system property, which
+ * applies to every run without an explicit seed. By default, each run gets a new seed.
  *
- * <p>For repeatable builds, set the system property {@code braid.seed.base} to any number. All seeds are then derived from it, and
- * {@link #explore} still runs all its schedules. Every call of {@link #run} then uses the same seed, so use {@link #explore} instead of a loop.
+ * <p>For repeatable builds, set the {@code braid.seed.base} system property to any number. All seeds are then derived from it, and
+ * {@link #explore} still runs all its schedules. Every call to {@link #run} then uses the same seed, so use {@link #explore} instead of a
+ * loop.
  *
- * <p><b>Leaks and deadlocks.</b> The run fails with an {@link AssertionError} if threads that Braid or {@link #threads()} started still
- * wait when the block has ended, or if a timer is still pending. It also fails if the block has not ended, but no thread can run and no
- * timer is pending. The error shows the stacks of the threads.
+ * <p><b>Leaks and deadlocks.</b> The run fails with an {@link AssertionError} if the block finishes while a timer is pending, or while a
+ * thread created by Braid or {@link #threads()} is still waiting. It also fails on deadlock: the block has not finished, but no thread is
+ * runnable and no timer is pending. The error includes the threads' stack traces.
  *
- * <p><b>Limits.</b> Threads that Braid starts are in virtual time, and so are Braid's own waits. Another thread runs only when the current
- * one waits, ends, calls {@link Thread#yield()}, or starts a thread; so this finds no data races. These are not in virtual time:
+ * <p><b>Limitations.</b> Virtual time covers the threads that Braid starts and Braid's own waits. A thread switch happens only when the
+ * current thread blocks, exits, calls {@link Thread#yield()} or starts a thread, so data races go undetected. In addition:
  *
  * <ul>
- * <li>{@link Thread#sleep}, {@link java.util.concurrent.locks.LockSupport#parkNanos} and all other timed waits of the JDK take real time,
- *     and so do time-outs in {@code dev.braid.channel}. Virtual time stands still meanwhile, but for at most a second if a timer is
- *     pending. The seed does not determine when such a thread resumes, so the run may not be repeatable; the note in an exception then says
- *     so. {@link java.util.concurrent.locks.Lock} and its relatives are repeatable when used without time-outs; a contended
- *     {@code synchronized} may not be.
- * <li>{@link System#nanoTime} and {@link Instant#now()} return real time; {@link #elapsed()}, {@link #now()} and {@link #clock()}
- *     return virtual time.
- * <li>Threads that other code starts, sockets and processes: a thread that waits for one of these looks like one in a deadlock. If a timer
- *     is pending, time jumps to it instead, so that a time-out passes although the answer is near.
- * <li>A task that computes or spins for ever blocks all other threads, and the run. {@link #spend} lets virtual time pass instead.
+ * <li>{@link Thread#sleep}, {@link java.util.concurrent.locks.LockSupport#parkNanos} and all other timed waits in the JDK take real time,
+ *     as do timeouts in {@code dev.braid.channel}. The virtual clock is frozen during such a wait, but for at most one second if a timer is
+ *     pending. The seed does not control when the thread resumes, so the run may not be reproducible, and the suppressed exception warns
+ *     about this. {@link java.util.concurrent.locks.Lock} and related classes are deterministic when used without timeouts, but a contended
+ *     {@code synchronized} block may not be.
+ * <li>{@link System#nanoTime} and {@link Instant#now()} return real time. Use {@link #elapsed()}, {@link #now()} or {@link #clock()} to
+ *     read virtual time.
+ * <li>Waiting for a socket, a process or a thread started by other code looks like a deadlock. If a timer is pending, the clock jumps to it
+ *     instead, so a timeout can expire even though the response is about to arrive.
+ * <li>A task that computes or spins forever starves all other threads and hangs the run. Use {@link #spend} to simulate CPU-bound work.
  * </ul>
  *
- * <p>The block runs in a new virtual thread, with the caller's class loader, but without the caller's thread-locals, scoped values and
- * {@link dev.braid.Context}. An interrupt of the caller is passed on to the block. The JVM needs
- * {@code --add-opens java.base/java.lang=ALL-UNNAMED} on its command line.
+ * <p>The block runs on a new virtual thread, which inherits the caller's context class loader but not its thread-locals, scoped values or
+ * {@link dev.braid.Context}. Interrupting the caller interrupts the block. The JVM must be started with {@code --add-opens
+ * java.base/java.lang=ALL-UNNAMED}.
  */
 public final class VirtualTime {
 
@@ -68,33 +69,33 @@ public final class VirtualTime {
     // Running
 
     /**
-     * Runs {@code block} in virtual time. Blocking.
+     * Runs {@code block} in virtual time and waits for it to finish.
      *
-     * @throws AssertionError if a thread or a timer is left, in a deadlock, or if the threads run without end
-     * @throws IllegalStateException if called in virtual time, or if the JVM lacks the {@code --add-opens} option
-     * @throws X what the block throws, unchanged
+     * @throws AssertionError if the block leaks a thread or timer, deadlocks, or keeps switching threads without finishing
+     * @throws IllegalStateException if already in virtual time, or if the JVM was started without the {@code --add-opens} flag
+     * @throws X if the block throws it; the exception is not wrapped
      */
     public static <X extends Exception> void run(TaskRunnable<X> block) throws X, InterruptedException {
         withSeed(Seeds.ofSchedule("run")).run(block);
     }
 
-    /** Runs {@code block} as {@link #run} does, and returns its result. */
+    /** Like {@link #run}, but returns the block's result. */
     public static <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> block)
             throws X, InterruptedException {
         return withSeed(Seeds.ofSchedule("run")).<R, X>call(block);
     }
 
-    /** Returns the order of threads that {@code seed} determines. */
+    /** Returns the schedule for the given seed. */
     public static Schedule withSeed(long seed) {
         return new Schedule(seed);
     }
 
     /**
-     * Runs {@code block} in {@code schedules} orders, one after the other, until one fails; in a single one if the system property
-     * {@code braid.seed} is set. Blocking.
+     * Runs {@code block} under the given number of schedules in turn, stopping at the first failure. If the {@code braid.seed} system
+     * property is set, only that schedule runs. Blocks until the last run has finished.
      *
-     * @throws AssertionError as {@link #run} does
-     * @throws X what the block throws, in the first order in which it throws
+     * @throws AssertionError under the same conditions as {@link #run}
+     * @throws X the exception that the block threw under the first failing schedule
      */
     public static <X extends Exception> void explore(int schedules, TaskRunnable<X> block) throws X, InterruptedException {
         Objects.requireNonNull(block, "block");
@@ -103,51 +104,55 @@ public final class VirtualTime {
         }
     }
 
-    /** Returns the orders that {@link #explore} runs: {@code number} different ones, or only that of {@code braid.seed} if it is set. */
+    /**
+     * Returns {@code number} different schedules, as used by {@link #explore}. If the {@code braid.seed} system property is set, returns
+     * only the schedule for that seed.
+     */
     public static List<Schedule> schedules(int number) {
         if (number < 1) {
-            throw new IllegalArgumentException("VirtualTime.schedules(" + number + "): at least 1 must be run");
+            throw new IllegalArgumentException("VirtualTime.schedules(" + number + "): the number of schedules must be at least 1");
         }
         return Seeds.ofSchedules("schedules", number).stream().map(Schedule::new).toList();
     }
 
     // In the block
 
-    /** Returns the virtual time that has passed since the block began. */
+    /** Returns the virtual time elapsed since the block started. */
     public static Duration elapsed() {
         return requireHost("elapsed").elapsed();
     }
 
-    /** Returns the current instant in virtual time. All blocks begin at the same instant. */
+    /** Returns the current instant in virtual time. Every block starts at the same instant. */
     public static Instant now() {
         return requireHost("now").now();
     }
 
     /**
-     * Returns a UTC clock that shows {@link #now()}, for code that takes a clock. It works in the block and in the threads that it starts.
+     * Returns a UTC clock backed by {@link #now()}, for code that accepts a {@link Clock}. The clock can be read from the block and from
+     * the threads that the block starts.
      */
     public static Clock clock() {
         requireHost("clock");
         return new VirtualClock(ZoneOffset.UTC);
     }
 
-    /** Lets {@code time} pass as if the calling thread computed all that time: no other thread runs meanwhile, but timers become due. */
+    /** Advances the clock by {@code time} to simulate CPU-bound work. Timers become due, but no other thread runs in the meantime. */
     public static void spend(Duration time) {
         if (time.isNegative()) {
-            throw new IllegalArgumentException("VirtualTime.spend(" + time + "): time does not go back");
+            throw new IllegalArgumentException("VirtualTime.spend(" + time + "): the duration must not be negative");
         }
         requireHost("spend").spend(time);
     }
 
-    /** Returns a factory of threads in virtual time, for code that starts its own threads. These must end before the block does. */
+    /** Returns a factory for threads that run in virtual time, for code that starts its own. They must exit before the block finishes. */
     public static ThreadFactory threads() {
         return requireHost("threads").threads("thread");
     }
 
     private static VirtualTimeHost requireHost(String method) {
         return currentHost().orElseThrow(() -> new IllegalStateException("VirtualTime." + method
-                + " was called outside of virtual time; call it in the block that VirtualTime.run is given, or in a thread that Braid or"
-                + " VirtualTime.threads() made for it"));
+                + " was called outside of virtual time; call it in the block passed to VirtualTime.run, or on a thread created by Braid or"
+                + " VirtualTime.threads() within that block"));
     }
 
     /** Returns the host of the calling thread if it is in virtual time. */

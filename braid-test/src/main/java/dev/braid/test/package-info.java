@@ -1,16 +1,15 @@
 /**
- * A kit for testing code that uses Braid: {@linkplain dev.braid.test.VirtualTime virtual time}, in which a seed determines the order of
- * threads, an {@linkplain dev.braid.test.RecordingObserver observer that records events}, and
- * {@linkplain dev.braid.test.BraidAssertions assertions}. {@link dev.braid.test.CallerThread} runs all tasks in the thread of the test
- * instead, for mocks and transactions that are bound to it. The kit needs no test framework; {@code dev.braid.test.junit} is for JUnit 5.10
- * and newer.
+ * Test support for code that uses Braid: {@linkplain dev.braid.test.VirtualTime virtual time} with reproducible thread scheduling, a
+ * {@linkplain dev.braid.test.RecordingObserver recording observer}, and {@linkplain dev.braid.test.BraidAssertions assertions}. For
+ * thread-bound mocks and transactions, {@link dev.braid.test.CallerThread} runs all tasks on the test's own thread. This package works with
+ * any test framework, and {@code dev.braid.test.junit} adds annotations for JUnit 5.10 and later.
  *
- * <p>A program asks two shops for a price, takes the first answer, and gives up after a second. This is a complete test of it:
+ * <p>The following complete test covers code that asks two shops for a price, takes the first response, and times out after one second:
  *
  * <pre>{@code
  * static final FanOut ASK = FanOut.unlimited().withName("ask").withTimeout(Duration.ofSeconds(1));
  *
- * @VirtualTimeTest(schedules = 100)                                  // in 100 orders; a failure names its seed
+ * @VirtualTimeTest(schedules = 100)                                  // 100 interleavings; a failure reports its seed
  * void the_quicker_shop_answers() throws Exception {
  *     var observer = new RecordingObserver();
  *
@@ -22,14 +21,14 @@
  *     assertEquals("quick", price);
  *     assertEquals(Duration.ofMillis(30), VirtualTime.elapsed());    // the slow shop was cancelled
  *     assertRecorded(observer).started(2).outcomes().succeeded(1).cancelled(1);
- * }                                                                  // also fails if a thread or a timer is left
+ * }                                                                  // also fails if a thread or timer leaked
  * }</pre>
  *
- * <p>Without JUnit, call {@code VirtualTime.explore(100, () -> { … })} with the body. In real time,
- * {@code assertNothingLeaks(() -> { … })} finds threads and timers that are left.
+ * <p>Without JUnit, pass the test body to {@code VirtualTime.explore(100, () -> { … })}. To detect leaked threads and timers in real time,
+ * use {@code assertNothingLeaks(() -> { … })}.
  *
- * <p>Virtual time schedules threads itself, for which the JDK has no public API: the JVM that runs the tests needs
- * {@code --add-opens java.base/java.lang=ALL-UNNAMED}. The rest of the kit works without it.
+ * <p>Virtual time uses a custom thread scheduler. The JDK has no public API for that, so the test JVM must be started with
+ * {@code --add-opens java.base/java.lang=ALL-UNNAMED}. Nothing else in this package needs the flag.
  */
 @NullMarked
 package dev.braid.test;

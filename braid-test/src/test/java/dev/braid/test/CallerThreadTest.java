@@ -289,8 +289,8 @@ class CallerThreadTest {
                         return "";
                     }))
                     .isInstanceOf(AssertionError.class)
-                    .hasMessageStartingWith("caller thread: a task waits, and the tasks that it may wait for cannot run, because all run"
-                            + " in this thread, one after another; test tasks that wait for each other in VirtualTime:\n")
+                    .hasMessageStartingWith("caller thread: a task is blocked, possibly on other tasks that cannot start because all tasks run"
+                            + " sequentially on this thread; use VirtualTime to test tasks that wait for each other:\n")
                     .hasMessageContaining(place);
         }
         assertThat(Thread.interrupted()).isFalse();
@@ -325,7 +325,7 @@ class CallerThreadTest {
     void a_block_in_a_task_is_rejected() {
         assertThatThrownBy(() -> ALL.forEach(List.of(1), task -> CallerThread.run(() -> {})))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("CallerThread.run was called in a task or in Context.call; call it around the whole run");
+                .hasMessage("CallerThread.run cannot be called inside a task or Context.call; wrap the whole run");
     }
 
     @Test

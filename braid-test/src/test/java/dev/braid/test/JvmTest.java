@@ -37,7 +37,7 @@ class JvmTest {
     @Test
     void without_the_option_it_says_which_one() throws Exception {
         assertThat(java("-cp", paths(FanOut.class, VirtualTime.class, Program.class), Program.class.getName()))
-                .contains("IllegalStateException: virtual time: the JDK does not let a test schedule its virtual threads")
+                .contains("IllegalStateException: virtual time: scheduling virtual threads requires access to JDK internals")
                 .contains("    --add-opens java.base/java.lang=ALL-UNNAMED\n");
     }
 

@@ -33,7 +33,7 @@ class LeakTest {
                 }))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageStartingWith(
-                        "virtual time: deadlock: no thread can run and no timer is pending; at 1 min 30 s these threads wait:\n")
+                        "virtual time: deadlock: no thread can run and no timer is pending; at 1 min 30 s these threads are waiting:\n")
                 .hasMessageContaining("    caller, WAITING\n")
                 .hasMessageContaining("    strand/0, WAITING\n")
                 .hasMessageContaining("    strand/1, WAITING\n")
@@ -48,14 +48,14 @@ class LeakTest {
         assertThatThrownBy(() -> VirtualTime.run(
                         () -> VirtualTime.threads().newThread(LockSupport::park).start()))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageStartingWith("virtual time: 1 thread left that the block started and that still waits:\n    thread-1, WAITING\n");
+                .hasMessageStartingWith("virtual time: 1 thread leaked, still waiting after the block finished:\n    thread-1, WAITING\n");
     }
 
     @Test
     void P1_a_stream_that_is_not_closed_is_reported() {
         assertThatThrownBy(() -> VirtualTime.run(LeakTest::openStream))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("2 threads left")
+                .hasMessageContaining("2 threads leaked")
                 .hasMessageContaining("strand/1")
                 .hasMessageContaining("strand/2");
     }
@@ -65,7 +65,7 @@ class LeakTest {
         assertThatThrownBy(() -> VirtualTime.run(
                         () -> Context.current().withTimeout(Duration.ofHours(1)).onCancel(cause -> {})))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageStartingWith("virtual time: 1 timer left that was not cancelled");
+                .hasMessageStartingWith("virtual time: 1 timer leaked, still pending after the block finished");
     }
 
     @Test
@@ -77,7 +77,7 @@ class LeakTest {
 
         assertThat(thrown).hasMessage("broken");
         assertThat(thrown.getSuppressed()).hasSize(2);
-        assertThat(thrown.getSuppressed()[0]).hasMessageContaining("1 thread left");
+        assertThat(thrown.getSuppressed()[0]).hasMessageContaining("1 thread leaked");
         assertThat(thrown.getSuppressed()[1]).hasMessageContaining("-Dbraid.seed=");
     }
 
@@ -120,7 +120,7 @@ class LeakTest {
                         open.set(openStream());
                     }))
                     .isInstanceOf(AssertionError.class)
-                    .hasMessageStartingWith("left behind, though the block has ended:\nthreads: 2\n    strand")
+                    .hasMessageStartingWith("the block finished, but leaked the following:\nthreads: 2\n    strand")
                     .hasMessageContaining("timers that were not cancelled: 1");
         } finally {
             open.get().stream().close();
@@ -158,7 +158,7 @@ class LeakTest {
     void leaks_cannot_be_checked_in_a_task() {
         assertThatThrownBy(() -> POLICY.forEach(List.of(1), task -> assertNothingLeaks(() -> {})))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("assertNothingLeaks was called in a task or in Context.call; call it around the whole run");
+                .hasMessage("assertNothingLeaks cannot be called inside a task or Context.call; wrap the whole run");
     }
 
     /** A stream whose threads wait for ever. Keeps the iterator reachable: Braid cancels the run of a stream whose iterator is garbage. */

@@ -54,7 +54,7 @@ class PoliciesInVirtualTimeTest {
                 .containsExactly(ofHours(0), ofHours(1), ofHours(3), ofHours(7), ofHours(15));
         assertThat(observer.recording().retried()).allSatisfy(retried -> assertThat(retried.attempt())
                 .isInstanceOf(Outcome.Failure.class));
-        assertThat(observer.toString()).contains("calls/0 failed at attempt 2").contains("again in 16 h");
+        assertThat(observer.toString()).contains("calls/0 failed on attempt 2").contains("retrying in 16 h");
     }
 
     @Test

@@ -56,12 +56,12 @@ class RecordingTest {
 
         assertThat(observer).hasToString(
                 """
-                0 s  story begins, 1 at once, 3 tasks
-                0 s  story/0 begins
+                0 s  story started, limit 1, 3 tasks
+                0 s  story/0 started
                 1.5 s  story/0 succeeded: null, after 1.5 s
-                1.5 s  story/1 begins
+                1.5 s  story/1 started
                 3 s  story/1 failed: java.io.IOException: broken, after 1.5 s
-                3 s  story is over: 1 succeeded, 1 failed, 0 cancelled, 1 not started""");
+                3 s  story finished: 1 succeeded, 1 failed, 0 cancelled, 1 not started""");
     }
 
     @Test
@@ -90,11 +90,12 @@ class RecordingTest {
 
         assertThatThrownBy(() -> assertRecorded(observer).atMostAtOnce(3))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageStartingWith("expected at most 3 tasks at once, not 4; this was recorded:\n    0 s  outer begins, 2 at once, 3 tasks\n");
-        assertThatThrownBy(() -> assertRecorded(observer).started(1)).hasMessageStartingWith("expected 1 task to have begun, not 7");
+                .hasMessageStartingWith("expected at most 3 tasks running concurrently, not 4; recorded events:\n"
+                        + "    0 s  outer started, limit 2, 3 tasks\n");
+        assertThatThrownBy(() -> assertRecorded(observer).started(1)).hasMessageStartingWith("expected 1 task to have started, not 7");
         assertThatThrownBy(() -> assertRecorded(observer).runs(1)).hasMessageStartingWith("expected 1 run, not 3");
         assertThatThrownBy(() -> assertRecorded(observer.recording().of("outer")).endedInOrder(1, 0, 2))
-                .hasMessageStartingWith("expected tasks to end in the order [1, 0, 2], not [0, 1, 2]");
+                .hasMessageStartingWith("expected tasks to finish in the order [1, 0, 2], not [0, 1, 2]");
     }
 
     @Test
@@ -105,10 +106,11 @@ class RecordingTest {
         observer.taskStarted(new Observer.Task(run, 1));
         observer.taskStuck(new Observer.Task(run, 1), Duration.ofSeconds(5), List.of());
 
-        assertThatThrownBy(() -> assertRecorded(observer).allEnded()).hasMessageStartingWith("expected all tasks to have ended; 2 have not");
+        assertThatThrownBy(() -> assertRecorded(observer).allEnded())
+                .hasMessageStartingWith("expected all tasks to have finished, but found 2 still running");
         assertThatThrownBy(() -> assertRecorded(observer).withinLimits())
-                .hasMessageStartingWith("expected at most 1 task of run at once, not 2");
-        assertThatThrownBy(() -> assertRecorded(observer).noneStuck()).hasMessageStartingWith("expected no task to be stuck; 1 were");
+                .hasMessageStartingWith("expected at most 1 task of run running concurrently, not 2");
+        assertThatThrownBy(() -> assertRecorded(observer).noneStuck()).hasMessageStartingWith("expected no stuck tasks, but found 1");
         assertThat(observer.toString()).endsWith("run/1 was cancelled 5 s ago and is still running");
     }
 
@@ -159,19 +161,20 @@ class RecordingTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessage(
                         """
-                        expected 3 tasks to have succeeded, not 1; of 3 tasks:
+                        expected 3 tasks to have succeeded, not 1; outcomes of 3 tasks:
                             0 succeeded: a
                             1 failed: java.io.IOException: broken
                             2 cancelled: java.io.IOException: enough""")
                 .hasCauseInstanceOf(IOException.class);
         assertThatThrownBy(() -> assertOutcomes(OUTCOMES).succeededWith("a")).hasMessageStartingWith("expected 3 tasks to have succeeded");
         assertThatThrownBy(() -> assertOutcomes(OUTCOMES.subList(0, 1)).succeededWith("b"))
-                .hasMessageStartingWith("expected these values: [b]; of 1 task:");
+                .hasMessageStartingWith("expected these values: [b]; outcomes of 1 task:");
         assertThatThrownBy(() -> assertOutcomes(OUTCOMES).cancelled(2)).hasMessageStartingWith("expected 2 tasks to have been cancelled, not 1");
-        assertThatThrownBy(() -> assertOutcomes(OUTCOMES).succeededAt(0, "b")).hasMessageStartingWith("expected task 0 to succeed: b");
+        assertThatThrownBy(() -> assertOutcomes(OUTCOMES).succeededAt(0, "b")).hasMessageStartingWith("expected task 0 to succeed with b");
         assertThatThrownBy(() -> assertOutcomes(OUTCOMES).failedAt(1, Error.class))
-                .hasMessageStartingWith("expected task 1 to fail by a java.lang.Error");
+                .hasMessageStartingWith("expected task 1 to fail with java.lang.Error");
         assertThatThrownBy(() -> assertOutcomes(OUTCOMES).cancelledAt(1)).hasMessageStartingWith("expected task 1 to be cancelled");
-        assertThatThrownBy(() -> assertOutcomes(OUTCOMES).cancelledAt(3)).hasMessageStartingWith("expected a task 3; of 3 tasks:");
+        assertThatThrownBy(() -> assertOutcomes(OUTCOMES).cancelledAt(3))
+                .hasMessageStartingWith("expected a task at index 3; outcomes of 3 tasks:");
     }
 }

@@ -151,7 +151,7 @@ class ScheduleTest {
         }));
 
         assertThat(thrown.getSuppressed()).singleElement().satisfies(note -> assertThat(note)
-                .hasMessage("virtual time, seed 0xfffffffffffffffe; to run it again: -Dbraid.seed=0xfffffffffffffffe,"
+                .hasMessage("virtual time, seed 0xfffffffffffffffe; reproduce with -Dbraid.seed=0xfffffffffffffffe,"
                         + " or VirtualTime.withSeed(0xfffffffffffffffeL)"));
     }
 
@@ -214,13 +214,13 @@ class ScheduleTest {
         assertThat(Seeds.parse("braid.seed", " ")).isEmpty();
         assertThatThrownBy(() -> Seeds.parse("braid.seed", "0xseed"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("-Dbraid.seed=0xseed: not a seed; give it as it was printed, like 0x5eed, or in decimal");
+                .hasMessage("-Dbraid.seed=0xseed: not a seed; use hexadecimal as printed, such as 0x5eed, or decimal");
     }
 
     @Test
     void zero_schedules_are_rejected() {
         assertThatThrownBy(() -> VirtualTime.explore(0, () -> {}))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("VirtualTime.schedules(0): at least 1 must be run");
+                .hasMessage("VirtualTime.schedules(0): the number of schedules must be at least 1");
     }
 }

@@ -235,9 +235,9 @@ class VirtualTimeRunTest {
                 .hasMessage("after all")
                 .satisfies(thrown -> assertThat(thrown.getSuppressed()[0])
                         .message()
-                        .contains("that may run in another order, because all")
+                        .contains("the schedule may differ because all")
                         .contains("VirtualTimeRunTest")
-                        .contains("let fakes wait with Context.sleep"));
+                        .contains("use Context.sleep in test doubles"));
     }
 
     @Test
@@ -262,7 +262,7 @@ class VirtualTimeRunTest {
     void blocks_cannot_be_nested() {
         assertThatThrownBy(() -> VirtualTime.run(() -> VirtualTime.run(() -> {})))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("VirtualTime.run was called in virtual time; one block is enough for all that is called in it");
+                .hasMessage("VirtualTime.run cannot be nested: this code is already running in virtual time");
     }
 
     @Test
@@ -277,7 +277,7 @@ class VirtualTimeRunTest {
     void time_does_not_go_back() {
         assertThatThrownBy(() -> VirtualTime.run(() -> VirtualTime.spend(Duration.ofSeconds(-1))))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("VirtualTime.spend(PT-1S): time does not go back");
+                .hasMessage("VirtualTime.spend(PT-1S): the duration must not be negative");
     }
 
     @Test

@@ -53,7 +53,7 @@ public final class Seeds {
                     trimmed.startsWith("0x") ? Long.parseUnsignedLong(trimmed.substring(2), 16) : Long.parseLong(trimmed));
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    "-D" + property + "=" + text + ": not a seed; give it as it was printed, like 0x5eed, or in decimal", e);
+                    "-D" + property + "=" + text + ": not a seed; use hexadecimal as printed, such as 0x5eed, or decimal", e);
         }
     }
 }

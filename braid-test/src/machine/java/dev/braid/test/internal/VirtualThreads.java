@@ -49,7 +49,7 @@ final class VirtualThreads {
         try {
             return (Thread) NEW.invoke(scheduler, name, INHERITS_NOTHING, work);
         } catch (Throwable t) {
-            throw new AssertionError("JDK " + Runtime.version() + " makes no virtual thread with a scheduler", t);
+            throw new AssertionError("JDK " + Runtime.version() + " could not create a virtual thread with a custom scheduler", t);
         }
     }
 
@@ -57,14 +57,14 @@ final class VirtualThreads {
     static String explanation(@Nullable Exception missing, Module here) {
         if (!(missing instanceof IllegalAccessException)) {
             return "virtual time: JDK " + Runtime.version() + " has no ThreadBuilders.newVirtualThread(Executor, String, int, Runnable),"
-                    + " which it needs to schedule threads; use the JDK that this version of Braid is tested with, 25";
+                    + " which Braid needs to schedule threads; use JDK 25, which this version of Braid is tested with";
         }
         String option = "--add-opens java.base/java.lang=" + (here.isNamed() ? here.getName() : "ALL-UNNAMED");
         return """
-                virtual time: the JDK does not let a test schedule its virtual threads unless it is opened; add to the command line of \
+                virtual time: scheduling virtual threads requires access to JDK internals; add this flag to the command line of \
                 the JVM that runs the tests:
                     %1$s
-                Maven, in the configuration of maven-surefire-plugin: <argLine>%1$s</argLine>
+                Maven, in the maven-surefire-plugin configuration: <argLine>%1$s</argLine>
                 Gradle: tasks.test { jvmArgs("%2$s") }"""
                 .formatted(option, option.replace(' ', '='));
     }

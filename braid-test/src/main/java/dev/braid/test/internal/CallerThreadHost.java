@@ -51,8 +51,8 @@ public final class CallerThreadHost extends ForwardingHost implements AutoClosea
         if (waits == LOOKS) {
             waits = 0;
             if (deadlock.isEmpty()) {
-                deadlock = Optional.of(new AssertionError("caller thread: a task waits, and the tasks that it may wait for cannot run,"
-                        + " because all run in this thread, one after another; test tasks that wait for each other in VirtualTime:\n"
+                deadlock = Optional.of(new AssertionError("caller thread: a task is blocked, possibly on other tasks that cannot start"
+                        + " because all tasks run sequentially on this thread; use VirtualTime to test tasks that wait for each other:\n"
                         + Threads.stack(caller.thread())));
             }
             caller.thread().interrupt();

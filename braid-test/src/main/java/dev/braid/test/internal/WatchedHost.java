@@ -55,10 +55,10 @@ public final class WatchedHost extends ForwardingHost {
         }
         if (!timers.isEmpty()) {
             text.add("timers that were not cancelled: " + timers.size()
-                    + " (a stream that is not closed, or an onCancel registration of a context with a deadline)");
+                    + " (look for an unclosed stream, or an onCancel registration on a context with a deadline)");
         }
         if (!callbacks.isEmpty()) {
-            text.add("calls of observers or onCancel actions that have not ended: " + callbacks.size());
+            text.add("observer calls or onCancel actions that have not returned: " + callbacks.size());
         }
         return text.toString();
     }

@@ -9,9 +9,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs a test method, or all test methods of a class, such that their tasks run in the {@linkplain dev.braid.test.CallerThread thread of
- * their caller}: that of the test, with its mocks and its transaction. Tasks of {@code @BeforeEach} and {@code @AfterEach} methods run in
- * threads of their own.
+ * Runs the tasks of a test method, or of every test method in a class, on the {@linkplain dev.braid.test.CallerThread calling thread}, so
+ * that they see the test's mocks and transaction. Tasks started by {@code @BeforeEach} and {@code @AfterEach} methods still run on their
+ * own threads.
  */
 @Documented
 @Inherited

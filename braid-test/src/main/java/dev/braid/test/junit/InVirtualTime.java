@@ -9,9 +9,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs a test method, or all test methods of a class, in {@linkplain dev.braid.test.VirtualTime virtual time}, including parameterized and
- * repeated ones. Each invocation has its own seed, which a failure names. {@code @BeforeEach} and {@code @AfterEach} methods run in real
- * time.
+ * Runs a test method, or every test method in a class, in {@linkplain dev.braid.test.VirtualTime virtual time}. Parameterized and repeated
+ * tests are supported. Each invocation gets its own seed, which is reported on failure. {@code @BeforeEach} and {@code @AfterEach} methods
+ * run in real time.
  */
 @Documented
 @Inherited

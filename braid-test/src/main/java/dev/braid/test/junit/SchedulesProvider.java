@@ -57,7 +57,7 @@ final class SchedulesProvider implements TestTemplateInvocationContextProvider {
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
             Schedule first = failed.get();
             return first == null
-                    ? ConditionEvaluationResult.enabled("no order has failed")
+                    ? ConditionEvaluationResult.enabled("no schedule has failed")
                     : ConditionEvaluationResult.disabled("failed with seed " + first);
         }
 

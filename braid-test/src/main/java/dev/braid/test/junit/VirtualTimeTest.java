@@ -9,9 +9,10 @@ import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Marks a test method in {@linkplain dev.braid.test.VirtualTime virtual time}, in place of {@code @Test}. The test runs in several orders
- * of its threads, each with a new instance and its own {@code @BeforeEach}, until one fails; the rest are skipped. If the system property
- * {@code braid.seed} is set, the test runs once, in the order of that seed.
+ * Marks a method as a test that runs in {@linkplain dev.braid.test.VirtualTime virtual time}. Use it instead of {@code @Test}.
+ *
+ * <p>The test runs once per schedule, each time with a new test instance and its own {@code @BeforeEach} calls. After a failure, the
+ * remaining schedules are skipped. If the {@code braid.seed} system property is set, the test runs once, with that seed.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
@@ -20,6 +21,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SchedulesProvider.class)
 public @interface VirtualTimeTest {
 
-    /** Returns the number of orders, at least 1. */
+    /** Returns the number of schedules (thread interleavings) to run, which must be at least 1. */
     int schedules() default 1;
 }

@@ -1,4 +1,4 @@
-/** JUnit tests in virtual time, or whose tasks run in the thread of the test, for JUnit 5.10 and newer. */
+/** Annotations for JUnit 5.10 and later that run a test in virtual time, or run its tasks on the test's own thread. */
 @NullMarked
 package dev.braid.test.junit;
 

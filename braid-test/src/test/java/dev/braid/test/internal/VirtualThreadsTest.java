@@ -11,10 +11,10 @@ class VirtualThreadsTest {
         assertThat(VirtualThreads.explanation(new IllegalAccessException(), getClass().getClassLoader().getUnnamedModule()))
                 .isEqualTo(
                         """
-                        virtual time: the JDK does not let a test schedule its virtual threads unless it is opened; add to the command line \
+                        virtual time: scheduling virtual threads requires access to JDK internals; add this flag to the command line \
                         of the JVM that runs the tests:
                             --add-opens java.base/java.lang=ALL-UNNAMED
-                        Maven, in the configuration of maven-surefire-plugin: <argLine>--add-opens java.base/java.lang=ALL-UNNAMED</argLine>
+                        Maven, in the maven-surefire-plugin configuration: <argLine>--add-opens java.base/java.lang=ALL-UNNAMED</argLine>
                         Gradle: tasks.test { jvmArgs("--add-opens=java.base/java.lang=ALL-UNNAMED") }""");
     }
 
@@ -28,6 +28,6 @@ class VirtualThreadsTest {
     void on_another_jdk_the_message_names_the_supported_version() {
         assertThat(VirtualThreads.explanation(new NoSuchMethodException(), Object.class.getModule()))
                 .startsWith("virtual time: JDK " + Runtime.version() + " has no ThreadBuilders.newVirtualThread(")
-                .endsWith("use the JDK that this version of Braid is tested with, 25");
+                .endsWith("use JDK 25, which this version of Braid is tested with");
     }
 }

@@ -229,7 +229,7 @@ class ExtensionTest {
 
     @Test
     void leaks_and_deadlocks_fail_the_test() {
-        assertThat(failure("leaves_a_thread")).isInstanceOf(AssertionError.class).hasMessageContaining("1 thread left");
+        assertThat(failure("leaves_a_thread")).isInstanceOf(AssertionError.class).hasMessageContaining("1 thread leaked");
         assertThat(failure("waits_for_ever")).isInstanceOf(AssertionError.class).hasMessageContaining("deadlock: no thread can run");
     }
 
@@ -268,6 +268,6 @@ class ExtensionTest {
     void zero_orders_are_rejected() {
         Events containers = run(selectClass(None.class)).containerEvents();
 
-        assertThat(thrown(containers)).hasMessageContaining("VirtualTime.schedules(0): at least 1 must be run");
+        assertThat(thrown(containers)).hasMessageContaining("VirtualTime.schedules(0): the number of schedules must be at least 1");
     }
 }
