@@ -27,6 +27,9 @@ public sealed interface Outcome<R extends @Nullable Object> {
      */
     int attempts();
 
+    // The attempt count is the last component of each record, and the constructors without it mean one attempt. Outcomes must be records to
+    // work in patterns, a record has no state outside its components, and a fourth kind of outcome would break every switch.
+
     /**
      * Returns the value of a success; throws otherwise. {@link Outcomes} does that for many.
      *

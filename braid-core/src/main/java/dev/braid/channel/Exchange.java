@@ -7,11 +7,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The core of a {@link Channel}: passes elements from senders to receivers. It has a buffer, a lock for each side, and a queue of waiting
- * threads for each side.
+ * threads for each side. A bounded buffer is a ring. A thread that must wait takes both locks, and on an unbuffered channel two running
+ * threads can meet before taking a lock.
  *
  * <p>The two locks follow Michael and Scott (Simple, fast, and practical non-blocking and blocking concurrent queue algorithms, PODC 1996).
- * As in Go's runtime, elements are handed over under locks, and a select locks all its channels in one order. ADR 022 explains why this was
- * preferred to a segment queue (Koval, Alistarh, Elizarov: Fast and scalable channels in Kotlin coroutines, arXiv 2211.04986).
+ * As in Go's runtime, elements are handed over under locks, and a select locks all its channels in one order. That makes {@code otherwise}
+ * exact, and avoids the second CAS that two selects would need to claim each other.
+ *
+ * <p>Kotlin and Jox use a segment queue instead (Koval, Alistarh, Elizarov: Fast and scalable channels in Kotlin coroutines, arXiv
+ * 2211.04986). It was designed for coroutines, which switch in under 100 ns. Parking and unparking a virtual thread takes 200 to 300 ns, or
+ * more if it moves to another CPU, so thread switches and cache-line transfers dominate the cost, not locks. Spinning helps before a thread
+ * queues, but not afterward. A segment queue would pay off if virtual threads could stay on their carrier, or if many senders contended for
+ * one channel.
  */
 final class Exchange {
 

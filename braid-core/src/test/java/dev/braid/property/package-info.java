@@ -15,5 +15,30 @@
  *
  * <p>{@code RandomTreesTest} does this for many seeds, {@code FoundByTreesTest} for trees that once failed. Violations do not stop a tree,
  * so a failure shows all of them.
+ *
+ * <p>One run in five is a scope, whose block and tasks fork, join, cancel, sleep, start other runs and throw. One run in three has options
+ * that affect attempts. All runs in a tree share one {@code Permits}, one {@code Rate} and one {@code RetryBudget}.
+ *
+ * <p>These invariants are checked. P11 is not covered, and P12 cannot be, because there is only one carrier.
+ *
+ * <ul>
+ * <li>P1: Nothing starts, runs or pulls after the call returns. No fork outlives a join, and no thread, timer or permit leaks.
+ * <li>P2: The call throws the first failure, or the caller's interrupt with that failure attached. Suppressed exceptions are distinct and
+ *     bounded in number. A scope neither loses a failure nor throws it twice.
+ * <li>P3: No task, fork or attempt starts after the first failure, a deadline or a completed {@code cancel()}, except for elements already
+ *     taken from an iterator.
+ * <li>P4: Every call returns. Whenever no thread is runnable, each waiting call has a task in progress.
+ * <li>P5: Interrupts reach only cancelled tasks, never the next task or the caller. An interrupt deferred by a shield arrives when the
+ *     shield exits. A stuck task is reported once.
+ * <li>P6: Every outcome and fork matches what its task did, including the number of attempts.
+ * <li>P7: Results arrive in input or completion order, and at most one window of them is buffered.
+ * <li>P8: Concurrency reaches the limit but never exceeds it, and nothing is pulled beyond it. Permits, the rate limit and the retry budget
+ *     hold across all runs.
+ * <li>P9: Tasks see the earliest enclosing deadline, and waits time out at that deadline and no earlier.
+ * <li>P10: Every task that can run does run.
+ * </ul>
+ *
+ * <p>Two things cannot be observed from outside: the order in which hedged tasks fail, and how many failures a fractional tolerance allows
+ * before an iterator or scope is exhausted. In those cases the checks accept any of the failures.
  */
 package dev.braid.property;

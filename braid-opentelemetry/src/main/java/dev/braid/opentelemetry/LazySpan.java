@@ -17,6 +17,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A span that starts only when it is needed: when its id is asked for, for example by a child. Until then it collects attributes. If it is
  * closed before it has started, it acts as its parent.
+ *
+ * <p>A million tasks must not create a million spans, because the SDK's batch processor drops whatever overflows its fixed-size queue.
+ * Whether a task deserves a span is known only when it finishes, but its function needs a parent span from the start. A sampler cannot
+ * solve this: it decides up front, and dropping a parent orphans its children. The SDK has neither tail sampling nor discardable spans.
+ *
+ * <p>So the first tasks and a sample of the rest get a span immediately. The others get a lazy span, which also starts if the task fails or
+ * turns out to be slow. This does not work under the Java agent, which asks every span for its id right away.
  */
 final class LazySpan implements Span {
 

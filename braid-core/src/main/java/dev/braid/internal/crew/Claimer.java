@@ -9,6 +9,10 @@ import java.lang.invoke.VarHandle;
  *
  * <p>Tasks that are claimed in a batch and have not started are <em>reserved</em>. Other threads may steal them, so that no task waits
  * behind one that blocks. The two subclasses differ in whether reserved tasks count toward the concurrency limit.
+ *
+ * <p>Batches exist because threads that claim trivial tasks one by one spend most of their time exchanging cache lines. A thread claims up
+ * to 1,024 short tasks, and a thief takes half of a batch. The price is that tasks do not start in strict order. Runs over an iterator and
+ * observed runs claim one task at a time.
  */
 abstract sealed class Claimer permits StrictClaimer, OptimisticClaimer {
 

@@ -25,6 +25,16 @@ import org.jspecify.annotations.Nullable;
  * overtakes another with the same key, and a slot is free only if no task waits for it.
  *
  * <p>Claims return a {@link KeyedTask}; the thread that runs it reports {@linkplain #onEnded its completion}.
+ *
+ * <p><b>The window.</b> In {@code collect} and {@code stream}, a task takes its place in the window when it leaves the input, in input
+ * order, and keeps it while deferred. If it did so only on starting, the window could fill with results that wait for a deferred task,
+ * which could then never start. Behind a slow key, these forms therefore look ahead less far than {@code map}. Key functions must be fast,
+ * because calling them concurrently would lose the order within a key.
+ *
+ * <p>The other forms ({@code map}, {@code outcomes}, {@code forEach}, {@code firstSuccess} and {@code quorum}) have no result buffer to
+ * bound. Given a collection or a map, they defer as many tasks as it takes to fill the concurrency limit, unless the user sets a window.
+ * The input is already in memory, a deferred task adds one small object, and with a bounded lookahead a list sorted by key would run one
+ * key at a time. Iterators and streams may be infinite, so they keep the default window.
  */
 public final class KeyedSource implements Source, TaskEndListener {
 

@@ -3,6 +3,9 @@ package dev.braid.internal.crew;
 /**
  * Claims CPU-bound tasks. A thread takes as many as it expects to complete soon, even if the concurrency limit would not let that many run
  * at once. If tasks block after all, the {@link StallWatchdog} gets the reserved ones started.
+ *
+ * <p>CPU-bound threads also pull elements in groups, except from an iterator, a channel or a publisher, where an element that never reaches
+ * a task would be lost.
  */
 final class OptimisticClaimer extends Claimer {
 

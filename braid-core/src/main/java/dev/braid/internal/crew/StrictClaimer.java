@@ -4,6 +4,10 @@ package dev.braid.internal.crew;
  * Claims tasks that may block. Reserved tasks count toward the concurrency limit, so there could be a thread for each of them. If the
  * limit leaves no room for a claim, the thread steals reserved tasks first. Tasks that wait for one another therefore finish whenever they
  * would if each had been claimed by itself, in order.
+ *
+ * <p>Work stealing alone is not enough: with a limit of 4, four threads could each wait for a task in their own batch, leaving no thread to
+ * steal it. Nor can a thread keep its share of the limit between batches, although that would save writes to shared cache lines. If its
+ * last task blocked, other threads would wait for capacity that nobody is using.
  */
 final class StrictClaimer extends Claimer {
 

@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Growing.</b> If a window bounds the numbers in use, it bounds the ring too. Otherwise the ring grows: one thread moves the content
  * of each cell, and leaves a note there; threads that find the note wait for the new ring. The content of a cell has only one possible
  * number, the first after the delivered ones that belongs there, because no later result is delivered meanwhile.
+ *
+ * <p><b>Why not a queue.</b> The cost of a trivial task is mostly the wait for a cache line or, far longer, for a wakeup. A locked queue
+ * that signals every result pays both several times. Here results are delivered in batches. In {@code collect}, the thread with the next
+ * result delivers all that are ready. The reader of a stream or stage is not woken for each result while they arrive quickly, at the price
+ * of keeping a CPU busy for up to about 25 µs at a time.
  */
 public final class ResultRing {
 

@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
  * Bounds how many results are held back: finished, but waiting for an earlier one or for the reader. No task starts while the window is
  * full.
  *
- * <p>Under a limit a task takes its room when it starts, so the window is never exceeded. Without a limit it takes the room when it ends;
- * otherwise the window would be a hidden limit on how many tasks can run at once (ADR 008).
+ * <p>With a concurrency limit, a task takes its place in the window when it starts, so the window is never exceeded (P7). Without one, it
+ * takes its place when it finishes, so results can exceed the window by the number of running tasks. Otherwise the window would be a hidden
+ * concurrency limit, and tasks that wait for one another could deadlock (P10).
  *
  * <p>The number held back is the difference of two counts, each with its own writers, and claiming threads remember up to which index they
- * may claim. So the cache line moves between processors once for a good part of the window, not for each result.
+ * may claim. So the cache line moves between CPUs once for a good part of the window, not for each result.
  */
 public final class Window implements ClaimBound {
 

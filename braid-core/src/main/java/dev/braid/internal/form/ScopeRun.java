@@ -37,8 +37,17 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One scope: a run whose tasks are forked while it is open. It terminates like any run. This class also rejects forks and joins by other
+ * One scope: an ordinary run whose source is a queue, to which the block and its tasks add forks. Forks thus get limits, retries,
+ * deadlines, observers, failure handling and joining from the same code as other tasks. This class also rejects forks and joins by other
  * code, and remembers which cancellation was reported to the block.
+ *
+ * <ul>
+ * <li>A failure cancels the other forks immediately, because thousands more could start before the join. To opt out,
+ *     {@code toleratingAll()} must therefore be set before anything runs.
+ * <li>{@code Scope<X>} has a type parameter because wrapping exceptions, as {@code StructuredTaskScope} does, would lose their type.
+ * <li>A result can be read only after a join, even if it is ready, so that a missing join fails every time instead of intermittently.
+ * <li>{@code interruptingBlock()} is not the default, because most blocks wait only for their forks.
+ * </ul>
  */
 public final class ScopeRun<X extends Exception> implements Scope<X> {
 

@@ -6,11 +6,17 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes CPU-bound virtual threads take turns, so that other virtual threads soon get a carrier (ADR 010).
+ * Makes CPU-bound virtual threads take turns, so that other virtual threads soon get a carrier. A thread that runs one short task after
+ * another never blocks, and would otherwise keep its carrier indefinitely.
  *
- * <p>A thread yields with a timed park. All such threads resume through one scheduler queue, and a carrier looks for other threads only
- * when that queue is empty. So only the first thread in line parks that way, and the others wait here. Once the first has a carrier again,
- * it wakes the next.
+ * <p>{@code Thread.yield} does not help on JDK 25: yielding threads pass the carriers among themselves, and the scheduler ignores its timer
+ * queue for seconds. {@code LockSupport.parkNanos(1)} does release the carrier, but costs as much as many short tasks, so a thread parks
+ * only when its {@link TimeSlice} is used up.
+ *
+ * <p>All parked threads resume through one scheduler queue, and a carrier looks for other threads only when that queue is empty. With more
+ * CPU-bound threads than carriers, it never would be. So only the first thread in line parks that way, and the others wait here. Once the
+ * first has a carrier again, it wakes the next. A new virtual thread therefore waits only a few time slices, however many threads are
+ * computing.
  */
 final class CarrierTurns {
 

@@ -6,9 +6,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks that may compute for long. A virtual thread that computes keeps its carrier, so others have to wait for one; a platform thread
- * does not, but starting one takes longer than many short runs. So a few virtual threads may compute, most carriers are left to others, and
- * platform threads do the rest (ADR 010).
+ * Runs long CPU-bound tasks for {@code perCore()} and {@code forComputing()}. A virtual thread that computes keeps its carrier and starves
+ * other virtual threads. A platform thread does not, but starting platform threads up front would make short runs many times slower. So a
+ * few virtual threads may compute, most carriers are left to others, and platform threads do the rest.
  */
 final class ComputingThreads {
 

@@ -10,6 +10,10 @@ import java.util.random.RandomGenerator;
 /**
  * The machine that a run uses: its clocks, timers and threads. Every timed wait and every thread start goes through a host. Every
  * nondeterministic choice in the core must go through the host too; otherwise a test's seed does not control it.
+ *
+ * <p>Users' tests run on the same virtual-time host as Braid's own. For that, this package is exported to {@code dev.braid.test}, which
+ * binds its host to {@link #CURRENT}. A registered accessor would be static mutable state, and a public way to set the host would be an API
+ * to maintain.
  */
 public interface Host extends Executor {
 

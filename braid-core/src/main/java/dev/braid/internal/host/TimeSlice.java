@@ -2,7 +2,7 @@ package dev.braid.internal.host;
 
 /**
  * The time slice of a thread that loops over tasks, pipeline elements or cancellation checks. It tells the thread when to yield its carrier
- * (ADR 010), and how many steps of the loop make a short batch. Used by one thread.
+ * (see {@link CarrierTurns}), and how many steps of the loop make a short batch. Used by one thread.
  *
  * <p>Reading the clock costs more than a trivial step, so the thread reads it only once per <em>stride</em> of steps. Strides grow while
  * steps are short, but only up to {@link #MAX_STRIDE}, so that a few long steps are noticed soon.

@@ -11,6 +11,11 @@
  * check, and a {@code TimerChain} is a sequence of timers that can be closed. {@link dev.braid.internal.host.FullHeap} describes what
  * happens when memory runs out. {@code Cancellation} and {@code Interrupts} abort waits; {@code ContextClassLoader} sets the class loader
  * for user code, and {@code BraidLog} writes to the log.
+ *
+ * <p>One {@code braid-callback} thread is enough while actions are quick. Every 20 ms, {@code braid-monitor} checks whether they are slow
+ * or blocked, and if so adds threads in doubling batches. Even {@code braid-timer} can block: {@code Thread.interrupt()} closes the channel
+ * that its target is blocked on, and any stream that the channel wraps. Another thread then takes over the timers within about 100 ms,
+ * although the rest of that one cancellation still waits. All these threads are daemons, and exit after 10 idle seconds.
  */
 @NullMarked
 package dev.braid.internal.host;

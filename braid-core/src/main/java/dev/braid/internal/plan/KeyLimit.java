@@ -4,7 +4,12 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Limits how many tasks with equal keys run at once. */
+/**
+ * Limits how many tasks with equal keys run concurrently.
+ *
+ * <p>A policy has at most one such limit, because with two (say, per host and per tenant) a task would wait in two queues. A null key means
+ * no limit rather than an error, so that a program that mixes local and remote tasks need not invent keys for the local ones.
+ */
 public sealed interface KeyLimit {
 
     Function<Object, ? extends @Nullable Object> key();

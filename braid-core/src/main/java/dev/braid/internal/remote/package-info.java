@@ -12,6 +12,17 @@
  *     {@code Transport}.
  * <li>{@code CapacitySource} lets a run claim as many tasks as the members can use, and {@code CapacityEstimator} estimates that number.
  * </ul>
+ *
+ * <p>A member gets about 75 ms of work per slot, and less toward the end of a run. The dispatcher reserves a share for members that have
+ * not responded yet. All runs share an index of members by load, so placing a task normally costs O(log members). Only the 100 ms tick and
+ * membership changes visit every member.
+ *
+ * <p>Results arrive by long polling: a member holds a request until enough tasks have finished, for at most 100 ms. A connection keeps two
+ * requests in flight and batches whatever accumulates into the next, so many small tasks need few messages. The caller measures a member's
+ * silence on an {@code AwakeClock}, which excludes the caller's own pauses.
+ *
+ * <p>Resources and shared limits are reservations in a member's {@code ResourcePool}. A task waits at the caller until its reservation is
+ * granted. Resources are granted by the first member that the search finds, and a shared limit by the one member that owns it.
  */
 @NullMarked
 package dev.braid.internal.remote;

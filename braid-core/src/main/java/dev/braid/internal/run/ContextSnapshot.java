@@ -21,6 +21,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The scoped values and thread-locals that a policy propagates to its tasks, as they were when captured. Immutable, and used by many
  * threads at once. Scoped values are bound first, so that propagators see them.
+ *
+ * <p>Values are captured when the form is called, installed around each call to the function, and restored afterward. The policy has to
+ * list them, because the JDK cannot enumerate bound scoped values, and an {@code InheritableThreadLocal} is copied once per thread, whereas
+ * a thread runs many tasks. A propagator that fails to restore its value is broken for every task, so its exception fails the task instead
+ * of being logged.
  */
 public final class ContextSnapshot {
 

@@ -9,7 +9,16 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-/** The state of a run at its deadline, recorded just before the cancellation, and the message that describes it. */
+/**
+ * The state of a run at its deadline, recorded just before the cancellation, and the message that describes it.
+ *
+ * <p>The timer thread must not call {@code toString}, so it records only the counts, and the elements and stacks of the two oldest tasks.
+ * The caller formats their names once they have finished. A task that exceeds its own timeout formats its own name just before it fails.
+ *
+ * <p>Capturing another thread's stack is slow, so the process has a budget of 200 captures per second. Beyond that, a parked task's
+ * location comes from the JDK exception that its interrupt causes, and is omitted if there is none. Stuck-task reports about runnable
+ * virtual threads, which may only lack a carrier, wait for the same budget.
+ */
 final class DeadlineReport implements DeferredMessage {
 
     /** The maximum number of running tasks to list. The message shows the age and location of {@link #MAX_DETAILED} of them. */

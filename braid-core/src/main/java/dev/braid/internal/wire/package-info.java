@@ -8,6 +8,9 @@
  * Payload} has the bytes of one object, and {@code RunSettings} is the part of a policy that members apply.
  *
  * <p>With a cluster secret, a {@code RequestSigner} and a {@code RequestVerifier} authenticate the bytes with a {@code MessageKey}.
+ *
+ * <p>Commands and events are numbered, so the inbox can deliver each exactly once and in order. The outbox splits large messages so that no
+ * transfer takes long and a cancellation can overtake them.
  */
 @NullMarked
 package dev.braid.internal.wire;

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threads in timed waits of the JDK ({@code Thread.sleep}, {@code parkNanos}) resume in real time, and threads that waited for a monitor
  * are resumed by a thread of the JDK. The scheduler waits for both, but when they resume depends on the real clock, and the run may not be
  * repeatable.
+ *
+ * <p>Real threads would not do for randomized tests: one random tree takes tens of milliseconds on them, tests need tens of thousands of
+ * trees, and no seed could replay a failure. The price is the reflection in {@link VirtualThreads}.
  */
 final class DeterministicScheduler implements Executor {
 

@@ -18,8 +18,24 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Exercises typical runs, so that the JVM records which classes they load. The launcher builds its start-up cache from that
- * ({@code -XX:AOTCacheOutput}). Its output belongs in {@code /dev/null}.
+ * Exercises typical runs, so that the JVM records which classes they load. The launcher builds its startup cache from that recording
+ * ({@code -XX:AOTCacheOutput}, JEP 483 and 514), and discards this program's output.
+ *
+ * <p><b>The startup cache.</b> Loading and linking classes takes most of the JVM's startup time. A cache avoids that without the second
+ * toolchain that a native image would need. It is valid only for one JDK build and exactly these jars in one location, so the launcher
+ * creates it after a build and whenever it finds a JDK without one. If that fails, the command runs without a cache. The cache holds no
+ * method profiles, and a run compiles late and only with C1. That speeds up short runs, and long runs mostly wait for their processes.
+ *
+ * <p><b>What cannot be cached.</b> Class files older than Java 6 are excluded, which rules out some libraries. Pattern switches and the
+ * generated {@code equals} and {@code hashCode} of records are still linked at runtime, so avoid them on the path to the first process.
+ *
+ * <p><b>The cluster cache.</b> Runs with {@code --cluster} use a second cache, because the JVM loads every cached class at startup. A local
+ * run of one job takes about 1.4 times the CPU time with the cluster cache, and a cluster run about 2.6 times without it. Hazelcast's jars
+ * go on the class path, because the JVM does not link classes from other loaders in advance. The packages ship this cache, and a checkout
+ * creates it on the first cluster run. Its training starts no member, because any local user could run code through the member's port.
+ *
+ * <p>The cache must be chosen before the JVM starts, so the launcher looks for {@code --cluster HOST:PORT} in the arguments. It inspects no
+ * other option of a run, and a wrong choice only costs time.
  */
 public final class Training {
 

@@ -15,7 +15,10 @@ import org.openjdk.jcstress.infra.results.ZZZ_Result;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
-/** A close while other threads send, receive, select or close: either an element is sent and received, or its send throws. */
+/**
+ * Races a close against sends, receives, selects and another close. Either an element is received or its send throws. Also covers the
+ * close's cause, the last senders, and that a drained channel is empty.
+ */
 public final class CloseStress {
 
     private CloseStress() {}

@@ -15,8 +15,8 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.ZZZ_Result;
 
 /**
- * A waiting thread gives up, by an interrupt or a time-out, while another thread sends to it or receives from it: both agree on the
- * outcome.
+ * A waiting thread is interrupted or times out just as the other side arrives. Both must agree on the outcome, and neither may remain in a
+ * queue.
  */
 public final class GivingUpStress {
 

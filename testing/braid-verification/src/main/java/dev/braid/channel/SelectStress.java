@@ -13,7 +13,10 @@ import org.openjdk.jcstress.infra.results.III_Result;
 import org.openjdk.jcstress.infra.results.IIZ_Result;
 import org.openjdk.jcstress.infra.results.II_Result;
 
-/** Selects against other selects and against concurrent sends and receives: each performs exactly one case. */
+/**
+ * Races selects against other selects, sends and receives, and checks that each performs exactly one case. This includes selects over the
+ * same channels in opposite orders, and two threads that simultaneously reach a select waiting in two queues.
+ */
 public final class SelectStress {
 
     private static final int TIMES = 4;

@@ -7,7 +7,16 @@ import org.jetbrains.lincheck.datastructures.Options;
 import org.jetbrains.lincheck.datastructures.StressOptions;
 import org.junit.jupiter.api.Test;
 
-/** Concurrent sends, receives and closes, with and without waits, on each kind of channel, against a sequential specification. */
+/**
+ * Checks sends, receives, {@code trySend}, {@code tryReceive}, both ways to close, {@code isClosed} and {@code size} on each kind of
+ * channel. The model is {@link SuspendableChannelSpec}: waiters are served in order, and each is resumed by the call that serves it.
+ *
+ * <p>Calls wait as suspended coroutines, so spinning and parking are not covered. In return, this test detects lost wakeups. Tests with
+ * real threads detect them only by hanging in stress mode, because the model checker lets a parked thread wake spuriously.
+ *
+ * <p>The channel tests use two threads with two or three calls each, because the checker reaches too few interleavings of longer programs.
+ * That is shorter than a segment of an unlimited channel, so only {@code HandOverStress} covers the link between segments.
+ */
 class ChannelLincheckTest {
 
     @Test

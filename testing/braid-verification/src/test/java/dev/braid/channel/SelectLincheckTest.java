@@ -8,7 +8,12 @@ import org.jetbrains.lincheck.datastructures.Options;
 import org.jetbrains.lincheck.datastructures.StressOptions;
 import org.junit.jupiter.api.Test;
 
-/** The public blocking calls and selects, in threads that really spin and park, against a sequential specification. */
+/**
+ * The public blocking calls and selects, in threads that really spin and park, against a sequential specification.
+ *
+ * <p>A final close ensures that no thread waits forever. {@link CallOrderVerifier} accepts any order of calls that explains their results,
+ * so fairness is not covered.
+ */
 class SelectLincheckTest {
 
     /** A spin takes some hundred iterations at most; a longer loop is a livelock. */

@@ -1,6 +1,12 @@
 package dev.braid.pipeline.internal.graph;
 
-/** Receives the elements that a stage pushes. */
+/**
+ * Receives the elements that a stage pushes, for as long as it wants more.
+ *
+ * <p>Pushing is an optimization for sinks that consume every element. With pulling, each {@code next()} call descends through all stages
+ * and returns, so the JIT compiler sees no loop. By default a stage pushes by looping over {@code next()}, so it need not implement both.
+ * Matching the speed of Kotlin's inlined chains would require generating classes for each chain.
+ */
 @FunctionalInterface
 public interface Downstream {
 

@@ -16,6 +16,11 @@
  *     function or a sink. The run discards the others.
  * <li>At the end a {@link dev.braid.pipeline.internal.graph.PipelineCloser} closes all stages and collects what they throw.
  * </ol>
+ *
+ * <p>Pipelines are pull-based because pushing would need a demand protocol in every stage, whereas pulling gives backpressure, early
+ * termination, {@code zip} and {@code concat} for free. A stage produces its next element on the thread that asks for it. If it needs more
+ * threads, it opens a run nested in the reading task, and so reuses joining, cancellation, deadlines and failure handling. The reader of a
+ * parallel stage never runs that stage's tasks: any of them might block, and then nobody would be reading.
  */
 @NullMarked
 package dev.braid.pipeline.internal.graph;

@@ -16,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records runs and passes them on to views: while runs are in progress, a thread of its own does so at regular intervals, and at the end of a
  * run its caller. So a view is complete when the call returns; if nobody needs that, {@link #inBackground} leaves all to the thread.
+ *
+ * <p>Task threads only enqueue start and completion events. Several times per second, the recorder drains the queue in order and assigns
+ * each task a lane. For a page that the application serves itself, the next page request does the final drain instead of the caller. The
+ * recorder reads its own clock when a function is called and when it returns, so attempts fall within their task, and tasks in one lane
+ * never overlap.
  */
 public final class Recorder implements Observer {
 

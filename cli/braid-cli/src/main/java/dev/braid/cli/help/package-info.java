@@ -1,4 +1,4 @@
-/** The help texts, the manual page and the shell completions. */
+/** Generates the help texts, the man page and the shell completions from the option tables. */
 @NullMarked
 package dev.braid.cli.help;
 

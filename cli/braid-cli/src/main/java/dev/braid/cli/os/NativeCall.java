@@ -9,7 +9,10 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 
-/** Links the method handle through which {@link Libc} calls all functions. Linking generates classes at each start, so there is only one. */
+/**
+ * Links the method handle through which {@link Libc} calls all functions. The foreign function API (final since Java 22) generates classes
+ * for each call signature, which adds 4 ms to every startup, so all calls share one signature.
+ */
 @SuppressWarnings("restricted")
 final class NativeCall {
 

@@ -18,6 +18,13 @@ import java.util.concurrent.ConcurrentHashMap;
  * Starts processes with {@code posix_spawn}, which does not copy this process like {@code fork}. The new process leads its own session and
  * process group, blocks no signals, and inherits the descriptors that the user opened for it, for example with {@code <(…)} in a shell.
  * Safe for use by many threads.
+ *
+ * <p>{@code ProcessBuilder} would be portable, whereas this class and the {@code epoll_wait} in {@link Poller} tie the command to Linux.
+ * But it launches a helper program and keeps a thread waiting for every process, which takes twice as long as {@code xargs}. It also cannot
+ * pass the exact bytes of a file name, or give the child its own session, which is how grandchildren get killed too.
+ *
+ * <p>A child in its own session has no controlling terminal. A password prompt therefore fails instead of stopping in the background, and
+ * Ctrl-Z has to be forwarded as {@code SIGSTOP}.
  */
 final class Spawner {
 

@@ -14,8 +14,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A shell that ends the sessions of a {@link SessionTable} after this process was killed; it runs {@link WatchdogScript}. It waits for the
- * end of a pipe whose only writer is this process. If no shell can be started there is no watchdog, and children survive a killed braid.
+ * A small shell process that cleans up after {@code kill -9} or the OOM killer, when braid cannot stop its own children. It runs
+ * {@link WatchdogScript}, which waits for EOF on a pipe whose only writer is this process, and then sends {@code SIGTERM} and
+ * {@code SIGKILL} to the sessions in the {@link SessionTable}. The table is in shared memory, so registering a child costs no system call.
+ *
+ * <p>A process that called {@code setsid} survives. Without {@code /bin/sh} or {@code memfd_create} there is no watchdog, and all children
+ * survive.
+ *
+ * <p>A parent-death signal would not work: it reaches only direct children, fires when the parent <em>thread</em> dies, and cannot be set
+ * through {@code posix_spawn}. Control groups need privileges that the user may not have.
  */
 final class Watchdog implements AutoCloseable {
 

@@ -12,7 +12,11 @@ import org.openjdk.jcstress.infra.results.ZZZZ_Result;
 import org.openjdk.jcstress.infra.results.ZZZ_Result;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 
-/** P5: an interrupt reaches the task that it is meant for and no other, and does not outlast it. */
+/**
+ * P5: an interrupt reaches the task that it is meant for and no other, and does not outlast it.
+ *
+ * <p>The race between a canceller and a finishing task spans only a few instructions, so no other test covers it.
+ */
 public final class InterruptStress {
 
     private InterruptStress() {}

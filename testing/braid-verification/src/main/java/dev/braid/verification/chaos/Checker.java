@@ -17,7 +17,22 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the journal of one history against the promises, as {@code docs/architecture.md} states them for clusters. */
+/**
+ * Checks the journal of one history against P1 to P9, as {@code docs/guarantees.md} states them for clusters, and checks resources, shared
+ * limits and tags. A task may restart or outlive its call, and a call may fail, only if a fault explains it; a slow link does not. After
+ * each history, every caller must reach every member again. In addition:
+ *
+ * <ul>
+ * <li>No task starts for a caller without the right secret, and no other caller is rejected.
+ * <li>A caller without the right secret gets an error that mentions the secret, unless it reaches no member.
+ * <li>A task's exception identifies the member that threw it.
+ * <li>A retry avoids the members where its task has failed, unless the task is hedged or the other members are unreachable, slow or
+ *     recently broken.
+ * <li>A task with affinity stays on its key's owner even after failing there, unless another fault is in effect.
+ * </ul>
+ *
+ * <p>With real processes, the last two rules also tolerate one stall of up to five seconds per history.
+ */
 final class Checker {
 
     private static final long SECOND = 1_000_000_000;

@@ -5,6 +5,14 @@
  * <p>A seed gives a {@code History} of {@code Fault}s. A {@code Testbed} plays it, with processes or in virtual time. Each {@code Node} makes
  * {@code PlannedCall}s, whose {@code Job}s run at the members; both write an {@code Entry} for each beginning and end, which the {@code
  * Checker} reads.
+ *
+ * <p>A history lasts 30 seconds and contains up to five faults: a kill, a graceful restart, a pause, a slow or broken link, a network
+ * partition among members or between members and a caller, a full heap, a full disk that makes every task on a member fail immediately, or
+ * a task that crashes its member. Meanwhile, the three members and seven callers in two clients make calls of all kinds. Half of the calls
+ * retry after a full disk. Each call checks that it got every result, in order, with one outcome per task.
+ *
+ * <p>One member has a different version of a class. The cluster has a secret, except in every fourth virtual history, and two additional
+ * callers have the wrong secret or none.
  */
 @NullMarked
 package dev.braid.verification.chaos;
