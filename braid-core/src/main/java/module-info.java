@@ -1,4 +1,4 @@
-/** Fan-out and fan-in. Has no runtime dependencies. */
+/** Structured concurrency with fan-out/fan-in on virtual threads. This module has no runtime dependencies. */
 @SuppressWarnings("module") // dev.braid.test is built later
 module dev.braid {
     requires static com.google.errorprone.annotations;

@@ -9,15 +9,18 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The forms of {@link FanOut} for calls of different functions: one, a fixed few, or any number forked in a scope. */
+/** The {@link FanOut} methods that run individual calls: a single call, a fixed number of calls, or any number forked in a scope. */
 public sealed interface CallForms extends TaskForms permits FanOut {
 
     /**
-     * Runs {@code block} as a single task, with the retries, timeouts, permits and other options of this policy, and returns its result.
-     * Blocking. Options that concern several tasks have no effect: concurrency limits, including those {@linkplain FanOut#withLimitPer per
-     * key}, and tolerated failures.
+     * Runs {@code block} as a single task, waits for it, and returns its result. This policy's retries, timeouts, permits and other options
+     * apply. Concurrency limits, {@linkplain FanOut#withLimitPer per-key limits} and failure tolerance have no effect, because there is
+     * only one task.
      *
      * @throws X the exception that the block threw on its last attempt
+     * @throws DeadlineExceededException if the deadline of this policy or of the enclosing context passes first
+     * @throws CancelledException if the enclosing context is cancelled for another reason
+     * @throws InterruptedException if the caller is interrupted; all tasks have finished by then
      */
     default <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> block)
             throws X, InterruptedException {
@@ -34,9 +37,9 @@ public sealed interface CallForms extends TaskForms permits FanOut {
     }
 
     /**
-     * Runs {@code block} on the calling thread, with a {@link Scope} that forks tasks, and returns its result when all of them have
-     * finished, whether or not the block joined them. Blocking, fail-fast. If the block throws, the tasks are cancelled and joined before
-     * its exception is thrown.
+     * Runs {@code block} on the calling thread with a new {@link Scope}, and returns the block's result. Waits for all forked tasks to
+     * finish, whether or not the block joined them. The first failure cancels the remaining tasks. If the block throws, the tasks are
+     * cancelled and joined before the exception is rethrown.
      *
      * @throws X the exception that the block threw, or the first failure of a fork, unless the block caught it from a join
      */
@@ -55,10 +58,12 @@ public sealed interface CallForms extends TaskForms permits FanOut {
     }
 
     /**
-     * Runs {@code block} on the calling thread. The block declares the {@link Parts} of an answer and assembles them. The parts run in
-     * parallel; some of them may be missing at the {@linkplain FanOut#withTimeout deadline}. Blocking. Tolerated failures have no effect,
-     * because each part is required or optional. Parts are not elements either, so {@link FanOut#withLimitPer} and
-     * {@link FanOut#handlingUnstarted} do not apply.
+     * Builds a response from required and optional {@link Parts}. The block runs on the calling thread, starts the parts and combines their
+     * results. The parts run concurrently, and optional parts are left out if they fail or miss the {@linkplain FanOut#withTimeout
+     * deadline}. This method waits for all parts to finish.
+     *
+     * <p>Failure tolerance has no effect, because each part is either required or optional. Parts have no elements, so
+     * {@link FanOut#withLimitPer} and {@link FanOut#handlingUnstarted} do not apply either.
      *
      * @throws X the first failure of a required part, or the exception that the block threw
      * @throws DeadlineExceededException if a required part missed the deadline
@@ -68,11 +73,15 @@ public sealed interface CallForms extends TaskForms permits FanOut {
     }
 
     /**
-     * Runs both calls and combines their results. Blocking, fail-fast. The caller runs the combiner when both have finished.
+     * Runs two calls concurrently, waits for both, and combines their results on the calling thread. If either call fails, the other is
+     * cancelled.
      *
-     * @throws X1 if the first call was the first to fail
-     * @throws X2 if the second call was the first to fail
-     * @throws Y the exception that the combiner threw
+     * @throws X1 if {@code a} fails first
+     * @throws X2 if {@code b} fails first
+     * @throws Y if {@code combiner} fails
+     * @throws DeadlineExceededException if the deadline of this policy or of the enclosing context passes first
+     * @throws CancelledException if the enclosing context is cancelled for another reason
+     * @throws InterruptedException if the caller is interrupted; all tasks have finished by then
      */
     default <A extends @Nullable Object, B extends @Nullable Object, R extends @Nullable Object, X1 extends Exception, X2 extends Exception, Y extends Exception> R all(
             TaskCallable<? extends A, ? extends X1> a,
@@ -133,8 +142,8 @@ public sealed interface CallForms extends TaskForms permits FanOut {
     }
 
     /**
-     * Runs both calls, returns the result of the first to succeed, and cancels the other. Blocking. If both fail, the first failure is
-     * thrown.
+     * Runs two calls concurrently and returns the first successful result. The other call is cancelled, and this method waits for it to
+     * finish. If both calls fail, the first failure is thrown.
      */
     default <R extends @Nullable Object, X1 extends Exception, X2 extends Exception> R race(
             TaskCallable<? extends R, ? extends X1> a,

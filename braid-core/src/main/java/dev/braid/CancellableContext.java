@@ -2,7 +2,10 @@ package dev.braid;
 
 import dev.braid.internal.context.CancellableContextNode;
 
-/** A {@link Context} that its holder can cancel. Do not pass it to code that must not cancel; that code has {@link Context#current()}. */
+/**
+ * A {@link Context} that can be cancelled explicitly. Share it only with code that is allowed to cancel it. Other code can observe the
+ * cancellation through {@link Context#current()}.
+ */
 public sealed interface CancellableContext extends Context permits CancellableContextNode {
 
     /** Cancels this context and its descendants, without a particular cause. See {@link #cancel(Throwable)}. */
@@ -11,8 +14,10 @@ public sealed interface CancellableContext extends Context permits CancellableCo
     }
 
     /**
-     * Cancels this context and its descendants. Idempotent: the first cause is kept. On return running tasks have been cancelled, but may
-     * not have ended: the calls that started them wait for that.
+     * Cancels this context and its descendants. This method is idempotent, and only the first cause is recorded.
+     *
+     * <p>When it returns, running tasks have been cancelled but may not have finished yet. The calls that started those tasks wait for
+     * them.
      *
      * @return whether this call cancelled the context
      */

@@ -2,7 +2,9 @@ package dev.braid;
 
 import java.util.concurrent.CancellationException;
 
-/** Thrown when a run or a task was cancelled from outside, not by a failure of its own. The cause, if present, is the reason. */
+/**
+ * Thrown when a run or task is cancelled from outside, rather than failing itself. The cause, if any, is the reason for the cancellation.
+ */
 public final class CancelledException extends CancellationException {
 
     private static final long serialVersionUID = 1;

@@ -4,8 +4,8 @@ import dev.braid.internal.form.ForkQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue of {@link Scope} forks. The scope's block takes their results in completion order, in a loop that may fork more tasks. The loop
- * ends when all of the queue's forks have finished.
+ * Delivers the results of {@link Scope} forks in completion order. The scope's block reads the results in a loop, and can fork more tasks
+ * as it goes. The loop exits once all of the queue's forks have finished and their results have been read.
  *
  * <pre>{@code
  * List<Page> pages = new ArrayList<>();
@@ -20,12 +20,13 @@ import org.jspecify.annotations.Nullable;
  * });
  * }</pre>
  *
- * <p>The first failure ends the loop with that exception, as {@link Scope#join()} would; failures that the policy {@linkplain
- * FanOut#tolerating tolerates} are left out. At the deadline the loop ends with an exception or, {@linkplain FanOut#withPartialOnDeadline()
- * with partial results}, after the last result. A failure, a cancellation or an interrupt ends the loop even if results are still queued.
+ * <p>Like {@link Scope#join()}, the queue throws the first failure, and skips failures that the policy {@linkplain FanOut#tolerating
+ * tolerates}. A failure, a cancellation, an interrupt or the deadline aborts the loop even if results are still queued. If the policy
+ * allows {@linkplain FanOut#withPartialOnDeadline() partial results}, the deadline instead lets the loop exit normally after the last
+ * result.
  *
- * @param <R> the results, which may be null
- * @param <X> the exceptions of the scope's tasks
+ * @param <R> the result type; results may be null
+ * @param <X> the type of exception that the scope's tasks may throw
  */
 public sealed interface CompletionQueue<R extends @Nullable Object, X extends Exception> permits ForkQueue {
 

@@ -15,21 +15,26 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries a cancellation with its cause, and a deadline. Code always has a current context: each run gives its tasks a child of the context
- * it was called in, so cancelling an outer context cancels everything started under it.
- *
- * <p>A context is cancelled once, by whichever comes first: {@link CancellableContext#cancel}, its deadline, the failure of its run, or its
- * parent. It holds nothing that needs closing. Cancelling does not interrupt a thread that is in {@link #run} or {@link #call}: it cancels
- * the runs called there, which interrupt their tasks, and ends the thread's other waits in Braid's own calls. Thread-safe.
+ * Carries a cancellation signal and a deadline through a tree of calls. There is always a {@linkplain #current() current} context. Each run
+ * gives its tasks a child of the caller's context, so cancelling a context cancels all runs that were started in it.
  *
  * <pre>{@code
  * Context.current().withTimeout(ofSeconds(1)).call(() -> CRAWL.map(urls, this::fetch));
  * }</pre>
+ *
+ * <p>A context is cancelled at most once, by whichever happens first: {@link CancellableContext#cancel} is called, its deadline passes, its
+ * run fails, or its parent is cancelled.
+ *
+ * <p>Cancellation does not interrupt a thread that is executing a block in {@link #run} or {@link #call}. It cancels the runs that the
+ * block has started, which interrupts their tasks, and it aborts Braid's other blocking calls. To interrupt the block itself, use
+ * {@link #callInterruptibly}.
+ *
+ * <p>Contexts are thread-safe and do not need to be closed.
  */
 public sealed interface Context permits CancellableContext, ContextNode {
 
     /**
-     * Returns the context of the calling code. Outside of any run or {@link #call} that is a context without a deadline, which is never
+     * Returns the context of the calling code. Outside any run or {@link #call}, returns a context that has no deadline and is never
      * cancelled.
      */
     static Context current() {
@@ -37,9 +42,10 @@ public sealed interface Context permits CancellableContext, ContextNode {
     }
 
     /**
-     * Returns the {@linkplain #current() current} context or, outside of any run or {@link #call}, {@code base}: for the filter of a web
-     * server, say, that runs each request in a child of the application's context. Tests that replace clock or threads, such as those in
-     * virtual time, have contexts of their own in place of {@code base}.
+     * Returns the {@linkplain #current() current} context, or {@code base} if called outside any run or {@link #call}. For example, a
+     * servlet filter can use this method to run each request in a child of an application-wide context.
+     *
+     * <p>Tests that replace the clock or the threads, such as virtual-time tests, get their own context instead of {@code base}.
      *
      * @see FanOut#withBaseContext
      */
@@ -49,18 +55,18 @@ public sealed interface Context permits CancellableContext, ContextNode {
     }
 
     /**
-     * Runs {@code block} in the calling thread, which is interrupted if the current context is cancelled meanwhile, as the thread of a task is:
-     * for a blocking call in a {@link #run} or {@link #call}, where Braid does not interrupt otherwise. In a task, and outside of all contexts,
-     * it only runs the block.
+     * Runs {@code block} on the calling thread, and interrupts it if the current context is cancelled in the meantime. Use this method for
+     * blocking calls inside {@link #run} or {@link #call}, which Braid does not otherwise interrupt. Inside a task, or outside any context,
+     * it simply runs the block.
      *
      * <pre>{@code
      * Context.current().withTimeout(ofSeconds(1)).call(() -> Context.callInterruptibly(() -> get(url)));
      * }</pre>
      *
-     * @throws DeadlineExceededException if the deadline has passed, before or during the call
-     * @throws CancelledException if the context is cancelled otherwise
-     * @throws X what the block throws, unless that is a consequence of the interrupt
-     * @see FanOut#interruptingBlock() for what this cannot end
+     * @throws DeadlineExceededException if the deadline passes before or during the call
+     * @throws CancelledException if the context is cancelled for another reason
+     * @throws X the exception that the block threw, unless it was a consequence of the interrupt
+     * @see FanOut#interruptingBlock() the limitations of interrupting a block
      */
     static <R extends @Nullable Object, X extends Exception> R callInterruptibly(TaskCallable<? extends R, X> block)
             throws X, InterruptedException {
@@ -71,27 +77,31 @@ public sealed interface Context permits CancellableContext, ContextNode {
     }
 
     /**
-     * Returns a context without the cancellation and deadline of the current one, for clean-up that must be completed. While a thread is in
-     * its {@link #run} or {@link #call}, Braid does not interrupt it, and an interrupt from elsewhere ends none of Braid's own calls there.
-     * An interrupt that is due meanwhile, or that arrived before and was not consumed, is delivered when the block ends.
+     * Returns a shield: a context that ignores the current context's cancellation and deadline. Use it for cleanup that must run to
+     * completion.
      *
-     * @see #detached() for work that another thread does
+     * <p>While a thread is inside the shield's {@link #run} or {@link #call}, Braid does not interrupt it, and interrupts from other
+     * sources do not abort Braid's blocking calls. An interrupt that was pending on entry, or that becomes due during the block, is
+     * delivered when the block exits.
+     *
+     * @see #detached()
      */
     static Context shielded() {
         return CurrentContext.node().shield();
     }
 
     /**
-     * Returns a {@linkplain #shielded() shield} with a deadline of its own, {@code timeout} from now, for clean-up that must not take for
-     * ever. At the deadline, runs called there and all other code that checks the context are cancelled, but interrupts from outside the
-     * shield still wait until the block ends. A blocking call in the thread itself continues past the deadline, so make it a task, which is
-     * interrupted:
+     * Returns a {@linkplain #shielded() shield} that is cancelled after {@code timeout}, to put a time limit on cleanup. The timeout
+     * cancels runs that were started in the shield, and is visible to any code that checks the context. Interrupts from outside the shield
+     * are still deferred until the block exits.
+     *
+     * <p>The timeout does not interrupt the block itself. To time out a blocking call, run it as a task:
      *
      * <pre>{@code
      * Context.shielded(ofSeconds(30)).call(() -> FanOut.unlimited().call(() -> get(uri)));
      * }</pre>
      *
-     * @throws IllegalArgumentException if the time-out is not longer than zero
+     * @throws IllegalArgumentException if the timeout is not positive
      */
     static Context shielded(Duration timeout) {
         Durations.requirePositive(timeout, "timeout", "Context.shielded");
@@ -99,31 +109,31 @@ public sealed interface Context permits CancellableContext, ContextNode {
     }
 
     /**
-     * Returns a context without the cancellation and deadline of the current one, for work that must continue when the code that requested
-     * it is cancelled. Runs called in its {@link #run} or {@link #call} are cancelled only through this context, and are still joined by
-     * their own calls.
+     * Returns a context for background work that must continue even if the current context is cancelled or reaches its deadline. Runs that
+     * are started in its {@link #run} or {@link #call} inherit cancellation only from the detached context. They still block their caller
+     * until their tasks have finished.
      *
-     * <p>Unlike a {@linkplain #shielded() shield} it does not hold back interrupts: a task that is cancelled while it is in this context is
-     * interrupted, which also ends the run that it waits for there. So use a shield for work that the task itself must finish, and a
-     * detached context for work that it hands over to another thread:
+     * <p>Unlike a {@linkplain #shielded() shield}, a detached context does not defer interrupts. If a task is cancelled while it is inside
+     * one, the task is interrupted, which in turn cancels any run it is waiting for. Use a shield for work that the task must finish
+     * itself, and a detached context for work that it hands off to another thread:
      *
      * <pre>{@code
      * Context detached = Context.detached();
      * Thread.ofVirtual().start(() -> detached.run(() -> AUDIT.forEach(entries, this::store)));
      * }</pre>
      *
-     * <p>{@link ScopedValue}s are bound to the calling thread, and are not passed on to the other one.
+     * <p>The calling thread's {@link ScopedValue} bindings are not propagated to the other thread.
      */
     static Context detached() {
         return CurrentContext.node().detach();
     }
 
     /**
-     * Waits until {@code duration} has passed or the current context is cancelled, even where tasks are not interrupted. Returns at once if
-     * {@code duration} is not longer than zero and the context is not cancelled.
+     * Sleeps until {@code duration} has elapsed or the current context is cancelled. This method responds to cancellation even where Braid
+     * does not use interrupts. It returns immediately if {@code duration} is zero or negative and the context is not cancelled.
      *
-     * @throws DeadlineExceededException if the deadline has passed, before or during the wait
-     * @throws CancelledException if the context is cancelled otherwise
+     * @throws DeadlineExceededException if the deadline passes before or during the call
+     * @throws CancelledException if the context is cancelled for another reason
      * @throws InterruptedException if the calling thread is interrupted
      */
     static void sleep(Duration duration) throws InterruptedException {
@@ -153,60 +163,67 @@ public sealed interface Context permits CancellableContext, ContextNode {
         return StageWait.await(Objects.requireNonNull(stage, "stage"));
     }
 
-    /** Whether this context is cancelled, so that its code should stop. */
+    /** Returns whether this context is cancelled, in which case the code running in it should stop. */
     default boolean isCancelled() {
         return cause().isPresent();
     }
 
     /**
-     * Returns why this context was cancelled; empty while it is not. It stays empty for ever once the run of this context has ended without
-     * having been cancelled. The first cause is kept:
+     * Returns the reason this context was cancelled, or empty if it has not been cancelled. Only the first cause is recorded. It is one of
+     * the following:
      * <ul>
-     * <li>a {@link DeadlineExceededException} if the deadline has passed,
-     * <li>a {@link TaskTimeoutException} if the task has exceeded its time-out,
-     * <li>a {@link CancelledException} without a cause of its own if nothing failed but the work is not needed any more: the run has enough
-     * results ({@code firstSuccess}, {@code quorum}), its stream was closed, or {@link CancellableContext#cancel()} was called,
-     * <li>otherwise the failure of the run, the interrupt of its caller, or the argument of {@link CancellableContext#cancel(Throwable)}.
+     * <li>A {@link DeadlineExceededException}, if the deadline passed.
+     * <li>A {@link TaskTimeoutException}, if the task timed out.
+     * <li>A {@link CancelledException} with no cause, if nothing failed but the work is no longer needed: {@code firstSuccess} or
+     *     {@code quorum} has enough results, the result stream was closed, or {@link CancellableContext#cancel()} was called.
+     * <li>Otherwise, the failure that cancelled the run, the caller's interrupt, or the argument passed to
+     *     {@link CancellableContext#cancel(Throwable)}.
      * </ul>
+     *
+     * <p>If this context's run finishes without being cancelled, the cause remains empty forever.
      */
     Optional<Throwable> cause();
 
     /**
-     * Whether the run or the task of this context has ended, cancelled or not; false outside of runs. After an end without cancellation the
-     * context is never cancelled: its {@link #cause()} stays empty, its {@link #onCancel} actions are not called, and its deadline has no
-     * effect. Contexts derived from it then depend on the context around it.
+     * Returns whether the run or task that owns this context has finished, with or without cancellation. Returns false outside a run. If a
+     * task starts its own background threads, they should stop when {@code isCancelled() || isEnded()}.
      *
-     * <p>For threads of your own that help a task: they should stop when {@code isCancelled() || isEnded()}.
+     * <p>A context that finishes without being cancelled can no longer be cancelled: its {@link #cause()} remains empty, its
+     * {@link #onCancel} actions never run, and its deadline has no effect. From then on, contexts derived from it follow the enclosing
+     * context instead.
      */
     boolean isEnded();
 
     /**
-     * Throws if this context is cancelled. In a loop of a task that computes, this also lets other virtual threads run: every 2 ms or so
-     * the task leaves its carrier thread for about 50 µs, or longer if other threads are waiting. So do not call it while you hold a lock
-     * that other threads wait for. On platform threads, and on threads that run no task of Braid's, it only checks.
+     * Throws an exception if this context is cancelled. Call this method regularly in CPU-bound loops.
+     *
+     * <p>In a task on a virtual thread, this method also yields to other virtual threads. About every 2 ms, the task gives up its carrier
+     * thread for about 50 µs, or longer if other threads are waiting. Avoid calling it while holding a contended lock. It never yields on a
+     * platform thread or outside a Braid task.
      *
      * @throws DeadlineExceededException if the deadline has passed
-     * @throws CancelledException if cancelled otherwise; its cause is {@link #cause()}
+     * @throws CancelledException if the context was cancelled for another reason, with {@link #cause()} as its cause
      */
     void throwIfCancelled();
 
-    /** Returns the earlier of this context's own deadline and its parent's; empty if there is none. */
+    /** Returns the earlier of this context's own deadline and its parent's deadline, or empty if there is no deadline. */
     Optional<Instant> deadline();
 
-    /** Returns the time until the deadline, zero if it has passed; empty if there is none. */
+    /** Returns the time remaining until the deadline (zero if it has passed), or empty if there is no deadline. */
     Optional<Duration> remaining();
 
     /**
-     * Returns a time-out for a client's call: the time until the deadline, but at most {@code most}.
+     * Returns the time remaining until the deadline, capped at {@code most}. Use it to pass the deadline to a client that takes a timeout:
      *
      * <pre>{@code
      * HttpRequest.newBuilder(uri).timeout(Context.current().remainingAtMost(ofSeconds(5))).build();
      * }</pre>
      *
-     * @return at least a millisecond, even if less remains: many clients reject zero, or take it for no time-out
+     * @return the timeout; the remaining time is rounded up to one millisecond if it is shorter, because many clients reject zero or treat
+     *     it as no timeout
      * @throws DeadlineExceededException if the deadline has passed
-     * @throws CancelledException if the context is cancelled otherwise
-     * @throws IllegalArgumentException if {@code most} is not longer than zero
+     * @throws CancelledException if the context was cancelled for another reason
+     * @throws IllegalArgumentException if {@code most} is not positive
      */
     default Duration remainingAtMost(Duration most) {
         Durations.requirePositive(most, "time", "Context.remainingAtMost");
@@ -215,34 +232,37 @@ public sealed interface Context permits CancellableContext, ContextNode {
     }
 
     /**
-     * Registers {@code action} to be called once, with the cause, when this context is cancelled. The thread that cancels the context calls
-     * it before its {@code cancel} returns; after a deadline a separate thread does. If the context is already cancelled, the calling
-     * thread calls it at once. If the run of this context {@linkplain #isEnded() ends} without having been cancelled, it is never called.
+     * Registers an action that is called once, with the cause, when this context is cancelled. Use it to abort calls that ignore
+     * interrupts. The action never runs if this context's run {@linkplain #isEnded() finishes} without being cancelled.
      *
-     * <p>After a deadline, or a cancel from outside of the run, the run does not wait for the action, which may outlast the call. Clean-up that
-     * must be over by then belongs in the task's {@code finally}. After a deadline, actions share a few threads, so they must remove any
-     * thread-locals that they set. An action that blocks delays the others only briefly.
+     * <p>The action runs on the thread that cancels the context, before {@code cancel} returns. If the context is already cancelled, it
+     * runs immediately on the calling thread. When a deadline passes, actions run on a few shared threads, so they must remove any
+     * thread-locals they set. An action that blocks there delays the others only briefly.
      *
-     * <p>The action runs in a {@linkplain #shielded() shield}, so it may clean up with runs of its own, and with the context class loader
-     * of the thread that registered it. The values that a policy {@linkplain FanOut#withPropagator passes on} to tasks are not set for it.
-     * Its exceptions are logged and have no other effect.
+     * <p>If a run reaches its deadline or is cancelled from outside, it does not wait for the action, because an action that hangs would
+     * hang the run. The action may therefore still be running after the call returns. Put cleanup that must be complete by then in the
+     * task's {@code finally} block.
      *
-     * @return the registration; remove it when the action is no longer needed, in a {@code finally} or by try-with-resources
+     * <p>The action runs in a {@linkplain #shielded() shield}, so it can start its own runs to clean up. It uses the context class loader
+     * of the thread that registered it, but does not see the values that a policy {@linkplain FanOut#withPropagator propagates} to tasks.
+     * Any exception it throws is logged and otherwise ignored.
+     *
+     * @return a registration to close when the action is no longer needed, typically with try-with-resources
      */
     Registration onCancel(Consumer<? super Throwable> action);
 
-    /** A registered {@link #onCancel} action, which can be removed. */
+    /** A handle for removing an {@link #onCancel} action. */
     @FunctionalInterface
     interface Registration extends AutoCloseable {
 
         /**
-         * Removes the action unless it has begun. Does not block, not even for an action that is running.
+         * Removes the action if it has not started yet. This method does not block, even if the action is running.
          *
-         * @return true if this call removed the action, so that it never runs; false if it has begun or ended, or was removed before
+         * @return true if this call prevented the action from running; false if the action had already started or been removed
          */
         boolean remove();
 
-        /** {@linkplain #remove() Removes} the action. Idempotent, does not block. */
+        /** {@linkplain #remove() Removes} the action. This method is idempotent and does not block. */
         @Override
         default void close() {
             remove();
@@ -250,20 +270,23 @@ public sealed interface Context permits CancellableContext, ContextNode {
     }
 
     /**
-     * Returns a child that is cancelled {@code timeout} from now. That interrupts the tasks of runs below it, but not a thread in its
-     * {@link #run} or {@link #call}.
+     * Returns a child context that is cancelled after {@code timeout}, measured from now. The timeout interrupts the tasks of runs that
+     * were started in the child, but not a block passed to its {@link #run} or {@link #call}.
      *
-     * @throws IllegalArgumentException if the time-out is not longer than zero
+     * @throws IllegalArgumentException if the timeout is not positive
      */
     Context withTimeout(Duration timeout);
 
-    /** Returns a child that is cancelled at {@code deadline}; at once, if that has passed. */
+    /** Returns a child context that is cancelled at {@code deadline}, or immediately if the deadline has already passed. */
     Context withDeadline(Instant deadline);
 
-    /** Returns a child that can be cancelled without cancelling this context. */
+    /** Returns a child context that can be cancelled without cancelling this context. */
     CancellableContext withCancel();
 
-    /** Runs {@code block} in the calling thread with this as the {@linkplain #current() current} context, even if it is cancelled. */
+    /**
+     * Runs {@code block} on the calling thread with this context as the {@linkplain #current() current} context. The block runs even if
+     * this context is already cancelled.
+     */
     default <X extends Exception> void run(TaskRunnable<X> block) throws X, InterruptedException {
         Objects.requireNonNull(block, "block");
         this.<@Nullable Object, X>call(() -> {
@@ -272,7 +295,7 @@ public sealed interface Context permits CancellableContext, ContextNode {
         });
     }
 
-    /** Like {@link #run}, with a result. */
+    /** Like {@link #run}, but returns the block's result. */
     <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> block)
             throws X, InterruptedException;
 }

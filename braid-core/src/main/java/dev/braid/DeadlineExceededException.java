@@ -12,8 +12,8 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a deadline passed before the work was done. The message says how many tasks had ended, which were still running (for how
- * long, and in which method), and how many had not started.
+ * Thrown when a deadline passes before the work is done. The message reports how many tasks had finished, which tasks were still running
+ * (for how long, and in which method), and how many had not started.
  */
 public final class DeadlineExceededException extends RuntimeException {
 
@@ -78,19 +78,19 @@ public final class DeadlineExceededException extends RuntimeException {
         return deferred == null ? super.getMessage() : deferred.text();
     }
 
-    /** Returns how many tasks had ended. */
+    /** Returns the number of tasks that had finished at the deadline. */
     public long done() {
         return done;
     }
 
-    /** Returns the names of tasks that were still running, oldest first; at most 16. */
+    /** Returns the names of up to 16 tasks that were still running at the deadline, oldest first. */
     public List<String> running() {
         return List.copyOf(running);
     }
 
     /**
-     * Returns how many tasks had not started; empty if that is unknown because an iterator or a stream may have had more. In a scope this
-     * counts the forks made by then.
+     * Returns the number of tasks that had not started at the deadline, or empty if the number is unknown because the input iterator or
+     * stream was not exhausted. In a scope, only forks created before the deadline are counted.
      */
     public OptionalLong waiting() {
         return waiting < 0 ? OptionalLong.empty() : OptionalLong.of(waiting);

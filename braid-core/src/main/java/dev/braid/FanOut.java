@@ -16,79 +16,85 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks in parallel. A {@code FanOut} is a policy: it specifies how many tasks run at once, how long they may take, and what happens
- * when one fails. It is immutable and thread-safe, so keep it as a constant, like an HTTP client. Five methods do most of the work:
+ * Runs tasks concurrently and gathers their results. A {@code FanOut} is a <em>policy</em>: it specifies how many tasks run concurrently,
+ * how long they may take, and what happens when one fails. Policies are immutable and thread-safe, so you can keep one in a constant, as
+ * you would an HTTP client. Five methods cover most uses:
  *
  * <pre>{@code
  * static final FanOut CRAWL = FanOut.limit(64).withName("crawl").withTimeout(ofSeconds(30));
  *
- * List<Page> pages = CRAWL.map(urls, this::fetch);                   // all results; the first failure stops the rest
+ * List<Page> pages = CRAWL.map(urls, this::fetch);                   // all results; the first failure cancels the rest
  * CRAWL.forEach(pages, this::store);                                 // the same without results
- * List<Outcome<Page>> outcomes = CRAWL.outcomes(urls, this::fetch);  // what became of each
+ * List<Outcome<Page>> outcomes = CRAWL.outcomes(urls, this::fetch);  // success or failure of each task
  * Trip trip = CRAWL.all(this::flight, this::hotel, Trip::new);       // different calls, combined
- * Answer answer = CRAWL.parts(this::answer);                         // different calls, of which some may be missing
+ * Answer answer = CRAWL.parts(this::answer);                         // different calls, some of them optional
  * }</pre>
  *
  * <table class="striped">
- * <caption>The forms</caption>
+ * <caption>Methods that run tasks (forms)</caption>
  * <thead>
- * <tr><th scope="col">form</th><th scope="col">returns</th><th scope="col">when a task fails</th></tr>
+ * <tr><th scope="col">Method</th><th scope="col">Returns</th><th scope="col">When a task fails</th></tr>
  * </thead>
  * <tbody>
- * <tr><th scope="row">{@link #map map}</th><td>all results, ordered</td><td>cancels the rest, throws the failure</td></tr>
+ * <tr><th scope="row">{@link #map map}</th><td>all results, in input order</td><td>cancels the rest, throws the failure</td></tr>
  * <tr><th scope="row">{@link #forEach forEach}</th><td>nothing</td><td>cancels the rest, throws the failure</td></tr>
- * <tr><th scope="row">{@link #collect collect}</th><td>what a collector makes of the ordered results</td>
+ * <tr><th scope="row">{@link #collect collect}</th><td>the results, collected in input order</td>
  *     <td>cancels the rest, throws the failure</td></tr>
- * <tr><th scope="row">{@link #stream stream}</th><td>a lazy stream of the results, as completed</td>
+ * <tr><th scope="row">{@link #stream stream}</th><td>a lazy stream of the results, in completion order</td>
  *     <td>cancels the rest, throws the failure to the stream's reader</td></tr>
- * <tr><th scope="row">{@link #outcomes outcomes}</th><td>an {@link Outcome} for each task, ordered</td>
+ * <tr><th scope="row">{@link #outcomes outcomes}</th><td>an {@link Outcome} for each task, in input order</td>
  *     <td>continues; the outcome holds the failure</td></tr>
  * <tr><th scope="row">{@link #firstSuccess firstSuccess}</th><td>the first result; cancels the rest</td>
  *     <td>continues; throws the first failure once all tasks have failed</td></tr>
- * <tr><th scope="row">{@link #quorum quorum}</th><td>the first {@code k} results, as completed; cancels the rest</td>
+ * <tr><th scope="row">{@link #quorum quorum}</th><td>the first {@code k} results, in completion order; cancels the rest</td>
  *     <td>continues; throws the first failure once {@code k} results are impossible</td></tr>
- * <tr><th scope="row">{@link #call call}, {@link #run run}</th><td>the result of one call; nothing</td><td>throws the failure</td></tr>
+ * <tr><th scope="row">{@link #call call}, {@link #run run}</th><td>one call's result, if any</td><td>throws the failure</td></tr>
  * <tr><th scope="row">{@link #all all}</th><td>the results of two to five different calls, combined</td>
  *     <td>cancels the rest, throws the failure</td></tr>
  * <tr><th scope="row">{@link #race race}</th><td>the first result of two to five different calls; cancels the rest</td>
  *     <td>continues; throws the first failure once all calls have failed</td></tr>
- * <tr><th scope="row">{@link #parts parts}</th><td>an answer of required and optional parts</td>
+ * <tr><th scope="row">{@link #parts parts}</th><td>a response built from required and optional parts</td>
  *     <td>an optional part is missing; a required one cancels the rest, and its failure is thrown</td></tr>
  * <tr><th scope="row">{@link #scope scope}</th><td>the result of a block that forks tasks</td>
- *     <td>cancels the rest, throws the failure from the next join or at the end of the block</td></tr>
- * <tr><th scope="row">{@link #scopeRun scopeRun}</th><td>nothing; like {@code scope}</td><td>like {@code scope}</td></tr>
+ *     <td>cancels the rest, throws the failure from the next join or when the block exits</td></tr>
+ * <tr><th scope="row">{@link #scopeRun scopeRun}</th><td>nothing</td><td>like {@code scope}</td></tr>
  * </tbody>
  * </table>
  *
- * <p>{@link TaskForms} declares the first seven, each for a collection, an iterator, a stream and a map; {@link CallForms} declares the
- * others. Apart from {@link #running()}, {@link #joinRuns} and {@link #executor()}, the methods below return a policy.
+ * <p>{@link TaskForms} declares the first seven methods, and {@link CallForms} declares the rest. Most methods declared here set an option.
+ * They return a new policy and leave the original unchanged.
  *
- * <p><b>Tasks</b> come from a collection or a map, which is copied when the call starts, or from an iterator or a stream, which may be
- * long, lazy or infinite: its elements are taken one by one as threads become free. The run's threads take them, one thread at a time; each
- * thread sees the writes of the previous one. If the run is cancelled, an element that has already been taken still reaches its task, in a
- * cancelled context, so that the task can put it back. This does not hold for a task that is still waiting for {@linkplain #withPermits
- * permits} or a {@linkplain #withRate rate limit}. {@link #handlingUnstarted} passes such elements to an action instead. A stream is closed
- * at the end. A null task is rejected with a {@link NullPointerException} that names its index or key. Functions may return null.
+ * <p><b>Input.</b> Each input element becomes one task. A collection or map is copied when the call starts. An iterator or stream is read
+ * one element at a time as threads become free, so it can be lazy or infinite. The run's threads take turns reading it, and each sees the
+ * previous thread's writes. An input stream is closed when the run finishes.
  *
- * <p><b>Threads</b> are virtual, except for some that run {@linkplain #forComputing() CPU-bound} tasks. They are started on demand, and
- * each runs one task after another. They inherit no thread-locals, and each task runs with the caller's context class loader. After the
- * call the caller sees everything its tasks wrote.
+ * <p>If a run is cancelled after it has taken an element from an iterator or stream, the function is still called, in a cancelled context,
+ * so that it can requeue the element. However, the element is dropped if its task is still waiting for {@linkplain #withPermits permits} or
+ * a {@linkplain #withRate rate limit}. Use {@link #handlingUnstarted} to receive the element in both cases.
  *
- * <p><b>Termination.</b> When a call returns or throws, none of its tasks is running. A fail-fast form throws the first failure unchanged,
- * with the type that the function declares; only {@code stream} throws a checked exception as the cause of a {@link FanOutException}. Later
- * failures, cleanup failures of cancelled tasks and the call site are {@linkplain Throwable#getSuppressed() suppressed} in it; the
- * suppressed exceptions identify the {@linkplain #withTaskNames tasks} that failed. {@link #tolerating} allows some failures before that.
- * All blocking forms also throw
+ * <p><b>Nulls and empty input.</b> A null element fails any call, including {@code outcomes}, with a {@link NullPointerException} that
+ * gives its index or key. Collections and maps are checked before any task starts, and iterators and streams as they are read. Functions
+ * may return null, and a map may have a null key. Empty input produces an empty list or map, or the collector's empty result.
+ *
+ * <p><b>Threads.</b> Tasks run on virtual threads, except that {@linkplain #forComputing() CPU-bound} tasks may use platform threads.
+ * Threads are started on demand and reused within a run. They do not inherit thread-locals, but each task runs with the caller's context
+ * class loader. Everything a task does <i>happens-before</i> the call returns.
+ *
+ * <p><b>Failures.</b> Fail-fast methods rethrow the first failure unchanged, with the type that the function declares. Only {@code stream}
+ * wraps checked exceptions in a {@link FanOutException}. {@linkplain Throwable#getSuppressed() Suppressed} exceptions record the call site,
+ * {@linkplain #withTaskNames which tasks} failed, any later failures, and failures during the cleanup of cancelled tasks. Use
+ * {@link #tolerating} to let a run continue after some failures. If a function throws an {@link InterruptedException} that Braid did not
+ * cause, its task fails with a {@link FanOutException}.
+ *
+ * <p><b>Termination.</b> When a call returns or throws, none of its tasks is still running. A task that ignores interrupts therefore delays
+ * the call, and is logged and reported to {@linkplain #withObserver observers}. Every blocking form can also throw:
  * <ul>
  * <li>{@link DeadlineExceededException} if the deadline of this policy or of the enclosing {@link Context} passed first,
  * <li>{@link CancelledException} if the enclosing context was cancelled, even if there are no tasks,
  * <li>{@link InterruptedException} if the caller was interrupted before or during the call; a concurrent failure is suppressed in it.
  * </ul>
- * A task that ignores its interrupts keeps the call from returning; it is logged and reported to {@linkplain #withObserver observers}.
  *
- * <p>A function that throws an {@link InterruptedException} although Braid did not interrupt it fails with a {@link FanOutException}.
- *
- * @see dev.braid the terms used here
+ * @see dev.braid Terminology
  */
 public sealed interface FanOut extends CallForms permits Policy {
 
@@ -100,7 +106,8 @@ public sealed interface FanOut extends CallForms permits Policy {
     }
 
     /**
-     * Returns a policy with a concurrency limit that applies to each call.
+     * Returns a policy that runs at most {@code limit} tasks concurrently. The limit applies to each call separately. To share a limit
+     * between calls, use {@link #withPermits(Permits)}.
      *
      * @throws IllegalArgumentException if {@code limit} is less than 1
      */
@@ -108,13 +115,13 @@ public sealed interface FanOut extends CallForms permits Policy {
         return Policy.ofLimit("FanOut.limit", limit);
     }
 
-    /** Returns a policy {@linkplain #forComputing() for CPU-bound tasks}, with the number of processors as its concurrency limit. */
+    /** Returns a policy {@linkplain #forComputing() for CPU-bound tasks}, with the number of CPUs as its concurrency limit. */
     static FanOut perCore() {
         return Policy.ofLimit("FanOut.perCore", Runtime.getRuntime().availableProcessors()).forComputing();
     }
 
     /**
-     * Returns this policy with a different concurrency limit.
+     * Returns a policy with a different concurrency limit.
      *
      * @throws IllegalArgumentException if {@code limit} is less than 1
      */
@@ -123,8 +130,8 @@ public sealed interface FanOut extends CallForms permits Policy {
     // Runs in progress
 
     /**
-     * Returns all runs in progress in this JVM, oldest first, each with its running tasks, their ages and their stacks. Use it to find out
-     * why something hangs: {@code FanOut.running().forEach(System.out::println)}.
+     * Returns all runs in progress in this JVM, oldest first, each with its running tasks, their ages and their stack traces. Use it to
+     * diagnose a hang: {@code FanOut.running().forEach(System.out::println)}.
      *
      * <p>The list contains calls of a {@code FanOut}, scopes, streams from their first read until their tasks have finished, pipelines and
      * their parallel stages, and the attempts of a hedged task. {@link RunInfo#around()} identifies the run in which a nested one was
@@ -141,8 +148,8 @@ public sealed interface FanOut extends CallForms permits Policy {
     }
 
     /**
-     * Waits at most {@code timeout} for all runs that were started in {@code context} or in a context derived from it, including shielded
-     * and detached ones, to finish. Cancels nothing. An application can then close its connections:
+     * Waits up to {@code timeout} for all runs in {@code context} to finish, without cancelling them. This includes runs in derived
+     * contexts, even shielded and detached ones. Use it for a graceful shutdown, before closing the resources that tasks use:
      *
      * <pre>{@code
      * APPLICATION.cancel();
@@ -160,7 +167,7 @@ public sealed interface FanOut extends CallForms permits Policy {
     // Clustering
 
     /**
-     * Returns this policy for tasks that run on the members of a cluster.
+     * Returns a policy with the same options that runs its tasks on the members of a cluster.
      *
      * <pre>{@code
      * Engine cluster = HazelcastEngine.of(hazelcast, secret);
@@ -174,8 +181,8 @@ public sealed interface FanOut extends CallForms permits Policy {
     // Executor
 
     /**
-     * Returns a new executor whose tasks run under this policy, for code that takes one, such as a {@link
-     * java.util.concurrent.CompletableFuture}, an HTTP client or a framework.
+     * Returns a new executor that runs its tasks under this policy. Use it with APIs that require an executor, such as
+     * {@link java.util.concurrent.CompletableFuture}, HTTP clients and frameworks.
      *
      * <pre>{@code
      * static final ExecutorService MAILS = FanOut.limit(8).withName("mails").executor();
@@ -190,20 +197,22 @@ public sealed interface FanOut extends CallForms permits Policy {
      *     timeout} starts when it is submitted. Tolerance, partial results and {@link #interruptingBlock()} have no effect.
      * <li><b>Context.</b> A task gets the scoped values and the propagated state of the thread that submits it, but not its cancellation
      *     and deadline, because the task may outlive that thread's work. See {@link Propagator#captureDetached()}.
-     * <li><b>Cancellation.</b> {@code Future.cancel(true)} and {@code shutdownNow()} cancel running tasks. A future that is cancelled
-     *     before its task starts gives up its place in the queue. {@code shutdownNow()} also cancels the futures of {@code invokeAll} and
-     *     {@code invokeAny}, whose callers wait for them; other tasks that it returns complete their futures when they are run.
-     * <li><b>Failures</b> of {@code execute} go to the uncaught exception handler of the task's thread. Only failures that reach this
-     *     executor are {@linkplain #withRetry retried}: failures from {@code submit}, {@code invokeAll} and {@code invokeAny}, but not
-     *     those that a {@code CompletableFuture} catches. Commands passed to {@code execute} are not {@linkplain #withHedge hedged}.
-     * <li><b>Deadlines.</b> A submitted task whose deadline passes before it starts fails and never runs. A command passed to
-     *     {@code execute} still runs, in a cancelled context, so that a {@code CompletableFuture} that waits for it is completed; it even
-     *     runs if its key function throws. The same holds for tasks that are queued when the {@linkplain #withBaseContext base context} is
-     *     cancelled; later submissions are rejected until all those tasks have finished and the policy supplies a new base context.
-     * <li><b>The queue</b> is unbounded unless this policy has a {@linkplain #withWindow window}. Then {@code submit} and {@code execute}
-     *     wait while the queue is full, except in tasks of this executor. An interrupt, a cancellation or a shutdown ends that wait with a
-     *     {@link java.util.concurrent.RejectedExecutionException}; an interrupt leaves the flag set. {@code invokeAll} and {@code
-     *     invokeAny} wait for their tasks only.
+     * <li><b>Cancellation.</b> {@code Future.cancel(true)} and {@code shutdownNow()} cancel running tasks. Cancelling a future before its
+     *     task starts frees its place in the queue. {@code shutdownNow()} also cancels the futures of {@code invokeAll} and
+     *     {@code invokeAny}, so that their callers stop waiting. The other tasks that it returns complete their futures if you run them.
+     * <li><b>Failures.</b> Exceptions from commands passed to {@code execute} go to the worker thread's uncaught exception handler. The
+     *     executor can {@linkplain #withRetry retry} only the failures it sees. It sees failures from {@code submit}, {@code invokeAll} and
+     *     {@code invokeAny}, but a {@code CompletableFuture} catches its own. Commands passed to {@code execute} are not
+     *     {@linkplain #withHedge hedged}.
+     * <li><b>Deadlines.</b> If a submitted task's deadline passes while it is queued, the task fails without running. A command passed to
+     *     {@code execute} still runs, in a cancelled context, so that any {@code CompletableFuture} that depends on it completes. A command
+     *     runs even if its key function throws. Queued tasks are treated in the same way when the {@linkplain #withBaseContext base
+     *     context} is cancelled. New submissions are then rejected until those tasks have finished and the policy supplies a new base
+     *     context.
+     * <li><b>Backpressure.</b> The queue is unbounded unless this policy has a {@linkplain #withWindow window}. With a window,
+     *     {@code submit} and {@code execute} block while the queue is full, unless they are called from one of this executor's tasks. An
+     *     interrupt, a cancellation or a shutdown aborts the wait with a {@link java.util.concurrent.RejectedExecutionException}, and the
+     *     interrupt status is preserved. {@code invokeAll} and {@code invokeAny} wait only for their tasks, not for space in the queue.
      * <li><b>Closing.</b> {@code close()} joins all tasks. If it is interrupted, it cancels them first, and queued tasks never run. An
      *     executor without tasks has no threads and need not be closed. Its threads do not keep the JVM running: without {@code close()},
      *     tasks that have not finished when {@code main} returns are lost.
@@ -216,56 +225,58 @@ public sealed interface FanOut extends CallForms permits Policy {
     // Settings
 
     /**
-     * Returns this policy with a name, which appears in messages, events and thread names: a thread is called {@code crawl/17} while it
-     * runs the task with index 17 of {@code crawl}, and {@code crawl} between short tasks. The default is {@code fan-out}.
+     * Returns a policy with the given name, which appears in messages, events and thread names. For example, a policy named {@code crawl}
+     * runs the task at index 17 on a thread named {@code crawl/17}. Between short tasks, the thread is named just {@code crawl}. The
+     * default name is {@code fan-out}.
      *
      * @throws IllegalArgumentException if the name is blank
      */
     FanOut withName(String name);
 
     /**
-     * Returns this policy with a deadline for each call, {@code timeout} after its start. When it passes, the call is cancelled, and throws
-     * a {@link DeadlineExceededException} once its tasks have finished. The call also waits for the block of a {@link Scope};
-     * {@link #interruptingBlock()} interrupts the block so that it finishes in time.
+     * Returns a policy with a timeout for each call as a whole. When the timeout expires, the call cancels its tasks, waits for them to
+     * finish, and throws a {@link DeadlineExceededException}. A {@link Scope} also waits for its block, which is interrupted only if you
+     * set {@link #interruptingBlock()}.
      *
      * @throws IllegalArgumentException if the timeout is not positive
+     * @see #withTaskTimeout
      */
     FanOut withTimeout(Duration timeout);
 
     /**
-     * Returns this policy with a deadline at an instant. The earliest of this deadline, the {@linkplain #withTimeout timeout} and the
-     * deadline of the context applies.
+     * Returns a policy with an absolute deadline. A call is cancelled at this deadline, its {@linkplain #withTimeout timeout} or the
+     * enclosing context's deadline, whichever comes first.
      */
     FanOut withDeadline(Instant deadline);
 
     /**
-     * Returns this policy with a margin: a call times out that long before the deadline of the enclosing context, such as a request
-     * deadline, so that its caller has time to respond. The call always gets at least half of the time that remains when it starts. Without
-     * an enclosing deadline, a margin has no effect.
+     * Returns a policy whose calls time out {@code margin} before the enclosing context's deadline, such as a request deadline, to leave
+     * the caller time to respond. A call always gets at least half of the time that remains when it starts. The margin has no effect if
+     * there is no enclosing deadline.
      *
      * @throws IllegalArgumentException if the margin is not positive
      */
     FanOut withMargin(Duration margin);
 
     /**
-     * Returns this policy with a base context for calls made outside any context, such as an application-wide context that cancels its runs
+     * Returns a policy with a base context for calls made outside any context, such as an application-wide context that cancels its runs
      * on shutdown. The supplier is invoked for each such call, so it can return a cancelled context to reject new calls.
      */
     FanOut withBaseContext(Supplier<? extends Context> context);
 
     /**
-     * Returns this policy with a timeout for each attempt of a task. An attempt that exceeds it is cancelled, and fails with a {@link
+     * Returns a policy with a timeout for each attempt of a task. An attempt that exceeds it is cancelled, and fails with a {@link
      * TaskTimeoutException} unless it still returns a result.
      *
      * @throws IllegalArgumentException if the timeout is not positive
      */
     FanOut withTaskTimeout(Duration timeout);
 
-    /** Returns this policy with a rule for retrying failed tasks, which replaces any earlier one. */
+    /** Returns a policy with a rule for retrying failed tasks, which replaces any earlier one. */
     FanOut withRetry(Retry retry);
 
     /**
-     * Returns this policy with hedging: if an attempt takes longer than {@code delay}, a second one runs in parallel, and the first result
+     * Returns a policy with hedging: if an attempt takes longer than {@code delay}, a second one runs concurrently, and the first result
      * wins.
      *
      * @throws IllegalArgumentException if the delay is not positive
@@ -274,20 +285,20 @@ public sealed interface FanOut extends CallForms permits Policy {
     FanOut withHedge(Duration delay);
 
     /**
-     * Returns this policy with hedging: if an attempt is slow, a second one runs in parallel, and the first result wins. Replaces any
+     * Returns a policy with hedging: if an attempt is slow, a second one runs concurrently, and the first result wins. Replaces any
      * earlier hedge.
      */
     FanOut withHedge(Hedge hedge);
 
     /**
-     * Returns this policy with permits (a shared semaphore, or bulkhead), which replace any earlier ones: each attempt of a task waits for
+     * Returns a policy with permits (a shared semaphore, or bulkhead), which replace any earlier ones: each attempt of a task waits for
      * its permits and releases them when it finishes. A call within a task that already holds permits of the same pool is rejected with an
      * {@link IllegalStateException}.
      */
     FanOut withPermits(Permits permits);
 
     /**
-     * Like {@link #withPermits(Permits)}, with several pools at once, such as connections and bytes. Together they replace any earlier
+     * Like {@link #withPermits(Permits)}, with several pools, such as connections and bytes. Together they replace any earlier
      * ones. Whatever the order of the arguments, an attempt takes the pools in the order in which they were created, so policies cannot
      * deadlock each other. It holds the permits of the earlier pools while it waits for a later one.
      *
@@ -295,11 +306,11 @@ public sealed interface FanOut extends CallForms permits Policy {
      */
     FanOut withPermits(Permits first, Permits... others);
 
-    /** Returns this policy with a rate limit, which replaces any earlier one: each attempt of a task waits for a token. */
+    /** Returns a policy with a rate limit, which replaces any earlier one: each attempt of a task waits for a token. */
     FanOut withRate(Rate rate);
 
     /**
-     * Like {@link #withRate(Rate)}, with several rate limits at once, such as requests and tokens per minute. Together they replace any
+     * Like {@link #withRate(Rate)}, with several rate limits, such as requests and tokens per minute. Together they replace any
      * earlier ones. An attempt starts when all of them allow it, and counts in each from that moment. Their order does not matter.
      *
      * @throws IllegalArgumentException if two arguments are the same rate, even with different costs
@@ -307,19 +318,26 @@ public sealed interface FanOut extends CallForms permits Policy {
     FanOut withRate(Rate first, Rate... others);
 
     /**
-     * Returns this policy with a window: how many results {@code collect} and {@code stream} may buffer to preserve order or for a slow
-     * reader, and how many tasks {@link #withLimitPer} may defer. No task starts while the window is full of results. Under a concurrency
-     * limit, running tasks count too: with a window of 2, these two forms run at most two tasks at once. The default is twice the limit,
-     * or 256 if unlimited. It is unbounded for the forks of a scope, and for a collection or a map in all other forms. For
-     * {@linkplain #forComputing() CPU-bound} tasks it is up to 8,192, as long as each takes microseconds. It also bounds the queue of an
-     * {@linkplain #executor() executor}, which is unbounded by default.
+     * Returns a policy with the given window size. The window bounds:
+     * <ul>
+     * <li>the results that {@code collect} and {@code stream} buffer to preserve order or to wait for a slow reader,
+     * <li>the tasks that {@link #withLimitPer} defers,
+     * <li>the queue of an {@linkplain #executor() executor}.
+     * </ul>
+     *
+     * <p>No task starts while the window is full of results. If the policy has a concurrency limit, running tasks also count toward the
+     * window: with a window of 2, {@code collect} and {@code stream} run at most two tasks concurrently.
+     *
+     * <p>The default is twice the concurrency limit, or 256 if there is no limit. For {@linkplain #forComputing() CPU-bound} tasks, it
+     * grows up to 8,192 as long as each task takes only microseconds. The default is unbounded for executors, for scopes, and for a
+     * collection or map passed to any method other than {@code collect} and {@code stream}.
      *
      * @throws IllegalArgumentException if {@code window} is less than 1
      */
     FanOut withWindow(int window);
 
     /**
-     * Returns this policy with a grace period: how long a cancelled task may keep running before it is reported as stuck, to {@link
+     * Returns a policy with a grace period: how long a cancelled task may keep running before it is reported as stuck, to {@link
      * Observer#taskStuck} and as a warning in the log. The default is five seconds.
      *
      * @throws IllegalArgumentException if the period is not positive
@@ -327,75 +345,87 @@ public sealed interface FanOut extends CallForms permits Policy {
     FanOut withGrace(Duration grace);
 
     /**
-     * Returns this policy with a time for cancelled tasks to clean up, for example in a {@code finally} block: after a task has consumed
-     * its interrupt, the next interrupt comes when this time has passed, or up to a second later. The default is one second. Use a
-     * {@linkplain Context#shielded() shield} for cleanup that may take longer.
+     * Returns a policy that gives cancelled tasks the specified time to clean up, for example in a {@code finally} block. If a task
+     * consumes its interrupt and keeps running, it is interrupted again after this time, or up to a second later. The default is one
+     * second. Use a {@linkplain Context#shielded() shield} for cleanup that may take longer.
      *
      * @throws IllegalArgumentException if the time is not positive
      */
     FanOut withCleanUpTime(Duration time);
 
-    /** Returns this policy with a new thread for each task, so that no task sees thread-locals that another left behind. */
+    /** Returns a policy that runs each task on a new thread, so that thread-locals cannot leak from one task to the next. */
     FanOut threadPerTask();
 
     /**
-     * Returns this policy for CPU-bound tasks that may run for a long time alongside other work, such as a server's requests. They run on
-     * platform threads, which the operating system schedules, so that they do not starve virtual threads; short tasks also run on a few
-     * virtual threads. Beyond 256 platform threads in this JVM, further tasks run on virtual threads. Starting platform threads costs time:
-     * where many concurrent calls compute for less than a millisecond each, a {@linkplain #limit concurrency limit} alone is faster.
+     * Returns a policy for CPU-bound tasks that share the JVM with other work, such as serving requests. The tasks run on platform threads,
+     * which the operating system preempts, so long computations do not starve virtual threads. Short tasks also run on a few virtual
+     * threads. Once 256 of these platform threads are in use in the JVM, additional tasks run on virtual threads.
      *
-     * <p>Short tasks are claimed in batches. If they turn out to block, and all running tasks are blocked, tasks that were claimed before
-     * them start in excess of the concurrency limit n, so that none waits forever. At most 2n - 1 tasks run in that case.
+     * <p>Platform threads are slower to start. If you make many concurrent calls that each take less than a millisecond, a plain
+     * {@linkplain #limit concurrency limit} is faster.
+     *
+     * <p>Threads claim short tasks in batches. If all running tasks then block, tasks that were claimed earlier are started in excess of
+     * the concurrency limit to prevent a deadlock. With a limit of n, at most 2n - 1 tasks run in that case.
      */
     FanOut forComputing();
 
     /**
-     * Returns this policy without interrupts: only its {@link Context} tells a task that it is cancelled. Use it for tasks that share
-     * something that an interrupt would close, such as a {@link java.nio.channels.FileChannel}.
+     * Returns a policy that cancels tasks only through their {@link Context}, without interrupting them. Use it when tasks share a resource
+     * that an interrupt would close, such as a {@link java.nio.channels.FileChannel}.
      */
     FanOut withoutInterrupts();
 
     /**
-     * Returns this policy with an interrupt for the block of a {@link Scope}: when a fork has failed or the deadline has passed, the block
-     * is interrupted wherever it waits, as a task would be. Without this option, only Braid's own blocking calls are aborted.
+     * Returns a policy that interrupts a {@link Scope}'s block when a fork fails or the deadline passes. Without this option, only Braid's
+     * own blocking calls in the block are aborted.
      *
      * <pre>{@code
      * Page page = CALLS.withTimeout(ofSeconds(1)).interruptingBlock().scope((Scope<IOException> scope) -> get(url));
      * }</pre>
      *
-     * <p>The block is interrupted once, unless a join has already thrown the cause to it, and never because of {@link Scope#cancel}. An
-     * exception that the block throws after the interrupt counts as a consequence of it, and the scope throws the cause. When the call
-     * returns, the interrupt has been cleared. A {@linkplain Context#shielded() shield} delays it. Calls that ignore interrupts continue,
-     * such as reading from a {@link java.net.Socket} on a platform thread.
+     * <p>The block is interrupted at most once. It is not interrupted by {@link Scope#cancel}, or if a join has already thrown the cause of
+     * the cancellation. Any exception that the block throws after the interrupt is treated as a consequence of it, and the scope throws the
+     * original cause. The interrupt status is cleared before the call returns. A {@linkplain Context#shielded() shield} defers the
+     * interrupt. Calls that ignore interrupts, such as reading from a {@link java.net.Socket} on a platform thread, are not aborted.
      *
-     * <p>A thread cannot tell two interrupts apart: one from elsewhere that arrives between this one and the next join may be lost. Do not
-     * set the interrupt flag again in the block before you throw its {@link InterruptedException}: the call would behave as if its caller
-     * had been interrupted.
+     * <p>A thread cannot tell two interrupts apart, so an external interrupt that arrives between Braid's interrupt and the next join may
+     * be lost. Do not restore the interrupt status before rethrowing an {@link InterruptedException} from the block, or the call will
+     * behave as if its caller had been interrupted.
      */
     FanOut interruptingBlock();
 
     /**
-     * Returns this policy with additional scoped values to propagate: each task sees them as they were bound, or unbound, in the caller at
-     * the time of the call. The caller's other scoped values are not bound in tasks. A fork of a {@link Scope} sees the bindings of the
-     * code that forked it: the block, a task, or a thread of your own, where none is bound unless you bind it.
+     * Returns a policy that propagates the given scoped values to tasks, in addition to any specified earlier. Each task sees the bindings
+     * that the caller had at the time of the call. Other scoped values are unbound in tasks.
+     *
+     * <p>A fork in a {@link Scope} sees the bindings of the code that forked it, whether that is the block, another task or one of your own
+     * threads. Your own threads have no bindings unless you create them.
      */
     FanOut withScopedValues(ScopedValue<?>... scopedValues);
 
-    /** Returns this policy with an additional propagator, for other thread-bound state: thread-locals, a logging or a trace context. */
+    /**
+     * Returns a policy with an additional propagator, which passes thread-bound state to tasks, such as thread-locals, the MDC or a trace
+     * context. Neither this state nor {@linkplain #withScopedValues scoped values} are propagated to iterators, collectors, key functions,
+     * observers or {@link Context#onCancel} actions.
+     */
     FanOut withPropagator(Propagator propagator);
 
     /**
-     * Returns this policy with a number of failures that a run tolerates. The next failure cancels the rest and is thrown, with the earlier
-     * ones suppressed in it.
+     * Returns a policy that tolerates up to the given number of failed tasks per run. The next failure cancels the remaining tasks and is
+     * thrown, with the earlier failures attached as suppressed exceptions. Exceptions from the input iterator or stream, or from a
+     * collector, are never tolerated.
      *
-     * <p><b>The results of {@code map}, {@code collect} and {@code stream} do not show tolerated failures:</b> the other results follow
-     * each other in order without a gap, and the key of a failed task is missing from a map. Use {@code outcomes} or an {@linkplain
-     * #withObserver observer} to see them.
+     * <p><b>{@code map}, {@code collect} and {@code stream} silently omit failed tasks.</b> The results contain no placeholder for a failed
+     * task, and a result map does not contain its key. Use {@code outcomes} or an {@linkplain #withObserver observer} to see the failures.
      *
-     * <p>{@code outcomes}, which tolerates all failures by default, throws once there are more than this number. In a {@link Scope} the
-     * fork holds its tolerated failure and a join does not throw it; a fraction refers to the forks made before that join. {@code quorum},
-     * {@code firstSuccess} and {@code race} have rules of their own, and {@code call}, {@code run} and {@code all} need every result: they
-     * ignore this option. Only task failures are tolerated, not failures of an iterator, a stream or a collector.
+     * <p>This option affects the other methods as follows:
+     * <ul>
+     * <li>{@code outcomes}, which tolerates all failures by default, throws once the number is exceeded.
+     * <li>In a {@link Scope}, a tolerated failure is available from its {@link Fork}, and a join does not throw it. A
+     *     {@linkplain #toleratingFraction fraction} applies to the forks created before that join.
+     * <li>{@code quorum}, {@code firstSuccess}, {@code race} and {@code parts} ignore it, because they have their own rules.
+     * <li>{@code call}, {@code run} and {@code all} ignore it, because they need every result.
+     * </ul>
      *
      * <p>This method, {@link #toleratingFraction} and {@link #toleratingAll} replace one another.
      *
@@ -404,52 +434,57 @@ public sealed interface FanOut extends CallForms permits Policy {
     FanOut tolerating(int failures);
 
     /**
-     * Returns this policy with a fraction of all tasks, rounded down, that may fail: 0.1 of 25 tasks is 2. Otherwise like
-     * {@link #tolerating}. The number of tasks in an iterator or a stream is known only once it is exhausted: until then any number of
-     * failures is tolerated, and if there were too many, the last one is thrown.
+     * Returns a policy that {@linkplain #tolerating tolerates} the failure of the given fraction of tasks, rounded down. For example, 0.1
+     * allows 2 of 25 tasks to fail.
+     *
+     * <p>The size of an iterator or stream is unknown until it is exhausted, so all failures are tolerated until then. If there turn out to
+     * be too many, the last one is thrown.
      *
      * @throws IllegalArgumentException if {@code fraction} is not between 0 and 1, inclusive
      */
     FanOut toleratingFraction(double fraction);
 
-    /** Returns this policy with any number of failures tolerated, even if all tasks fail. Otherwise like {@link #tolerating}. */
+    /** Returns a policy that {@linkplain #tolerating tolerates} any number of failures, even if every task fails. */
     FanOut toleratingAll();
 
     /**
-     * Returns this policy with partial results at the deadline, its own or an enclosing one: {@code outcomes} and scopes then return
-     * instead of throwing. Tasks that have finished keep their outcomes; every other task is an {@link Outcome.Cancelled} with the
-     * {@link DeadlineExceededException} as its cause, which {@link Fork#get} throws. Running tasks are still joined, and one that returns a
-     * result nevertheless is an {@link Outcome.Success}. Tasks not yet taken from an iterator or a stream have no outcome. A scope that
-     * starts after the deadline throws without running its block.
+     * Returns a policy under which {@code outcomes} and scopes return partial results at the deadline instead of throwing. This applies to
+     * both the policy's own deadline and an inherited one. Other methods are not affected.
      *
-     * <p>An interrupt of the caller and any other cancellation are still thrown. A caller that is itself a task, interrupted because an
-     * enclosing deadline passed, gets the partial results and stays interrupted. Other forms throw as they do without this option.
+     * <p>Finished tasks keep their outcomes. The rest become {@link Outcome.Cancelled}, with the {@link DeadlineExceededException} as the
+     * cause, and {@link Fork#get} throws that exception. The call still waits for running tasks, and a task that returns a result despite
+     * the cancellation is an {@link Outcome.Success}. Elements that have not been read from an iterator or stream have no outcome. A scope
+     * that starts after the deadline throws without running its block.
+     *
+     * <p>The call still throws if the caller is interrupted or the run is cancelled for another reason. However, if the caller is itself a
+     * task that was interrupted by an enclosing deadline, it receives the partial results and its interrupt status remains set.
      */
     FanOut withPartialOnDeadline();
 
     /**
-     * Returns this policy with a concurrency limit for tasks that have equal keys: per host or per tenant, for example. A task whose key is
-     * at its limit is deferred, and later tasks overtake it. It runs as soon as its key has a free slot, before tasks that were not
-     * deferred, and in order among the tasks with the same key. Ordered results stay ordered. A policy has only one such limit, so this
-     * replaces any earlier one.
+     * Returns a policy with a concurrency limit per key, such as per host or per tenant. A task whose key is at its limit is deferred, and
+     * tasks with other keys can overtake it. As soon as its key has a free slot, it runs ahead of tasks that were not deferred. Tasks with
+     * the same key start in input order, and ordered results stay ordered. Replaces any earlier per-key limit.
      *
      * <p>Given a collection or a map, {@code map}, {@code outcomes}, {@code forEach}, {@code firstSuccess} and {@code quorum} look as far
      * ahead as it takes to find a task that can start, so the input may be sorted by key. In other cases, or if you set a
      * {@linkplain #withWindow window}, at most a window of tasks is deferred, and no more are taken while it is full.
      *
-     * <p>When a run is cancelled, elements of an iterator, a stream or a channel that were deferred still reach their tasks, one at a time
-     * for each key. Tasks that do not check for cancellation therefore prolong the run and do work that nobody needs. So if tasks are
-     * costly, such as paid calls, add {@link #handlingUnstarted}: then none of them starts after a failure.
+     * <p>When a run is cancelled, deferred elements from an iterator, a stream or a channel are still passed to the function, one at a time
+     * per key. A function that does not check for cancellation then delays the run with unnecessary work. If tasks are expensive, such as
+     * paid API calls, add {@link #handlingUnstarted} so that none of them starts after a failure.
      *
      * <p>In {@code collect} and {@code stream} with a concurrency limit, tasks that are deferred share the window with the buffered
      * results, because these results may be waiting for those tasks.
      *
-     * <p>The key function receives the task; for tasks in a map, the value; for a {@linkplain Scope#fork(Object, TaskFunction) fork}, its
-     * argument. It is called once for each task, in order, by one of the run's threads at a time; so are {@code equals} and
-     * {@code hashCode} of the keys. A task whose key is null has no such limit. If the function throws, the task fails with that exception;
-     * if it does not accept the task's type, the task fails with a descriptive {@link ClassCastException}. Calls without a task, namely the
-     * calls passed to {@code all}, {@code race} and {@link Scope#fork(TaskCallable)}, fail in the same way. The limit does not apply to
-     * {@code call}, {@code run} and {@code parts}.
+     * <p>The key function receives the task's element: the value of a map entry, for example, or the argument of a
+     * {@linkplain Scope#fork(Object, TaskFunction) fork}. It is called once per task, in order. The run's threads never call it, or the
+     * keys' {@code equals} and {@code hashCode} methods, concurrently. A null key exempts the task from the limit.
+     *
+     * <p>If the key function throws, the task fails with that exception. If it does not accept the element's type, the task fails with a
+     * descriptive {@link ClassCastException}. {@code all}, {@code race} and {@link Scope#fork(TaskCallable)} have no elements and pass the
+     * callable itself, so they fail in the same way unless the function accepts it, as a function of {@code Object} does. An executor
+     * passes the submitted object. The limit does not apply to {@code call}, {@code run} and {@code parts}.
      *
      * @param key the key function; it must be quick, since other tasks wait for it
      * @throws IllegalArgumentException if {@code limit} is less than 1
@@ -457,37 +492,47 @@ public sealed interface FanOut extends CallForms permits Policy {
     <T> FanOut withLimitPer(Function<? super T, ? extends @Nullable Object> key, int limit);
 
     /**
-     * Returns this policy with a function that gives each task a human-readable name: {@code withTaskNames(Order::id)}. The name appears
-     * next to the task's index wherever a failure, a timeout, a deadline or a stuck task is reported, and identifies the task in reports.
+     * Returns a policy that gives each task a human-readable name, as in {@code withTaskNames(Order::id)}. The name identifies the task in
+     * reports, and appears next to its index in messages about failures, timeouts, deadlines and stuck tasks. Messages show the first 80
+     * characters, with control characters escaped. Thread names, span names and metric tags never contain the name.
      *
-     * <p>Without such a function, the key of a task in a map is shown, and otherwise the task itself, if it is a string, a number, a date,
-     * a path, a URI or an enum constant. Other objects are not shown, because their text may hold secrets.
+     * <p>By default, Braid shows the element (or its key, for a map) if it is a string, a number, a date, a path, a URI or an enum
+     * constant. Other objects are not shown, because their text may contain secrets.
      *
-     * <p>As a best effort, strings and URIs are shown with {@code ***} in place of what looks like a secret: a value whose name suggests
-     * one, such as {@code password=…}; 13 to 19 digits that pass the Luhn check for card numbers; and an unbroken run of 24 or more letters
-     * and digits that is not plain hex. What {@code name} returns is not masked. A URI always loses its user information and query.
+     * <p><b>Masking.</b> On a best-effort basis, {@code ***} replaces the following in strings and URIs:
+     * <ul>
+     * <li>a value whose name suggests a secret, such as {@code password=…},
+     * <li>13 to 19 digits that pass the Luhn check for card numbers,
+     * <li>an unbroken sequence of 24 or more letters and digits that is not plain hexadecimal.
+     * </ul>
+     * Numbers, UUIDs, hashes and the values that {@code name} returns are not masked. A URI's user information and query are always
+     * removed.
      *
      * <p>This option does not propagate to nested calls. To turn element text off for the whole process, set the system property
-     * {@code braid.element-text} to {@code false}. If unrelated calls throw the same exception instance, its notes lose their text too.
+     * {@code braid.element-text} to {@code false}.
+     *
+     * <p><b>Shared exceptions.</b> If unrelated calls throw the same exception instance, for example from a cached future, Braid removes
+     * the element text from the suppressed exceptions that it has added. This also applies if the shared instance is only a cause. A call
+     * counts as unrelated if it runs behind an executor's future, runs in a context obtained elsewhere, or rethrows another call's outcome.
+     * An exception's own message cannot be changed, so a cached {@link TaskTimeoutException} still identifies its task.
      *
      * <p>A timeout or deadline never waits for {@code name}: the function is called after the cancelled task has finished, by the task's
      * thread or the caller's. Until then, the message of the cancellation cause lacks this text. The function should be quick, and must not
      * need a lock that the caller holds.
      *
-     * <p>Messages show the first 80 characters, with control characters escaped. Thread names, span names and metric tags never contain
-     * this text.
-     *
-     * @param name receives the same argument as the key function of {@link #withLimitPer}; returns an object whose text is shown, or null
-     *     for none. It is called only when a task is reported. Tasks of another type are shown as if there were no such function
+     * @param name returns the object to display for a task, or null for no name. It is called only when a task is reported, with the same
+     *     argument as the key function of {@link #withLimitPer}; {@code call} and {@code run} pass the callable itself. Elements of a type
+     *     that it does not accept get the default name
      */
     <T> FanOut withTaskNames(Function<? super T, ? extends @Nullable Object> name);
 
-    /** Returns this policy with an additional observer. */
+    /** Returns a policy with an additional observer. */
     FanOut withObserver(Observer observer);
 
     /**
-     * Returns this policy with an action for discarded results: instances of {@code type} that a function has returned and that the caller
-     * does not get, such as open connections when a call fails. If several types are given, the first that matches a result applies.
+     * Returns a policy that passes discarded results of the given type to {@code action}. A result is discarded if a task returned it but
+     * the caller never receives it. Use this option to release resources, such as open connections, when a call fails. If you register
+     * actions for several types, the first matching action is used.
      *
      * <p>Each discarded result is passed to the action once, before the call returns or throws. The following are discarded:
      * <ul>
@@ -504,39 +549,42 @@ public sealed interface FanOut extends CallForms permits Policy {
      * <li>the result of an {@linkplain #executor() executor}'s task whose future was cancelled, and those that {@code invokeAny} or an
      *     interrupted {@code invokeAll} does not return.
      * </ul>
-     * An object that several tasks returned counts once, and is not discarded if the call returns it. A stream or a collector gets results
-     * one by one: an object that it has received is discarded if another task returns it again and that result is not received.
+     * An object that several tasks return counts as one result, and is not discarded if the call returns it. Streams and collectors receive
+     * results one at a time, however, so an object they have already received is still discarded if another task returns it again and that
+     * result is never delivered.
      *
-     * <p>The action runs in a {@linkplain Context#shielded() shield}, on the caller's thread or a task's, possibly on several at once. It
-     * does not necessarily see the values that this policy {@linkplain #withPropagator propagates} to tasks. Its exceptions are logged and
-     * have no other effect.
+     * <p>The action runs in a {@linkplain Context#shielded() shield}, on the calling thread or a task's thread, and may be called
+     * concurrently. It does not necessarily see the values that this policy {@linkplain #withPropagator propagates} to tasks. Any exception
+     * it throws is logged and otherwise ignored.
      */
     <R> FanOut handlingDiscarded(Class<R> type, TaskConsumer<? super R, ?> action);
 
     /**
-     * Returns this policy with an action for tasks that have not started when their run is cancelled, such as messages that must be
-     * requeued. The action receives the instances of {@code type} that the run had taken; the function is never called for them. If several
-     * types are given, the first that matches a task applies.
+     * Returns a policy that passes the elements of unstarted tasks to {@code action} when a run is cancelled, for example to requeue
+     * messages. The action receives every element of the given type that the run has taken but not started, and the task function is never
+     * called for it. If you register actions for several types, the first matching action is used.
      *
-     * <p>Each such task is passed to the action once, before the call returns or throws, in order except for forks. A run has taken
+     * <p>Each element is passed to the action once, before the call returns or throws. Except for forks, elements arrive in input order.
+     * The following count as taken:
      * <ul>
      * <li>all elements of a collection, and the values of a map,
-     * <li>the elements that it got from an iterator, a stream or a channel: some are {@linkplain #withLimitPer deferred}, some wait for
-     *     {@linkplain #withPermits permits} or a {@linkplain #withRate rate limit}. The others remain in their source,
+     * <li>elements already read from an iterator, a stream or a channel, which may be {@linkplain #withLimitPer deferred} or waiting for
+     *     {@linkplain #withPermits permits} or a {@linkplain #withRate rate limit} (unread elements remain in the source),
      * <li>the arguments of a {@linkplain Scope#fork(Object, TaskFunction) scope's forks}, or the calls themselves,
      * <li>the elements that have reached a pipeline's parallel stage.
      * </ul>
      *
-     * <p>Without an action for their type, elements that were taken from an iterator, a stream or a channel still reach their functions, in
-     * a cancelled context. Use an action if the function does not check for cancellation and is costly, such as a paid call.
+     * <p>Without a matching action, elements taken from an iterator, a stream or a channel are still passed to the function, in a cancelled
+     * context, or dropped if they are still waiting for permits or a rate limit. Register an action if the function is expensive, such as a
+     * paid API call, and does not check for cancellation.
      *
-     * <p>The action runs in a {@linkplain Context#shielded() shield}, on the thread of the caller or of a stream's reader. Its exceptions
-     * are logged and have no other effect. On {@linkplain #on other machines}, a task counts as started once it has been sent. An
-     * {@linkplain #executor() executor} returns such tasks from {@code shutdownNow()} instead.
+     * <p>The action runs in a {@linkplain Context#shielded() shield}, on the thread that made the call or reads the result stream. Any
+     * exception it throws is logged and otherwise ignored. On a {@linkplain #on cluster}, a task counts as started once it has been sent.
+     * An {@linkplain #executor() executor} returns unstarted tasks from {@code shutdownNow()} instead.
      */
     <T> FanOut handlingUnstarted(Class<T> type, TaskConsumer<? super T, ?> action);
 
-    /** Returns this policy such that it closes {@linkplain #handlingDiscarded discarded} results that are {@link AutoCloseable}. */
+    /** Returns a policy that closes {@linkplain #handlingDiscarded discarded} results if they are {@link AutoCloseable}. */
     default FanOut closingDiscarded() {
         return handlingDiscarded(AutoCloseable.class, AutoCloseable::close);
     }

@@ -4,8 +4,8 @@ import dev.braid.internal.context.ExceptionAccess;
 import java.util.Objects;
 
 /**
- * Wraps an exception that cannot be thrown directly: a checked one where none is declared, or one that is not the task's own. The cause is
- * that exception, and never null.
+ * Wraps an exception that cannot be thrown directly, either because it is checked and the method does not declare it, or because it is not
+ * the task's own failure. {@link #getCause()} returns the wrapped exception and is never null.
  */
 public final class FanOutException extends RuntimeException {
 

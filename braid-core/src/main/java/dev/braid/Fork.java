@@ -5,31 +5,32 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task of a {@link Scope}: its state and, once the scope has been joined, its result. Thread-safe; no method blocks.
+ * A handle to a task in a {@link Scope}. It provides the task's state at any time, and its result once the scope has been joined. All
+ * methods are thread-safe and non-blocking.
  *
- * @param <R> the result, which may be null
+ * @param <R> the result type; the result may be null
  */
 public sealed interface Fork<R extends @Nullable Object> permits ForkTask {
 
     /** The state of a fork. */
     enum State {
 
-        /** Not started yet. */
+        /** The task has not started yet. */
         WAITING,
 
-        /** Started and not yet ended; it may be waiting itself. */
+        /** The task has started but not finished. It may be blocked. */
         RUNNING,
 
-        /** Returned. */
+        /** The task returned normally. */
         SUCCEEDED,
 
-        /** Threw without having been cancelled, or exceeded its own time-out. */
+        /** The task exceeded its task timeout, or threw an exception without having been cancelled. */
         FAILED,
 
-        /** Cancelled: it ended without a result, or never started. */
+        /** The task was cancelled, and either never started or finished without a result. */
         CANCELLED;
 
-        /** Whether this state is final. */
+        /** Returns whether this is a terminal state. */
         public boolean isEnded() {
             return compareTo(RUNNING) > 0;
         }
@@ -45,20 +46,22 @@ public sealed interface Fork<R extends @Nullable Object> permits ForkTask {
     Optional<Throwable> cause();
 
     /**
-     * Returns the result. Call this after a {@link Scope#join()} or after the scope, when the fork has certainly ended.
+     * Returns the task's result. Call this method after {@link Scope#join()} or after the scope has closed, when the task is guaranteed to
+     * have finished.
      *
-     * @throws DeadlineExceededException if the deadline ended the fork, and the policy has {@linkplain FanOut#withPartialOnDeadline() partial
-     *     results}
-     * @throws IllegalStateException if the scope has not been joined since the fork; if the fork failed or was cancelled, with the
-     *     {@link #cause()} as its cause; or if the result was {@linkplain FanOut#handlingDiscarded discarded} because the scope threw
+     * @throws DeadlineExceededException if the deadline cancelled the task and the policy allows {@linkplain FanOut#withPartialOnDeadline()
+     *     partial results}
+     * @throws IllegalStateException if the scope has not been joined since the task was forked, if the task failed or was cancelled (the
+     *     exception's cause is then {@link #cause()}), or if the result was {@linkplain FanOut#handlingDiscarded discarded} because the
+     *     scope threw an exception
      */
     R get();
 
     /**
-     * Returns the outcome. Call this after a join or after the scope, like {@link #get()}.
+     * Returns the task's outcome. As with {@link #get()}, call this method after a join or after the scope has closed.
      *
-     * @throws IllegalStateException if the scope has not been joined since the fork; or if the result was {@linkplain
-     *     FanOut#handlingDiscarded discarded} because the scope threw
+     * @throws IllegalStateException if the scope has not been joined since the task was forked, or if the result was
+     *     {@linkplain FanOut#handlingDiscarded discarded} because the scope threw an exception
      */
     Outcome<R> outcome();
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one task ended. Made for {@code switch}:
+ * The outcome of a task: success, failure or cancellation. Use pattern matching to handle each case:
  *
  * <pre>{@code
  * switch (outcome) {
@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * @param <R> the result
+ * @param <R> the result type
  */
 public sealed interface Outcome<R extends @Nullable Object> {
 
     /**
-     * Returns the number of attempts: 1 without a {@linkplain FanOut#withRetry retry}, 0 if the task never began. {@linkplain
-     * FanOut#withHedge Hedges} are not counted.
+     * Returns the number of attempts, not counting {@linkplain FanOut#withHedge hedges}. The number is 1 if the task was not
+     * {@linkplain FanOut#withRetry retried}, and 0 if it never started.
      */
     int attempts();
 
@@ -31,11 +31,12 @@ public sealed interface Outcome<R extends @Nullable Object> {
     // work in patterns, a record has no state outside its components, and a fourth kind of outcome would break every switch.
 
     /**
-     * Returns the value of a success; throws otherwise. {@link Outcomes} does that for many.
+     * Returns the task's result, or throws an exception if the task did not succeed. For a list or map of outcomes, see {@link Outcomes}.
      *
-     * @throws RuntimeException the exception of a failure, unchanged; a {@link FanOutException} with a checked one as its cause
-     * @throws Error the error of a failure, unchanged
-     * @throws CancelledException if the task was cancelled, with the cause of that
+     * @throws RuntimeException if the task failed with an exception. An unchecked exception is rethrown unchanged, and a checked one is
+     *     wrapped in a {@link FanOutException}
+     * @throws Error if the task failed with an error, which is rethrown unchanged
+     * @throws CancelledException if the task was cancelled; its cause is the reason for the cancellation
      */
     default R getOrThrow() {
         return switch (this) {
@@ -47,58 +48,58 @@ public sealed interface Outcome<R extends @Nullable Object> {
     }
 
     /**
-     * The task returned, even if it had been cancelled by then.
+     * The outcome of a task that returned normally, even if it had already been cancelled.
      *
      * @param value the result, which may be null
      */
     record Success<R extends @Nullable Object>(R value, int attempts) implements Outcome<R> {
 
-        /** Creates the outcome of a task that succeeded in the last of {@code attempts} attempts, which must be at least 1. */
+        /** Creates a successful outcome. The number of attempts includes the successful one, and must be at least 1. */
         public Success {
             requireAttempts(attempts, 1);
         }
 
-        /** Creates the outcome of a first attempt that succeeded. */
+        /** Creates the outcome of a task that succeeded on its first attempt. */
         public Success(R value) {
             this(value, 1);
         }
     }
 
     /**
-     * The task threw without having been cancelled, or exceeded its own time-out.
+     * The outcome of a task that exceeded its task timeout, or threw an exception without having been cancelled.
      *
-     * @param exception the exception of the task itself, unchanged; a {@link TaskTimeoutException} for a time-out; a {@link
-     *     FanOutException} around an {@link InterruptedException} that Braid did not cause. After retries, the exception of the last
-     *     attempt, in which those of earlier attempts are suppressed
+     * @param exception the exception that the task threw, unchanged, or a {@link TaskTimeoutException} if it timed out. An
+     *     {@link InterruptedException} that Braid did not cause is wrapped in a {@link FanOutException}. If the task was retried, this is
+     *     the last attempt's exception, with earlier ones attached as suppressed exceptions
      */
     record Failure<R extends @Nullable Object>(Throwable exception, int attempts) implements Outcome<R> {
 
-        /** Creates the outcome of a task that failed in all of {@code attempts} attempts, which must be at least 1. */
+        /** Creates a failed outcome. The number of attempts must be at least 1. */
         public Failure {
             requireAttempts(attempts, 1);
         }
 
-        /** Creates the outcome of a single attempt that failed. */
+        /** Creates the outcome of a task that failed on its only attempt. */
         public Failure(Throwable exception) {
             this(exception, 1);
         }
     }
 
     /**
-     * The task was cancelled and ended without a result. This is no error of the task.
+     * The outcome of a task that was cancelled before it produced a result. Cancellation does not count as a failure.
      *
-     * @param cause why it was cancelled
-     * @param thrown the exception with which it ended, if it had started
+     * @param cause the reason for the cancellation
+     * @param thrown the exception that the task threw, if it had started
      */
     record Cancelled<R extends @Nullable Object>(Throwable cause, Optional<Throwable> thrown, int attempts)
             implements Outcome<R> {
 
-        /** Creates the outcome of a task that was cancelled in the last of {@code attempts} attempts, or before any if that is 0. */
+        /** Creates a cancelled outcome. The number of attempts includes the cancelled one, and is 0 if the task never started. */
         public Cancelled {
             requireAttempts(attempts, 0);
         }
 
-        /** Creates the outcome of a task that was cancelled in its first attempt or, if {@code thrown} is empty, before that. */
+        /** Creates the outcome of a task that was cancelled during its first attempt, or before it started if {@code thrown} is empty. */
         public Cancelled(Throwable cause, Optional<Throwable> thrown) {
             this(cause, Objects.requireNonNull(thrown, "thrown"), thrown.isPresent() ? 1 : 0);
         }
@@ -106,7 +107,7 @@ public sealed interface Outcome<R extends @Nullable Object> {
 
     private static void requireAttempts(int attempts, int least) {
         if (attempts < least) {
-            throw new IllegalArgumentException("Outcome: " + attempts + " attempts; there must be at least " + least);
+            throw new IllegalArgumentException("Outcome with " + attempts + " attempts: the number of attempts must be at least " + least);
         }
     }
 }

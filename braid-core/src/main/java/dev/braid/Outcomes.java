@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the outcomes of many tasks into successes and failures, or gets all their values.
+ * Static methods that extract the results and failures from a collection or map of outcomes.
  *
  * <pre>{@code
  * Map<String, Outcome<Page>> outcomes = CRAWL.outcomes(addresses, this::fetch);
@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * report(Outcomes.failures(outcomes));
  * }</pre>
  *
- * <p>A cancelled task is neither a success nor a failure. The returned lists and maps are unmodifiable and in the order of the outcomes.
- * Maps look up their keys the same way as the given map, as the results of {@link FanOut#map(Map, TaskFunction)} do.
+ * <p>A cancelled task is neither a success nor a failure. The returned lists and maps are unmodifiable and preserve the order of the
+ * outcomes. A returned map compares keys in the same way as the input map, as described in {@link FanOut#map(Map, TaskFunction)}.
  */
 public final class Outcomes {
 
@@ -42,7 +42,7 @@ public final class Outcomes {
         return outcomes.stream().filter(outcome -> isInstance(Outcome.Success.class, outcome)).<R>map(Outcome::getOrThrow).toList();
     }
 
-    /** Returns the values of the tasks that succeeded, under their keys. */
+    /** Returns the values of the tasks that succeeded, with their original keys. */
     public static <K, R extends @Nullable Object> Map<K, R> successes(Map<? extends K, ? extends Outcome<? extends R>> outcomes) {
         return select(outcomes, Outcome.Success.class, Outcome::getOrThrow);
     }
@@ -60,7 +60,7 @@ public final class Outcomes {
         return failures(byIndex);
     }
 
-    /** Returns the exceptions of the tasks that failed, under their keys. */
+    /** Returns the exceptions of the tasks that failed, with their original keys. */
     public static <K> Map<K, Throwable> failures(Map<? extends K, ? extends Outcome<?>> outcomes) {
         return select(outcomes, Outcome.Failure.class, Outcomes::exception);
     }
@@ -86,10 +86,10 @@ public final class Outcomes {
     }
 
     /**
-     * Returns the values of all tasks.
+     * Returns the values of all tasks, or throws an exception if any task did not succeed.
      *
      * @throws TasksFailedException if any task failed; it contains all failures
-     * @throws CancelledException if no task failed but at least one was cancelled; it has the cause of the first cancelled task
+     * @throws CancelledException if no task failed but at least one was cancelled; its cause comes from the first cancelled task
      */
     public static <R extends @Nullable Object> List<R> getOrThrow(Collection<? extends Outcome<? extends R>> outcomes) {
         requireSuccesses(IntStream.iterate(0, index -> index + 1).iterator(), Objects.requireNonNull(outcomes, "outcomes"));

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of one answer, which are fetched in parallel: required ones, and optional ones that have a substitute. {@link FanOut#parts}
- * runs a block with them.
+ * Builds a response from required and optional parts that are fetched concurrently. An optional part that fails or is too slow can be
+ * replaced with a fallback, so the response degrades gracefully. {@link FanOut#parts} passes an instance to a block of your code.
  *
  * <pre>{@code
  * static final FanOut PAGE = FanOut.unlimited().withName("page").withTimeout(ofMillis(800));
@@ -24,25 +24,26 @@ import org.jspecify.annotations.Nullable;
  * <p>Each part is a task and starts immediately. {@code get}, {@code or} and {@code missing} block until the parts they need have finished.
  * A part may itself wait for another part, unless the policy's concurrency limit keeps that part from running.
  *
- * <p><b>Permits.</b> A part that waits for another one lends it the policy's {@link Permits} if none are free, so such waits cannot
- * deadlock a pool. Wait first, and only then take the resource that the permits protect: a connection that is held during the wait is not
- * covered by a permit. The waiting part's task timeout keeps running. Unless that part is cancelled, its wait lasts until the permits are
- * back.
+ * <p><b>Failures.</b> If a required part fails, all other parts are cancelled. The exception is thrown by the next method that waits for a
+ * part, or when the block exits. A {@code try} around {@link #required} therefore catches nothing: put it around the whole call. If an
+ * optional part fails, it is reported as missing, except that an {@link Error} fails the whole call. Observers and traces see every
+ * failure.
  *
- * <p><b>Failures.</b> The first failure of a required part cancels all others and is thrown by the next call that waits, or at the end of
- * the block. So a {@code try} around {@link #required} catches nothing; put it around the whole call. An optional part that fails is
- * missing, but an {@link Error} fails the answer. Observers and traces see every failure.
- *
- * <p><b>The deadline</b> cancels the parts that are still running. If all required parts have succeeded by then, the answer is returned
- * without the others.
+ * <p><b>Deadlines.</b> Parts that are still running at the deadline are cancelled. If all required parts have succeeded by then, the call
+ * returns a response without the cancelled parts.
  *
  * <p><b>Returning early.</b> The call waits for all parts, even if the block has not retrieved their results, because they may have side
  * effects. A block that does not need them calls {@link #cancelOptional()} before it returns.
+ *
+ * <p><b>Permits.</b> If one part waits for another and none of the policy's {@link Permits} are free, the waiting part lends its permits to
+ * the other, so the two cannot deadlock. Acquire the resource that the permits protect only after the wait, because a connection held
+ * during the wait is not covered by a permit. The waiting part's task timeout keeps running. Unless it is cancelled, the part resumes only
+ * when its permits have been returned.
  */
 public sealed interface Parts permits PartsRun {
 
     /**
-     * Starts a part that the answer requires.
+     * Starts a required part. If it fails or misses the deadline, the whole call fails.
      *
      * @param name identifies the part in messages
      * @throws X never; it is declared so that the compiler can infer what the whole call may throw
@@ -77,7 +78,7 @@ public sealed interface Parts permits PartsRun {
      */
     void cancelOptional();
 
-    /** A part that the answer requires. */
+    /** A handle to a required part. */
     sealed interface Required<R extends @Nullable Object> permits PartFork {
 
         /**
@@ -88,7 +89,7 @@ public sealed interface Parts permits PartsRun {
         R get() throws InterruptedException;
     }
 
-    /** A part that may be missing. */
+    /** A handle to an optional part. */
     sealed interface Optional<R extends @Nullable Object> permits PartFork {
 
         /** Waits for the part and returns its result, or {@code substitute} if it failed or missed the deadline. */

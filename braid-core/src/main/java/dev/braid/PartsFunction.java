@@ -3,14 +3,14 @@ package dev.braid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts one answer together from {@link Parts}.
+ * A block that assembles a response from {@link Parts}.
  *
- * @param <R> the answer, which may be null
- * @param <X> the exceptions of the required parts and of this function, besides {@link InterruptedException}
+ * @param <R> the result type; the result may be null
+ * @param <X> the type of exception that the block and its required parts may throw in addition to {@link InterruptedException}
  */
 @FunctionalInterface
 public interface PartsFunction<R extends @Nullable Object, X extends Exception> {
 
-    /** Names the parts and combines them. Runs in the caller. */
+    /** Starts the parts and combines their results. Runs on the calling thread. */
     R apply(Parts parts) throws X, InterruptedException;
 }

@@ -4,8 +4,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes state of the caller's thread, such as the values of thread-locals, to the threads of its tasks: each task finds the state as it
- * was at the call, and none finds state that another task left behind. {@link FanOut#withPropagator} adds one to a policy.
+ * Propagates thread-bound state, such as thread-local values, from the caller to its tasks. Each task sees the state as it was at the time
+ * of the call, and never the state that another task left behind. Add a propagator to a policy with {@link FanOut#withPropagator}.
  *
  * <pre>{@code
  * Propagator user = () -> {
@@ -17,24 +17,26 @@ import org.jspecify.annotations.Nullable;
  * };
  * }</pre>
  *
- * <p>All three functions must be quick and must not block; many threads call them at once. If one throws an {@link Error}, that is thrown
- * unchanged, not as the cause of a {@link FanOutException}. {@link ScopedValue}s need no propagator: see {@link FanOut#withScopedValues}.
+ * <p>All three functions must be fast, non-blocking and thread-safe. If one throws an {@link Error}, it is rethrown unchanged rather than
+ * wrapped in a {@link FanOutException}. To propagate a {@link ScopedValue}, use {@link FanOut#withScopedValues} instead.
  */
 @FunctionalInterface
 public interface Propagator {
 
     /**
-     * Captures the state of the calling thread. Called by the caller, once for each call of a form, {@code stream} included, before any
-     * work starts; in a {@link Scope} once for each fork, by the thread that forks. If it throws, the call fails with a {@link
-     * FanOutException} with that cause.
+     * Captures the calling thread's state. Braid calls this method once per run, on the caller's thread, before any work starts. This also
+     * applies to {@code stream}. In a {@link Scope}, it is called once per fork, on the forking thread.
+     *
+     * <p>If this method throws, the call fails with a {@link FanOutException} that wraps the exception.
      */
     Snapshot capture();
 
     /**
-     * As {@link #capture()}, for a task that may outlast the work of the calling thread, such as one of an {@linkplain FanOut#executor()
-     * executor}, or that runs {@linkplain FanOut#on on another machine}. A propagator of state that belongs to that work, such as the
-     * attributes of a request, overrides this to leave it out. By default it captures the same. Another machine gets the snapshot only if it
-     * is {@link java.io.Serializable}; otherwise the call is rejected.
+     * Captures state for a task that may outlive the calling thread's current work, such as an {@linkplain FanOut#executor() executor}
+     * task, or that runs {@linkplain FanOut#on on a cluster}. Override this method to leave out state that is valid only during that work,
+     * such as request attributes. The default implementation calls {@link #capture()}.
+     *
+     * <p>On a cluster, the snapshot must be {@link java.io.Serializable}, or the call is rejected.
      */
     default Snapshot captureDetached() {
         return capture();
@@ -48,25 +50,28 @@ public interface Propagator {
         Snapshot NOTHING = () -> Restore.NOTHING;
 
         /**
-         * Sets the captured state on the calling thread, that of a task. Called before each task, in the order in which the propagators
-         * were added to the policy. If it throws, the task is not run and fails with a {@link FanOutException} with that cause.
+         * Applies the captured state to the current thread. Braid calls this method on the task's thread before each task, in the order in
+         * which the propagators were added to the policy. If it throws, the task does not run, and fails with a {@link FanOutException}
+         * that wraps the exception.
          *
-         * @return restores the thread's previous state
+         * @return an action that restores the thread's previous state
          */
         Restore set();
     }
 
-    /** Restores a thread's state from before {@link Snapshot#set()}. */
+    /** Restores the state that a thread had before {@link Snapshot#set()}. */
     @FunctionalInterface
     interface Restore {
 
-        /** Changes nothing. */
+        /** An action that does nothing. */
         Restore NOTHING = () -> {};
 
         /**
-         * Restores the state. Called once after each task, however it ended, on the task's thread, in reverse order of the propagators. If
-         * it throws, the other propagators still restore theirs, and the task fails: with its own exception if it threw one, otherwise with
-         * a {@link FanOutException} with that cause.
+         * Restores the previous state. Braid calls this method once on the task's thread after each task, whatever its outcome. Propagators
+         * are restored in reverse order.
+         *
+         * <p>If this method throws, the remaining propagators are still restored, and the task fails with a {@link FanOutException} that
+         * wraps the exception. If the task also threw, its own exception takes precedence.
          */
         void restore();
     }

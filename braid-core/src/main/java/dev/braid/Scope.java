@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forks tasks that are not known in advance, or that differ in type. {@link FanOut#scope} runs a block with a scope; when it returns or
- * throws, none of the scope's tasks is running.
+ * A structured concurrency scope, for tasks that have different types or are not known in advance. {@link FanOut#scope} passes a scope to a
+ * block of your code, and does not return or throw until all tasks forked in the scope have finished.
  *
  * <pre>{@code
  * Reply reply = CALLS.scope((Scope<IOException> scope) -> {
@@ -18,43 +18,45 @@ import org.jspecify.annotations.Nullable;
  * });
  * }</pre>
  *
- * <p><b>Forking</b> is allowed in the block and in all tasks of the scope, also within nested runs and scopes: a crawler forks the links of
- * a page from the task that has read the page. Threads of your own may fork too if they {@linkplain Context#run run} in the scope's
- * context, but the scope does not wait for these threads: a fork made just as the scope ends is cancelled, and forking after that throws.
- * The limit applies to running forks; a fork that waits for another one needs a limit that lets both run. Forks start in the order in which
- * they were made, except for those that {@linkplain FanOut#withLimitPer a limit for their key} delays.
+ * <p><b>Forking.</b> The block and any of the scope's tasks can fork, even from within nested runs and scopes. In a crawler, for example,
+ * the task that reads a page can fork a task for each link. Forks start in the order in which they were created, unless a
+ * {@linkplain FanOut#withLimitPer per-key limit} defers them. The concurrency limit applies to running forks, so if one fork waits for
+ * another, the limit must allow both to run.
  *
- * <p><b>Failures.</b> Fail-fast, except for failures that the policy {@linkplain FanOut#tolerating tolerates}: the first failure of a task
- * cancels the others. {@link #join()} throws it unchanged; without a further join, the end of the block throws it, unless the block has
- * already caught it. The scope stays cancelled in any case: tasks forked after that never start.
+ * <p>Your own threads can also fork if they {@linkplain Context#run run} in the scope's context, but the scope does not wait for those
+ * threads. A fork that races with the closing of the scope is cancelled, and forking in a closed scope throws an exception.
  *
- * <p><b>The context</b> of the block and of each task is the scope's, so {@link Context#current()} shows them the first failure. When a
- * fork has failed or the deadline has passed, the block's waits in Braid's own calls (channels, permits, runs, {@link Context#sleep}) end
- * too, and the scope throws the cause. Any other wait of the block, such as for a request, continues, unless the policy {@linkplain
- * FanOut#interruptingBlock() interrupts the block}.
+ * <p><b>Failures.</b> The first failure that the policy does not {@linkplain FanOut#tolerating tolerate} cancels the other tasks, and
+ * {@link #join()} rethrows it unchanged. If the block returns without having caught the failure from a join, the scope throws it. Either
+ * way, the scope remains cancelled, and tasks that are forked later never start.
  *
- * <p><b>Memory.</b> A fork that waits for a thread takes memory, so a loop that forks millions of short tasks fills the heap: pass an
- * iterator to {@link FanOut#forEach(java.util.Iterator, TaskConsumer) forEach} instead, which takes tasks from it as threads become free.
- * Forks that have ended take no memory unless the caller keeps them.
+ * <p><b>Cancellation.</b> The block and the tasks run in the scope's context, so they can see the first failure through
+ * {@link Context#current()}. When a fork fails or the deadline passes, Braid's blocking calls in the block (channels, permits, runs and
+ * {@link Context#sleep}) are aborted, and the scope throws the cause. Other blocking calls, such as HTTP requests, continue unless the
+ * policy {@linkplain FanOut#interruptingBlock() interrupts the block}.
  *
- * <p>For threads, ends and interrupts the same holds as for {@linkplain FanOut other forms}.
+ * <p><b>Memory.</b> Each queued fork takes about 90 bytes, so a loop that forks millions of short tasks can fill the heap. Instead, pass an
+ * iterator to {@link FanOut#forEach(java.util.Iterator, TaskConsumer) forEach}, which pulls elements as threads become free. Finished forks
+ * take no memory unless you keep references to them.
  *
- * @param <X> the exceptions of the tasks, besides {@link InterruptedException}: only unchecked ones, unless the block's parameter names a
- *     type as above
+ * <p>The rules for threads, termination and interrupts described in {@link FanOut} also apply to scopes.
+ *
+ * @param <X> the type of exception that tasks may throw in addition to {@link InterruptedException}. To allow checked exceptions, declare
+ *     the type of the lambda parameter as shown above
  */
 public sealed interface Scope<X extends Exception> permits ScopeRun {
 
     /**
-     * Forks {@code call} as a task of this scope. Does not block. In a cancelled scope the task never runs, and its fork is {@linkplain
-     * Fork.State#CANCELLED cancelled}.
+     * Forks {@code call} as a task in this scope, without blocking. If the scope is already cancelled, the task never runs and the returned
+     * fork is {@linkplain Fork.State#CANCELLED cancelled}.
      *
-     * @throws IllegalStateException if the scope has ended, or the calling thread is neither in its block nor in one of its tasks
+     * @throws IllegalStateException if the scope is closed, or if called from outside its block and its tasks
      */
     <R extends @Nullable Object> Fork<R> fork(TaskCallable<? extends R, ? extends X> call);
 
     /**
-     * Like {@link #fork(TaskCallable)}, for a function and its argument. Policies that inspect tasks, such as {@link FanOut#withLimitPer},
-     * receive {@code task}.
+     * Like {@link #fork(TaskCallable)}, but applies {@code function} to {@code task}. Options that inspect a task's element, such as
+     * {@link FanOut#withLimitPer}, receive {@code task}.
      */
     <T, R extends @Nullable Object> Fork<R> fork(T task, TaskFunction<? super T, ? extends R, ? extends X> function);
 
@@ -64,45 +66,47 @@ public sealed interface Scope<X extends Exception> permits ScopeRun {
     /** Like {@link #fork(Object, TaskFunction)}, without a result. */
     <T> Fork<Void> forkRun(T task, TaskConsumer<? super T, ? extends X> consumer);
 
-    /** Returns a new queue for forks whose results the block takes as completed, in a loop that may fork more. */
+    /**
+     * Returns a new queue that delivers the results of its forks in completion order. The block can fork more tasks while it reads them.
+     */
     <R extends @Nullable Object> CompletionQueue<R, X> completionQueue();
 
     /**
-     * Waits until all forks have ended, including those made meanwhile. On return all have succeeded, except for failures that the policy
-     * tolerates. Blocking. The scope can fork more tasks after it.
+     * Waits for all forks to finish, including any that are created during the wait. If this method returns normally, every fork has
+     * succeeded, unless the policy tolerates failures or allows partial results. You can fork more tasks afterward.
      *
-     * @throws X the first failure of a fork; the others have been cancelled and have ended
-     * @throws CancelledException if the scope was {@linkplain #cancel cancelled}, or a surrounding context
+     * @throws X the first exception that a fork threw; the other forks have been cancelled and have finished by then
+     * @throws CancelledException if this scope or an enclosing context was {@linkplain #cancel cancelled}
      * @throws DeadlineExceededException if the deadline passed, unless the policy returns {@linkplain FanOut#withPartialOnDeadline()
      *     partial results}
-     * @throws InterruptedException if the caller was interrupted: the forks have been cancelled and have ended
-     * @throws IllegalStateException if called outside the scope's block: a task would wait for itself
+     * @throws InterruptedException if the caller was interrupted; the forks have been cancelled and have finished by then
+     * @throws IllegalStateException if called outside the scope's block, since a task would wait for itself
      */
     void join() throws X, InterruptedException;
 
     /**
-     * Waits like {@link #join()}, and returns the outcomes of {@code forks}, ordered. Settling: neither a failure of these forks nor a
-     * {@link #cancel} of this scope is thrown. The first failure still cancels the other forks, unless the policy {@linkplain
-     * FanOut#toleratingAll() tolerates} it.
+     * Waits for all forks to finish and returns the outcomes of {@code forks}, in the same order. Unlike {@link #join()}, this method does
+     * not throw when one of these forks fails or {@link #cancel} is called. The first failure still cancels the other forks, unless the
+     * policy {@linkplain FanOut#toleratingAll() tolerates} it.
      *
-     * <p>{@code forks} is read when all forks have ended, so tasks may add forks to it, one task at a time.
+     * <p>The collection is not read until all forks have finished, so tasks may add to it, provided that they do so one at a time.
      *
-     * @throws IllegalArgumentException if {@code forks} contains a fork of another scope
-     * @throws IllegalStateException if {@code forks} contains a fork that is still running because a thread of your own made it during the
-     *     join; or as for {@link #join()}
-     * @throws CancelledException if a surrounding context was cancelled
+     * @throws IllegalArgumentException if {@code forks} contains a fork from another scope
+     * @throws IllegalStateException if called outside the scope's block, or if {@code forks} contains a fork that is still running because
+     *     one of your own threads created it during the join
+     * @throws CancelledException if an enclosing context was cancelled
      * @throws DeadlineExceededException if the deadline passed, unless the policy returns {@linkplain FanOut#withPartialOnDeadline()
      *     partial results}
-     * @throws InterruptedException if the caller was interrupted: the forks have been cancelled and have ended
+     * @throws InterruptedException if the caller was interrupted; the forks have been cancelled and have finished by then
      */
     <R extends @Nullable Object> List<Outcome<R>> joinOutcomes(Collection<? extends Fork<? extends R>> forks)
             throws InterruptedException;
 
     /**
-     * Cancels the forks, for when their results are not needed any more. Leaving the block afterwards does not throw because of it.
-     * Idempotent, does not block, and may be called by any thread.
+     * Cancels the remaining forks. Use this method when their results are no longer needed: the block can still return normally. It is
+     * idempotent, does not block, and can be called from any thread. Only the first cause is recorded.
      *
-     * @return whether this call cancelled the scope: the first cause is kept
+     * @return whether this call cancelled the scope
      */
     boolean cancel(Throwable cause);
 }

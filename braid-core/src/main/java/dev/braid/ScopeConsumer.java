@@ -1,13 +1,13 @@
 package dev.braid;
 
 /**
- * The block of a {@link Scope}, without a result.
+ * A block that forks tasks in a {@link Scope} and returns no result.
  *
- * @param <X> the exceptions of the block and its tasks, besides {@link InterruptedException}
+ * @param <X> the type of exception that the block and its tasks may throw in addition to {@link InterruptedException}
  */
 @FunctionalInterface
 public interface ScopeConsumer<X extends Exception> {
 
-    /** Forks and joins tasks. Runs in the caller. */
+    /** Forks and joins tasks. Runs on the calling thread. */
     void accept(Scope<X> scope) throws X, InterruptedException;
 }

@@ -3,10 +3,10 @@ package dev.braid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A block of code with a result.
+ * A block of code that returns a result and may throw a checked exception.
  *
- * @param <R> the result, which may be null
- * @param <X> its exceptions, besides {@link InterruptedException}
+ * @param <R> the result type; the result may be null
+ * @param <X> the type of exception that the block may throw in addition to {@link InterruptedException}
  */
 @FunctionalInterface
 public interface TaskCallable<R extends @Nullable Object, X extends Exception> {

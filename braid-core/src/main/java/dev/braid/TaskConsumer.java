@@ -1,14 +1,14 @@
 package dev.braid;
 
 /**
- * The function of a task, without a result.
+ * A function that processes one element, returns no result, and may throw a checked exception.
  *
- * @param <T> the elements
- * @param <X> its exceptions, besides {@link InterruptedException}
+ * @param <T> the element type
+ * @param <X> the type of exception that the function may throw in addition to {@link InterruptedException}
  */
 @FunctionalInterface
 public interface TaskConsumer<T, X extends Exception> {
 
-    /** Processes one element. Runs on a thread of Braid's, which is interrupted when the task is cancelled. */
+    /** Processes one element. Tasks run on a Braid worker thread, which is interrupted if the task is cancelled. */
     void accept(T task) throws X, InterruptedException;
 }

@@ -15,17 +15,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The forms of {@link FanOut} for many tasks and one function. Each takes its tasks from a collection, an iterator, a stream or a map.
+ * The {@link FanOut} methods that apply one function to many elements. Each method accepts a collection, an iterator, a stream or a map.
  *
- * <p>An iterator or a stream is read by the run's threads, not by the calling thread, to which a transaction or a session may be bound. If
- * query rows belong to the caller's transaction, read them into lists on the calling thread, and process one list at a time.
+ * <p>Iterators and streams are read by the run's threads, so they cannot use a transaction or session that is bound to the calling thread.
+ * To process query results from the caller's transaction, read them into lists on the calling thread and pass one list at a time.
  */
 public sealed interface TaskForms permits CallForms {
 
     /**
-     * Runs {@code function} on each task and returns the results in input order, in an unmodifiable list. Blocking, fail-fast.
+     * Applies {@code function} to each element concurrently and returns the results in input order, as an unmodifiable list. Blocks until
+     * all tasks have finished. The first failure cancels the remaining tasks.
      *
-     * @throws X the first failure of {@code function}
+     * @throws X the first exception that {@code function} threw; later failures are attached as {@linkplain Throwable#getSuppressed()
+     *     suppressed} exceptions
+     * @throws DeadlineExceededException if the deadline of this policy or of the enclosing context passes first
+     * @throws CancelledException if the enclosing context is cancelled for another reason
+     * @throws InterruptedException if the caller is interrupted; all tasks have finished by then
      */
     default <T, R extends @Nullable Object, X extends Exception> List<R> map(
             Collection<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
@@ -33,14 +38,14 @@ public sealed interface TaskForms permits CallForms {
         return Forms.map(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #map(Collection, TaskFunction)}, for tasks from an iterator. */
+    /** Like {@link #map(Collection, TaskFunction)}, for elements from an iterator. */
     default <T, R extends @Nullable Object, X extends Exception> List<R> map(
             Iterator<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return Forms.map(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #map(Collection, TaskFunction)}, for tasks from a stream, which is read by the run's threads, not by the caller. */
+    /** Like {@link #map(Collection, TaskFunction)}, for elements from a stream, which is read by the run's threads, not by the caller. */
     default <T, R extends @Nullable Object, X extends Exception> List<R> map(
             Stream<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
@@ -48,12 +53,13 @@ public sealed interface TaskForms permits CallForms {
     }
 
     /**
-     * Like {@link #map(Collection, TaskFunction)}, for tasks in a map. The results have the same keys in the same order, and are looked up
-     * by that map's rule: by identity, with a comparator, or ignoring case. A key added to the map after the call is never found.
+     * Like {@link #map(Collection, TaskFunction)}, for the values of a map. The returned map has the same keys in the same order, and
+     * compares keys as the input map does, for example by identity, with a comparator, or ignoring case. Keys that are added to the input
+     * after the call never appear in the result.
      *
-     * <p>A wrapper such as {@code unmodifiableMap} hides its rule, and so may a third-party map. Wrapped sorted maps and maps that ignore
-     * case are still recognized. To follow any other rule, the results keep a reference to the map, and search it in linear time for a key
-     * that it contains and they do not. A concurrent map is never searched.
+     * <p>Wrappers such as {@code unmodifiableMap}, and some third-party maps, do not reveal how they compare keys. Braid still recognizes
+     * wrapped sorted maps and case-insensitive maps. In other cases, the result keeps a reference to the input map, and falls back to a
+     * linear search when a lookup misses but the input contains the key. Concurrent maps are never searched in this way.
      */
     default <K, T, R extends @Nullable Object, X extends Exception> Map<K, R> map(
             Map<? extends K, ? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
@@ -62,23 +68,28 @@ public sealed interface TaskForms permits CallForms {
     }
 
     /**
-     * Runs {@code consumer} on each task. Blocking, fail-fast.
+     * Applies {@code consumer} to each element concurrently. Blocks until all tasks have finished. The first failure cancels the remaining
+     * tasks.
      *
-     * @throws X the first failure of {@code consumer}
+     * @throws X the first exception that {@code consumer} threw; later failures are attached as {@linkplain Throwable#getSuppressed()
+     *     suppressed} exceptions
+     * @throws DeadlineExceededException if the deadline of this policy or of the enclosing context passes first
+     * @throws CancelledException if the enclosing context is cancelled for another reason
+     * @throws InterruptedException if the caller is interrupted; all tasks have finished by then
      */
     default <T, X extends Exception> void forEach(Collection<? extends T> tasks, TaskConsumer<? super T, X> consumer)
             throws X, InterruptedException {
         Forms.forEach(Policy.planOf(this), TaskInput.<T>of(tasks), consumer);
     }
 
-    /** Like {@link #forEach(Collection, TaskConsumer)}, for tasks from an iterator. Memory use does not grow with their number. */
+    /** Like {@link #forEach(Collection, TaskConsumer)}, for elements from an iterator. Memory use is independent of input size. */
     default <T, X extends Exception> void forEach(Iterator<? extends T> tasks, TaskConsumer<? super T, X> consumer)
             throws X, InterruptedException {
         Forms.forEach(Policy.planOf(this), TaskInput.<T>of(tasks), consumer);
     }
 
     /**
-     * Like {@link #forEach(Collection, TaskConsumer)}, for tasks from a stream. Memory use does not grow with their number. The run's
+     * Like {@link #forEach(Collection, TaskConsumer)}, for elements from a stream. Memory use is independent of input size. The run's
      * threads read the stream, so its rows cannot belong to the caller's transaction.
      */
     default <T, X extends Exception> void forEach(Stream<? extends T> tasks, TaskConsumer<? super T, X> consumer)
@@ -86,7 +97,7 @@ public sealed interface TaskForms permits CallForms {
         Forms.forEach(Policy.planOf(this), TaskInput.<T>of(tasks), consumer);
     }
 
-    /** Like {@link #forEach(Collection, TaskConsumer)}, for tasks in a map. */
+    /** Like {@link #forEach(Collection, TaskConsumer)}, for a map's values. */
     default <K, T, X extends Exception> void forEach(
             Map<? extends K, ? extends T> tasks, TaskConsumer<? super T, X> consumer)
             throws X, InterruptedException {
@@ -94,9 +105,13 @@ public sealed interface TaskForms permits CallForms {
     }
 
     /**
-     * Runs {@code function} on each task and returns the outcomes in input order, in an unmodifiable list. Blocking, settling. A deadline,
-     * an interrupt, a cancelled context or an iterator that throws aborts the whole call: that exception is thrown, with the failures so
-     * far suppressed in it.
+     * Applies {@code function} to each element concurrently and returns an {@link Outcome} for each task in input order, as an unmodifiable
+     * list. Blocks until all tasks have finished. By default, a failed task does not affect the others.
+     *
+     * <p>A deadline, an interrupt, a cancelled context or an exception from the input iterator still aborts the whole call. The failures so
+     * far are then attached to the thrown exception as suppressed exceptions.
+     *
+     * @see FanOut#withPartialOnDeadline()
      */
     default <T, R extends @Nullable Object> List<Outcome<R>> outcomes(
             Collection<? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function)
@@ -104,21 +119,21 @@ public sealed interface TaskForms permits CallForms {
         return Forms.outcomes(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #outcomes(Collection, TaskFunction)}, for tasks from an iterator. */
+    /** Like {@link #outcomes(Collection, TaskFunction)}, for elements from an iterator. */
     default <T, R extends @Nullable Object> List<Outcome<R>> outcomes(
             Iterator<? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function)
             throws InterruptedException {
         return Forms.outcomes(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #outcomes(Collection, TaskFunction)}, for tasks from a stream. */
+    /** Like {@link #outcomes(Collection, TaskFunction)}, for elements from a stream. */
     default <T, R extends @Nullable Object> List<Outcome<R>> outcomes(
             Stream<? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function)
             throws InterruptedException {
         return Forms.outcomes(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #outcomes(Collection, TaskFunction)}, for tasks in a map. The outcomes have the same keys in the same order. */
+    /** Like {@link #outcomes(Collection, TaskFunction)}, for a map's values. The outcomes have the same keys in the same order. */
     default <K, T, R extends @Nullable Object> Map<K, Outcome<R>> outcomes(
             Map<? extends K, ? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function)
             throws InterruptedException {
@@ -127,11 +142,14 @@ public sealed interface TaskForms permits CallForms {
     }
 
     /**
-     * Runs {@code function} on the tasks until one succeeds, cancels the others, and returns its result. Blocking. Failures are thrown only
-     * when all tasks have failed.
+     * Applies {@code function} to the elements concurrently and returns the first successful result. As soon as one task succeeds, the
+     * others are cancelled. Blocks until all tasks have finished.
      *
-     * @throws IllegalArgumentException if there is no task
-     * @throws X the first failure, if all tasks have failed
+     * @throws IllegalArgumentException if {@code tasks} is empty
+     * @throws X the first exception that {@code function} threw, if all tasks failed
+     * @throws DeadlineExceededException if the deadline of this policy or of the enclosing context passes first
+     * @throws CancelledException if the enclosing context is cancelled for another reason
+     * @throws InterruptedException if the caller is interrupted; all tasks have finished by then
      */
     default <T, R extends @Nullable Object, X extends Exception> R firstSuccess(
             Collection<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
@@ -139,21 +157,21 @@ public sealed interface TaskForms permits CallForms {
         return Forms.<T, R>firstSuccess(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #firstSuccess(Collection, TaskFunction)}, for tasks from an iterator. */
+    /** Like {@link #firstSuccess(Collection, TaskFunction)}, for elements from an iterator. */
     default <T, R extends @Nullable Object, X extends Exception> R firstSuccess(
             Iterator<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return Forms.<T, R>firstSuccess(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #firstSuccess(Collection, TaskFunction)}, for tasks from a stream. */
+    /** Like {@link #firstSuccess(Collection, TaskFunction)}, for elements from a stream. */
     default <T, R extends @Nullable Object, X extends Exception> R firstSuccess(
             Stream<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return Forms.<T, R>firstSuccess(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #firstSuccess(Collection, TaskFunction)}, for tasks in a map. The result is returned with its key. */
+    /** Like {@link #firstSuccess(Collection, TaskFunction)}, for a map's values. The result is returned with its key. */
     default <K, T, R extends @Nullable Object, X extends Exception> Map.Entry<K, R> firstSuccess(
             Map<? extends K, ? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
@@ -161,12 +179,15 @@ public sealed interface TaskForms permits CallForms {
     }
 
     /**
-     * Runs {@code function} on the tasks until {@code k} have succeeded, cancels the others, and returns the results in completion order,
-     * in an unmodifiable list. Blocking. As soon as {@code k} successes are impossible, the rest are cancelled and the first failure is
-     * thrown.
+     * Applies {@code function} to the elements concurrently and returns the first {@code k} successful results in completion order, as an
+     * unmodifiable list. The remaining tasks are cancelled as soon as the quorum is reached or can no longer be reached. Blocks until all
+     * tasks have finished.
      *
      * @throws IllegalArgumentException if {@code k} is less than 1, or there are fewer than {@code k} tasks
-     * @throws X the first failure, if too many tasks have failed
+     * @throws X the first exception that {@code function} threw, if too many tasks failed to reach the quorum
+     * @throws DeadlineExceededException if the deadline of this policy or of the enclosing context passes first
+     * @throws CancelledException if the enclosing context is cancelled for another reason
+     * @throws InterruptedException if the caller is interrupted; all tasks have finished by then
      */
     default <T, R extends @Nullable Object, X extends Exception> List<R> quorum(
             int k, Collection<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
@@ -174,21 +195,21 @@ public sealed interface TaskForms permits CallForms {
         return Forms.quorum(Policy.planOf(this), k, TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #quorum(int, Collection, TaskFunction)}, for tasks from an iterator. */
+    /** Like {@link #quorum(int, Collection, TaskFunction)}, for elements from an iterator. */
     default <T, R extends @Nullable Object, X extends Exception> List<R> quorum(
             int k, Iterator<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return Forms.quorum(Policy.planOf(this), k, TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #quorum(int, Collection, TaskFunction)}, for tasks from a stream. */
+    /** Like {@link #quorum(int, Collection, TaskFunction)}, for elements from a stream. */
     default <T, R extends @Nullable Object, X extends Exception> List<R> quorum(
             int k, Stream<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return Forms.quorum(Policy.planOf(this), k, TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #quorum(int, Collection, TaskFunction)}, for tasks in a map. The results keep their keys and are in completion order. */
+    /** Like {@link #quorum(int, Collection, TaskFunction)}, for a map's values. The results keep their keys and are in completion order. */
     default <K, T, R extends @Nullable Object, X extends Exception> Map<K, R> quorum(
             int k, Map<? extends K, ? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
@@ -196,16 +217,22 @@ public sealed interface TaskForms permits CallForms {
     }
 
     /**
-     * Runs {@code function} on each task and passes the results to {@code collector} in input order. Blocking, fail-fast. Each result is
-     * passed on as soon as all earlier ones have been, and is not kept; at most a {@linkplain FanOut#withWindow window} of results is
-     * buffered behind a slow task. The run's threads call the collector's accumulator, one thread at a time; if it throws, the run fails
-     * with that exception. A slow accumulator does not take a slot: as many tasks as the concurrency limit allows still run.
+     * Applies {@code function} to each element concurrently and passes the results to {@code collector} in input order. Blocks until all
+     * tasks have finished. The first failure cancels the remaining tasks.
      *
-     * <p>No task starts while the window is full, so a few slow tasks can make this form several times slower than {@code map}
+     * <p>Each result goes to the collector as soon as all earlier results have, and Braid does not retain it. At most one
+     * {@linkplain FanOut#withWindow window} of results is buffered behind a slow task. The run's threads call the accumulator, one thread
+     * at a time. If it throws, the run fails with that exception. The accumulator does not count toward the concurrency limit.
+     *
+     * <p>No task starts while the window is full, so a few slow tasks can make this method several times slower than {@code map}
      * (head-of-line blocking). To avoid that, set the window to the concurrency limit times the ratio of a slow task's duration to a
      * typical one's. Alternatively, use {@code map} if all results fit in memory, or {@code stream} if their order does not matter.
      *
-     * @throws X the first failure of {@code function}
+     * @throws X the first exception that {@code function} threw; later failures are attached as {@linkplain Throwable#getSuppressed()
+     *     suppressed} exceptions
+     * @throws DeadlineExceededException if the deadline of this policy or of the enclosing context passes first
+     * @throws CancelledException if the enclosing context is cancelled for another reason
+     * @throws InterruptedException if the caller is interrupted; all tasks have finished by then
      */
     default <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(
             Collection<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function, Collector<? super R, ?, ? extends C> collector)
@@ -214,7 +241,7 @@ public sealed interface TaskForms permits CallForms {
     }
 
     /**
-     * Like {@link #collect(Collection, TaskFunction, Collector)}, for tasks from an iterator. Memory use does not grow with their number.
+     * Like {@link #collect(Collection, TaskFunction, Collector)}, for elements from an iterator. Memory use is independent of input size.
      */
     default <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(
             Iterator<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function, Collector<? super R, ?, ? extends C> collector)
@@ -222,14 +249,14 @@ public sealed interface TaskForms permits CallForms {
         return Forms.<T, R, C>collect(Policy.planOf(this), TaskInput.<T>of(tasks), function, collector);
     }
 
-    /** Like {@link #collect(Collection, TaskFunction, Collector)}, for tasks from a stream. Memory use does not grow with their number. */
+    /** Like {@link #collect(Collection, TaskFunction, Collector)}, for elements from a stream. Memory use is independent of input size. */
     default <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(
             Stream<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function, Collector<? super R, ?, ? extends C> collector)
             throws X, InterruptedException {
         return Forms.<T, R, C>collect(Policy.planOf(this), TaskInput.<T>of(tasks), function, collector);
     }
 
-    /** Like {@link #collect(Collection, TaskFunction, Collector)}, for tasks in a map. The collector receives each result with its key. */
+    /** Like {@link #collect(Collection, TaskFunction, Collector)}, for a map's values. The collector receives each result with its key. */
     default <K, T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(
             Map<? extends K, ? extends T> tasks,
             TaskFunction<? super T, ? extends R, X> function,
@@ -239,34 +266,36 @@ public sealed interface TaskForms permits CallForms {
     }
 
     /**
-     * Returns a stream of the results of {@code function} on each task, in completion order. Lazy: the first read starts the run, in the
-     * context of this call, and no task starts while a {@linkplain FanOut#withWindow window} of results waits to be read.
+     * Applies {@code function} to each element concurrently and returns a lazy stream of the results in completion order. The run starts on
+     * the first read, in the context in which this method was called. A slow reader applies backpressure: no task starts while the
+     * {@linkplain FanOut#withWindow window} is full of unread results.
      *
-     * <p>Reading is blocking and fail-fast. The first failure is thrown after the results that came before it; a checked exception is
-     * thrown as the cause of a {@link FanOutException}. So is an interrupt of the reader, whose thread stays interrupted. Once a stream has
-     * been read to its end, its run has finished.
+     * <p>Reading blocks until a result is available. The first failure cancels the remaining tasks, and is thrown after the results that
+     * preceded it. Checked exceptions are wrapped in a {@link FanOutException}. If the reader is interrupted, the
+     * {@link InterruptedException} is wrapped in the same way and the interrupt status remains set. Once the stream is exhausted, all tasks
+     * have finished.
      *
-     * <p>Open it in try-with-resources: closing it cancels the running tasks and joins them. If a stream is garbage-collected before it was
-     * read to its end or closed, its tasks are cancelled some time later, and the leak is logged.
+     * <p>Use the stream in a try-with-resources statement: closing it cancels the running tasks and waits for them. If a stream is
+     * garbage-collected without being exhausted or closed, its tasks are eventually cancelled and the leak is logged.
      */
     default <T, R extends @Nullable Object> Stream<R> stream(
             Collection<? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function) {
         return StreamForm.stream(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #stream(Collection, TaskFunction)}, for tasks from an iterator. */
+    /** Like {@link #stream(Collection, TaskFunction)}, for elements from an iterator. */
     default <T, R extends @Nullable Object> Stream<R> stream(
             Iterator<? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function) {
         return StreamForm.stream(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #stream(Collection, TaskFunction)}, for tasks from a stream. */
+    /** Like {@link #stream(Collection, TaskFunction)}, for elements from a stream. */
     default <T, R extends @Nullable Object> Stream<R> stream(
             Stream<? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function) {
         return StreamForm.stream(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #stream(Collection, TaskFunction)}, for tasks in a map. Each result comes with its key. */
+    /** Like {@link #stream(Collection, TaskFunction)}, for a map's values. Each result comes with its key. */
     default <K, T, R extends @Nullable Object, X extends Exception> Stream<Map.Entry<K, R>> stream(
             Map<? extends K, ? extends T> tasks, TaskFunction<? super T, ? extends R, X> function) {
         return StreamForm.<K, T, R>streamEntries(Policy.planOf(this), TaskInput.ofEntries(tasks), function);

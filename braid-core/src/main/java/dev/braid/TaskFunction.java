@@ -3,15 +3,16 @@ package dev.braid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The function of a task, with a result.
+ * A function that processes one element, returns a result, and may throw a checked exception.
  *
- * @param <T> the elements
- * @param <R> the results, which may be null
- * @param <X> its exceptions, besides {@link InterruptedException}; two unrelated exceptions make it {@code Exception}
+ * @param <T> the element type
+ * @param <R> the result type; the result may be null
+ * @param <X> the type of exception that the function may throw in addition to {@link InterruptedException}. If it throws several types, the
+ *     compiler infers their common supertype, which is {@code Exception} for unrelated types
  */
 @FunctionalInterface
 public interface TaskFunction<T, R extends @Nullable Object, X extends Exception> {
 
-    /** Processes one element. Runs on a thread of Braid's, which is interrupted when the task is cancelled. */
+    /** Processes one element. Tasks run on a Braid worker thread, which is interrupted if the task is cancelled. */
     R apply(T task) throws X, InterruptedException;
 }

@@ -1,9 +1,9 @@
 package dev.braid;
 
 /**
- * A block of code without a result.
+ * A block of code that returns no result and may throw a checked exception.
  *
- * @param <X> its exceptions, besides {@link InterruptedException}
+ * @param <X> the type of exception that the block may throw in addition to {@link InterruptedException}
  */
 @FunctionalInterface
 public interface TaskRunnable<X extends Exception> {

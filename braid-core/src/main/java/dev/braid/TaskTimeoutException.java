@@ -8,8 +8,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The failure of a task that exceeded the time-out of its policy, or of a pipeline whose source was {@linkplain
- * dev.braid.pipeline.Pipeline#idleTimeout silent for too long}. The exception that the task threw after its cancellation is suppressed in it.
+ * Thrown when an attempt exceeds its {@linkplain FanOut#withTaskTimeout task timeout}, or a pipeline's source exceeds its
+ * {@linkplain dev.braid.pipeline.Pipeline#idleTimeout idle timeout}. Whatever the task threw after it was cancelled is attached as a
+ * suppressed exception.
  */
 public final class TaskTimeoutException extends RuntimeException {
 
@@ -45,7 +46,7 @@ public final class TaskTimeoutException extends RuntimeException {
         return deferred == null ? super.getMessage() : deferred.text();
     }
 
-    /** Returns the time-out that was exceeded. */
+    /** Returns the timeout that was exceeded. */
     public Duration timeout() {
         return timeout;
     }

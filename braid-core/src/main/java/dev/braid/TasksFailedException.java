@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Thrown by {@link Outcomes#getOrThrow} if tasks have failed. The message says how many, and names the first ones. At most 16 failures are
- * {@linkplain Throwable#getSuppressed() suppressed} in it, so that a log shows their stacks; {@link #failures()} has all.
+ * Thrown by {@link Outcomes#getOrThrow} if one or more tasks failed. The message gives the number of failures and lists the first few. Up
+ * to 16 failures are attached as {@linkplain Throwable#getSuppressed() suppressed} exceptions, so that their stack traces appear in logs.
+ * Use {@link #failures()} to get all of them.
  */
 public final class TasksFailedException extends RuntimeException {
 
@@ -20,7 +21,7 @@ public final class TasksFailedException extends RuntimeException {
         Failures.suppress(this, failures);
     }
 
-    /** Returns the exceptions of all tasks that failed, ordered. */
+    /** Returns the exceptions of all failed tasks, in input order. */
     public List<Throwable> failures() {
         return List.copyOf(failures);
     }
