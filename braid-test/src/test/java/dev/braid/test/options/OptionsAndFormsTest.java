@@ -50,7 +50,7 @@ class OptionsAndFormsTest {
     private static Map<Cell, Effect> readTable() {
         List<List<String>> rows;
         try (Stream<String> lines = Files.lines(Path.of("..", "docs", "reference.md"))) {
-            rows = lines.dropWhile(line -> !line.startsWith("| option | `map`"))
+            rows = lines.dropWhile(line -> !line.startsWith("| Option | `map`"))
                     .takeWhile(line -> line.startsWith("|"))
                     .map(line -> Stream.of(line.substring(1).split("\\|")).map(String::strip).toList())
                     .toList();
