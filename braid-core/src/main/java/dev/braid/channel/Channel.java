@@ -33,7 +33,7 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
     private static final int MAX_CAPACITY = 1 << 30;
 
     /** Follows the channel's description in messages, like {@link #HAS_NO_MORE}. */
-    static final String CLOSED_TEXT = " takes no more elements";
+    static final String CLOSED_TEXT = " does not accept any more elements";
 
     static final String HAS_NO_MORE = " has no more elements";
 
@@ -74,10 +74,10 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
     public static <T> Channel<T> buffered(int capacity) {
         if (capacity < 1) {
             throw new IllegalArgumentException(
-                    "Channel.buffered(%d): a capacity must be at least 1; use Channel.rendezvous() for none".formatted(capacity));
+                    "Channel.buffered(%d): the capacity must be at least 1; use Channel.rendezvous() for no buffer".formatted(capacity));
         }
         if (capacity > MAX_CAPACITY) {
-            throw new IllegalArgumentException("Channel.buffered(%d): a capacity must be at most %d; use Channel.unlimited()"
+            throw new IllegalArgumentException("Channel.buffered(%d): the capacity must be at most %d; use Channel.unlimited()"
                     .formatted(capacity, MAX_CAPACITY));
         }
         return new Channel<>(Exchange.over(new RingBuffer(capacity)));
@@ -97,7 +97,7 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
      */
     public Channel<T> withName(String name) {
         if (Objects.requireNonNull(name, "name").isBlank()) {
-            throw new IllegalArgumentException("Channel.withName(\"" + name + "\"): a name must not be blank");
+            throw new IllegalArgumentException("Channel.withName(\"" + name + "\"): the name must not be blank");
         }
         return new Channel<>(exchange, openSenders, name);
     }
@@ -125,7 +125,7 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
      */
     public Sender<T> sender() {
         if (isClosed() || openSenders.getAndUpdate(count -> count == ALL_CLOSED ? ALL_CLOSED : count + 1) == ALL_CLOSED) {
-            throw closedException(CLOSED_TEXT + ", and has no more senders").unlessCancelled();
+            throw closedException(CLOSED_TEXT + " or senders").unlessCancelled();
         }
         return new CountedSender<>(this);
     }
@@ -155,7 +155,7 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
     @Override
     public void send(T element) throws InterruptedException {
         if (!isSent(exchange.send(requireElement(element), Exchange.FOREVER))) {
-            throw new AssertionError("a send without a time-out timed out");
+            throw new AssertionError("a send without a timeout timed out");
         }
     }
 
@@ -178,7 +178,7 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
     }
 
     static <T> T requireElement(T element) {
-        return Objects.requireNonNull(element, "null cannot be sent; send Optional.empty() if an element may be absent");
+        return Objects.requireNonNull(element, "cannot send null; send Optional.empty() if an element may be absent");
     }
 
     @Override

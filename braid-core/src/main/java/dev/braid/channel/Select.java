@@ -51,14 +51,14 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
                 }
                 case OtherwiseCase<? extends R, ? extends X> alternative -> {
                     if (otherwiseCase != null) {
-                        throw new IllegalArgumentException("Select: two otherwise cases; one of them could never be selected");
+                        throw new IllegalArgumentException("Select: more than one otherwise case was given; only one is allowed");
                     }
                     otherwiseCase = alternative;
                 }
             }
         }
         if (count == 0) {
-            throw new IllegalArgumentException("Select: no cases; the select would wait for ever");
+            throw new IllegalArgumentException("Select: no cases were given, so it would block forever; pass at least one");
         }
         cases = List.copyOf(channelCases);
         exchanges = cases.stream()

@@ -211,7 +211,7 @@ public final class Pipeline<T> extends Stages<T> {
     public static <T> Pipeline<T> generate(Generator<T> generator) {
         Objects.requireNonNull(generator, "generator");
         return of(GeneratorPull.of(output -> generator.generate(
-                element -> output.put(Objects.requireNonNull(element, "Pipeline.generate: emit(null); an element must not be null")))));
+                element -> output.put(Objects.requireNonNull(element, "Pipeline.generate: emit(null); null elements are not allowed")))));
     }
 
     /** Emits the current time every {@code period}. If the pipeline is too slow, ticks are skipped. */

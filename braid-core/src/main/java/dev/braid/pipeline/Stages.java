@@ -67,7 +67,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      */
     public final Pipeline<T> named(String name) {
         if (Objects.requireNonNull(name, "name").isBlank()) {
-            throw new IllegalArgumentException("Pipeline.named(\"" + name + "\"): a name must not be blank");
+            throw new IllegalArgumentException("Pipeline.named(\"" + name + "\"): the name must not be blank");
         }
         return then(new NamedStage(last(), name));
     }

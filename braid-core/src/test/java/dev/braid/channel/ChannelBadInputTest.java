@@ -107,7 +107,7 @@ class ChannelBadInputTest {
 
         assertThatThrownBy(() -> channel.send(null))
                 .isInstanceOf(NullPointerException.class)
-                .hasMessage("null cannot be sent; send Optional.empty() if an element may be absent");
+                .hasMessage("cannot send null; send Optional.empty() if an element may be absent");
     }
 
     @ParameterizedTest
@@ -135,7 +135,7 @@ class ChannelBadInputTest {
     void a_capacity_is_at_least_1(int capacity) {
         assertThatThrownBy(() -> Channel.buffered(capacity))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("Channel.buffered(" + capacity + "): a capacity must be at least 1; use Channel.rendezvous() for none");
+                .hasMessage("Channel.buffered(" + capacity + "): the capacity must be at least 1; use Channel.rendezvous() for no buffer");
     }
 
     @ParameterizedTest
@@ -143,12 +143,12 @@ class ChannelBadInputTest {
     void a_capacity_is_at_most_2_to_the_30th(int capacity) {
         assertThatThrownBy(() -> Channel.buffered(capacity))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("Channel.buffered(" + capacity + "): a capacity must be at most 1073741824; use Channel.unlimited()");
+                .hasMessage("Channel.buffered(" + capacity + "): the capacity must be at most 1073741824; use Channel.unlimited()");
     }
 
     @Test
     void a_select_has_at_least_one_case() {
-        String message = "Select: no cases; the select would wait for ever";
+        String message = "Select: no cases were given, so it would block forever; pass at least one";
         assertThatThrownBy(() -> Select.<String, RuntimeException>of()).isInstanceOf(IllegalArgumentException.class).hasMessage(message);
         assertThatThrownBy(() -> Select.<String, RuntimeException>of(List.of()))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -163,7 +163,7 @@ class ChannelBadInputTest {
 
         assertThatThrownBy(() -> Select.of(one, other, two))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("Select: two otherwise cases; one of them could never be selected");
+                .hasMessage("Select: more than one otherwise case was given; only one is allowed");
         assertThatThrownBy(() -> Select.of(List.of(one, one))).isInstanceOf(IllegalArgumentException.class);
     }
 }

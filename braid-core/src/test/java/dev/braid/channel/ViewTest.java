@@ -130,7 +130,8 @@ class ViewTest {
         other.close(new IllegalStateException("no more"));
         assertThatThrownBy(() -> pages.send("one"))
                 .isInstanceOf(ChannelClosedException.class)
-                .hasMessage("Channel[pages, buffered(3), size 0, closed] takes no more elements: java.lang.IllegalStateException: no more");
+                .hasMessage("Channel[pages, buffered(3), size 0, closed] does not accept any more elements: "
+                        + "java.lang.IllegalStateException: no more");
         assertThatThrownBy(pages.readOnly()::receive)
                 .isInstanceOf(ChannelClosedException.class)
                 .hasMessage("Channel[pages, buffered(3), size 0, closed] has no more elements: java.lang.IllegalStateException: no more");
@@ -151,6 +152,6 @@ class ViewTest {
         assertThat(named.isClosed()).isTrue();
         assertThatThrownBy(() -> channel.withName(" "))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("Channel.withName(\" \"): a name must not be blank");
+                .hasMessage("Channel.withName(\" \"): the name must not be blank");
     }
 }

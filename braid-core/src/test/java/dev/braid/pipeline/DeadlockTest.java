@@ -83,7 +83,7 @@ class DeadlockTest {
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageStartingWith("the pipeline is stuck: ")
                 .hasMessageContaining(edge)
-                .hasMessageContaining("put a buffer(n) on that branch");
+                .hasMessageContaining("add a buffer(n) to that branch");
     }
 
     @Test

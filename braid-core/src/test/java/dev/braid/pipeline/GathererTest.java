@@ -172,7 +172,7 @@ class GathererTest {
                 .isThrownBy(() -> Arrays.stream(new Integer[] {null})
                         .gather(Pipeline.<Integer, Integer>gatherer(in -> in))
                         .toList())
-                .withMessageContaining("an element must not be null");
+                .withMessageContaining("null elements are not allowed");
     }
 
     @Test

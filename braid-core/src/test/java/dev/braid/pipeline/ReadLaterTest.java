@@ -211,10 +211,10 @@ class ReadLaterTest {
         Simulation.inManySchedules(_ -> {
             assertThatThrownBy(() -> upTo(700).<Integer>broadcast(b -> b.merge(withResource(b))).count())
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("is read already; use it once");
+                    .hasMessageContaining("already has a reader; use it once");
             assertThatThrownBy(() -> upTo(700).groupBy(i -> i, 1, (_, group) -> Pipeline.of(1, 2).flatMap(_ -> group)).count())
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("is read already; use it once");
+                    .hasMessageContaining("already has a reader; use it once");
         });
     }
 

@@ -150,7 +150,7 @@ class ReviewFindingsTest {
                                 .concat(Pipeline.from(Arrays.asList(1, null))))
                         .count())
                 .isInstanceOf(NullPointerException.class)
-                .hasMessage("elements[1] is null; an element must not be null");
+                .hasMessage("elements[1] is null; null elements are not allowed");
 
         assertThat(closed).isTrue();
     }

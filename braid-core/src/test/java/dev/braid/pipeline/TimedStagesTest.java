@@ -218,8 +218,8 @@ class TimedStagesTest {
             assertThat(simulation.seconds()).as("the source was interrupted").isEqualTo(14);
             assertThat(thrown)
                     .isInstanceOfSatisfying(TaskTimeoutException.class, e -> assertThat(e.timeout()).isEqualTo(ofSeconds(5)))
-                    .hasMessage("Pipeline.idleTimeout: no element came for 5 s after 3 elements; see what the source waits for, or allow a"
-                            + " longer silence");
+                    .hasMessage("Pipeline.idleTimeout: no element arrived for 5 s after 3 elements; check the source, or"
+                            + " increase the timeout");
         });
     }
 

@@ -19,7 +19,7 @@ public final class ArgumentChecks {
     /** Returns {@code time} in nanoseconds, which must be longer than zero; half the longest value, some 146 years, if it is too long. */
     public static long nanos(Duration time, String method, String what) {
         if (!Objects.requireNonNull(time, what).isPositive()) {
-            throw new IllegalArgumentException("Pipeline." + method + "(" + time + "): the " + what + " must be longer than zero");
+            throw new IllegalArgumentException("Pipeline." + method + "(" + time + "): the duration must be positive");
         }
         try {
             return time.toNanos();

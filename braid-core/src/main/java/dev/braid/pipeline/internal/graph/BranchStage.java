@@ -62,7 +62,7 @@ public record BranchStage(SplitterStage splitter, int number) implements Stage {
             String branch = label.isEmpty() ? "branch " + i : "its " + label;
             if (count > 1) {
                 throw new IllegalArgumentException("Pipeline." + method + ": the returned pipeline uses " + branch
-                        + " more than once; use it once, and broadcast it there if several stages need it");
+                        + " more than once; use it once, and call broadcast on it if several stages need it");
             }
             if (count == 0 && !isReadLater) {
                 throw new IllegalArgumentException(unused(method, branch));

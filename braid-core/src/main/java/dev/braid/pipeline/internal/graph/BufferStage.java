@@ -9,7 +9,7 @@ import java.util.List;
 public record BufferStage(Stage input, int capacity) implements Stage {
 
     public BufferStage {
-        ArgumentChecks.atLeastOne(capacity, "buffer", "a capacity");
+        ArgumentChecks.atLeastOne(capacity, "buffer", "the capacity");
     }
 
     @Override

@@ -126,7 +126,7 @@ final class DeadlockDetector {
                 .filter(Objects::nonNull)
                 .map(Lane::toString)
                 .collect(Collectors.joining("; "));
-        return "the pipeline is stuck: " + fullLanes + ", and its reader waits for an element that can only come after these; put a"
-                + " buffer(n) on that branch, or a larger one, with room for all elements by which the other branch may lag behind";
+        return "the pipeline is stuck: " + fullLanes + ", but its reader is waiting for an element that is blocked behind them;"
+                + " add a buffer(n) to that branch, or enlarge its buffer, to cover how far the other branch can lag behind";
     }
 }

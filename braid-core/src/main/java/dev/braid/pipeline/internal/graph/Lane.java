@@ -292,6 +292,6 @@ public final class Lane {
     /** Returns the connected stages and the fill level, for the message of a deadlock. */
     @Override
     public String toString() {
-        return label + " is " + (size() == capacity ? "full with " : "") + size() + (size() == 1 ? " element" : " elements");
+        return label + (size() == capacity ? " is full with " : " holds ") + size() + (size() == 1 ? " element" : " elements");
     }
 }

@@ -27,7 +27,8 @@ public final class LanePull extends Pull {
         this.segment = segment;
         this.close = lane::close;
         if (!lane.setOnlyReader(segment)) {
-            throw new IllegalStateException(lane + ", and is read already; use it once, and broadcast it there if several stages need it");
+            throw new IllegalStateException(
+                    lane + " and already has a reader; use it once, and call broadcast on it if several stages need it");
         }
         lane.setCapacity(capacity);
         segment.onEnd(close); // or the writer would wait for room, and hold up other branches

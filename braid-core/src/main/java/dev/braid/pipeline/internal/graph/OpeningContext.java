@@ -163,6 +163,6 @@ public final class OpeningContext {
                 return known.branches;
             }
         }
-        throw new IllegalStateException("a branch is used outside of the function that received it; use it there, or broadcast again");
+        throw new IllegalStateException("a branch is used outside the function that received it; use it there, or broadcast again");
     }
 }

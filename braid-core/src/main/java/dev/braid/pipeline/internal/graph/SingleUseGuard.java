@@ -15,8 +15,8 @@ public final class SingleUseGuard {
     /** Marks the input as used; throws an exception that names the input {@code what} if it was before. */
     public void use(String method, String what) {
         if (!isFirstUse()) {
-            throw new IllegalStateException("Pipeline." + method + "(" + what + "): the pipeline has run already, and its " + what
-                    + " can be read only once; make a new pipeline, or begin with a collection");
+            throw new IllegalStateException("Pipeline." + method + "(" + what + "): the pipeline has already run, and its " + what
+                    + " can be read only once; create a new pipeline, or use a collection as the source");
         }
     }
 

@@ -47,8 +47,8 @@ public final class UserFunctions {
     /** Returns the result of a stage's function, which must not be null because it becomes an element. */
     public static Object requireElement(Object returned, String stage) {
         if (returned == null) {
-            throw new NullPointerException(stage + ": the function returned null for an element; return something, and use flatMap or filter to"
-                    + " leave an element out");
+            throw new NullPointerException(stage + ": the function returned null for an element; return a non-null value,"
+                    + " and use filter or flatMap to skip elements");
         }
         return returned;
     }

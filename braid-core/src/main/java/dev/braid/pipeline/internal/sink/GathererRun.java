@@ -45,7 +45,7 @@ public final class GathererRun<T, R> {
     }
 
     private boolean integrate(T element, Gatherer.Downstream<? super R> downstream) {
-        exchange.offer(Objects.requireNonNull(element, "Pipeline.gatherer: an element of the stream is null; an element must not be null"));
+        exchange.offer(Objects.requireNonNull(element, "Pipeline.gatherer: the stream contains null; null elements are not allowed"));
         return pushResults(downstream);
     }
 

@@ -72,6 +72,6 @@ final class LastSignal implements Callable<@Nullable Object>, Flow.Subscription 
 
     /** Logs a failure of which the subscriber gets no signal. */
     static void logUndelivered(Throwable thrown) {
-        BraidLog.log(Level.WARNING, "a failure that was not reported to the pipeline's subscriber", thrown);
+        BraidLog.log(Level.WARNING, "a failure could not be delivered to the pipeline's subscriber", thrown);
     }
 }

@@ -25,7 +25,7 @@ public final class CollectionPull extends SourcePull {
         Object[] elements = collection.toArray();
         for (int i = 0; i < elements.length; i++) {
             if (elements[i] == null) {
-                throw new NullPointerException("elements[" + i + "] is null; an element must not be null");
+                throw new NullPointerException("elements[" + i + "] is null; null elements are not allowed");
             }
         }
         return elements;

@@ -54,7 +54,7 @@ public final class IteratorPull extends SourcePull {
         }
         Object next = from.next();
         if (next == null) {
-            throw new NullPointerException("element " + count + " is null; an element must not be null");
+            throw new NullPointerException("element " + count + " is null; null elements are not allowed");
         }
         count++;
         return emit(next);

@@ -85,8 +85,8 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
         }
         try {
             if (!lane.offer(element)) {
-                endByInbox(new IllegalStateException("Flow.Publisher: it emitted an element that was not requested (Reactive Streams 1.1); "
-                        + capacity + " are waiting; the publisher must emit no more than is requested"));
+                endByInbox(new IllegalStateException("Flow.Publisher emitted an element that was not requested (Reactive Streams 1.1); "
+                        + capacity + " elements are already buffered, and a publisher must not exceed the demand"));
             }
         } catch (OutOfMemoryError full) {
             endByInbox(full); // if onNext threw it, the publisher would send no more, and the reader would wait forever

@@ -12,7 +12,7 @@ import java.util.Optional;
 public final class UnfoldPull extends SourcePull {
 
     /** The message for a function that returns null. */
-    public static final String NULL_STEP = "unfold: the function returned null; return Optional.empty() for the end";
+    public static final String NULL_STEP = "unfold: the function returned null; return Optional.empty() after the last element";
 
     private final TaskFunction<Object, Optional<Step>, Exception> function;
     private Object state;

@@ -19,13 +19,13 @@ public record BatchSize(String method, long most, int maxCount, @Nullable TaskFu
 
     /** Returns the size of lists of {@code count} elements. */
     public static BatchSize ofElements(int count) {
-        return new BatchSize("batch", ArgumentChecks.atLeastOne(count, "batch", "a batch"), ANY_COUNT, null);
+        return new BatchSize("batch", ArgumentChecks.atLeastOne(count, "batch", "the batch size"), ANY_COUNT, null);
     }
 
     /** Returns the size of lists that weigh {@code most} or have {@code maxCount} elements. */
     public static BatchSize ofWeight(long most, int maxCount, TaskFunction<?, Long, ?> weight) {
         if (most < 1) {
-            throw new IllegalArgumentException("Pipeline.batchByWeight(" + most + ", …): a weight must be at least 1");
+            throw new IllegalArgumentException("Pipeline.batchByWeight(" + most + ", …): the maximum weight must be at least 1");
         }
         if (maxCount < 1) {
             throw new IllegalArgumentException("Pipeline.batchByWeight(" + most + ", " + maxCount
@@ -42,7 +42,8 @@ public record BatchSize(String method, long most, int maxCount, @Nullable TaskFu
         long weighed = (long) UserFunctions.requireResult(
                 weight.apply(element), "batchByWeight: the function returned null for an element; return its weight");
         if (weighed < 0) {
-            throw new IllegalArgumentException("Pipeline.batchByWeight: an element weighs " + weighed + "; a weight must not be negative");
+            throw new IllegalArgumentException(
+                    "Pipeline.batchByWeight: the weight of an element is " + weighed + "; it must not be negative");
         }
         return weighed;
     }

@@ -16,7 +16,7 @@ public final class BranchingStages {
 
     /** Returns the pipeline that {@code graph} builds from branches that each receive every element. */
     public static Stage broadcast(Stage input, int branches, Function<List<BranchStage>, Stage> graph) {
-        ArgumentChecks.atLeastOne(branches, "broadcast", "a number of branches");
+        ArgumentChecks.atLeastOne(branches, "broadcast", "the number of branches");
         return splitAndJoin("broadcast", new SplitterStage("broadcast", input, true), branches, RoutingBranches.toAll(), graph);
     }
 
@@ -30,7 +30,7 @@ public final class BranchingStages {
 
     /** Merges {@code branches} identical pipelines built by {@code branch}. Each element goes to a free branch. */
     public static Stage balance(Stage input, int branches, Function<BranchStage, Stage> branch) {
-        ArgumentChecks.atLeastOne(branches, "balance", "a number of branches");
+        ArgumentChecks.atLeastOne(branches, "balance", "the number of branches");
         return splitAndJoin(
                 "balance",
                 new SplitterStage("balance " + branches, input, false),

@@ -57,7 +57,7 @@ public final class CollectPull<A extends @Nullable Object> extends FusedPull {
         try {
             return emit(UserFunctions.requireResult(
                     (Object) collector.finisher().apply(filling.value()),
-                    "collecting: the collector returned null; an element must not be null"));
+                    "collecting: the collector returned null; null elements are not allowed"));
         } catch (Throwable t) {
             return failures.toSignal(t, Signal.END);
         }

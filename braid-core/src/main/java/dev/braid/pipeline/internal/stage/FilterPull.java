@@ -50,7 +50,7 @@ public final class FilterPull extends FusedPull {
     /** Passes all but the first {@code count} elements. */
     public static Stage drop(Stage input, long count) {
         if (count < 0) {
-            throw new IllegalArgumentException("Pipeline.drop(" + count + "): a number of elements must be at least 0");
+            throw new IllegalArgumentException("Pipeline.drop(" + count + "): the number of elements must be at least 0");
         }
         return FusedStage.leavingOut("drop " + count, input, factory("drop", () -> new Test() {
 
@@ -89,7 +89,7 @@ public final class FilterPull extends FusedPull {
 
     /** Passes the elements whose key none of the {@code last} elements before it has. Keeps only the keys of these. */
     public static Stage distinctWithin(Stage input, int last, TaskFunction<?, ?, ?> key) {
-        ArgumentChecks.atLeastOne(last, "distinctWithin", "a number of elements");
+        ArgumentChecks.atLeastOne(last, "distinctWithin", "the number of elements");
         return distinct("distinctWithin", "distinct within " + last, input, key, () -> new RecentKeys(last)::add);
     }
 

@@ -39,7 +39,7 @@ public final class FlatMapAllPull extends FusedPull {
             try {
                 if (inner.hasNext()) {
                     return emit(UserFunctions.requireResult(
-                            inner.next(), "flatMapAll: the collection holds null; an element must not be null"));
+                            inner.next(), "flatMapAll: the collection contains null; null elements are not allowed"));
                 }
             } catch (Throwable t) {
                 inner = Collections.emptyIterator();

@@ -90,7 +90,8 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
 
     @Override
     public boolean push(Object result) {
-        return !isClosed && results.add(UserFunctions.requireResult(result, "gather: the gatherer emitted null; an element must not be null"));
+        return !isClosed
+                && results.add(UserFunctions.requireResult(result, "gather: the gatherer emitted null; null elements are not allowed"));
     }
 
     @Override

@@ -89,7 +89,7 @@ public final class GroupByPull extends Pull {
     }
 
     public static Stage of(Stage input, TaskFunction<Object, Object, Exception> key, int maxOpen, GroupPipelineFactory pipelineFactory) {
-        ArgumentChecks.atLeastOne(maxOpen, "groupBy", "a number of open groups");
+        ArgumentChecks.atLeastOne(maxOpen, "groupBy", "the number of open groups");
         var grouping = new Grouping(key, maxOpen, pipelineFactory);
         return StageDescription.of(
                 "groupBy",

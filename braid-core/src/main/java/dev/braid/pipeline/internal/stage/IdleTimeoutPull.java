@@ -40,8 +40,8 @@ public final class IdleTimeoutPull extends PrefetchingPull {
             long silentNanos = Backpressure.nanosSince(writers(), silenceNanos);
             if (silentNanos >= silenceNanos) {
                 throw Exceptions.taskTimeout(
-                        "Pipeline.idleTimeout: no element came for " + Durations.text(silenceNanos) + " after " + emitted()
-                                + (emitted() == 1 ? " element" : " elements") + "; see what the source waits for, or allow a longer silence",
+                        "Pipeline.idleTimeout: no element arrived for " + Durations.text(silenceNanos) + " after " + emitted()
+                                + (emitted() == 1 ? " element" : " elements") + "; check the source, or increase the timeout",
                         silence);
             }
             next = takeWhileHeldBack(silenceNanos - silentNanos);

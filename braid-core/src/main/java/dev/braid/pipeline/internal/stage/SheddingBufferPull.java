@@ -44,7 +44,7 @@ public final class SheddingBufferPull extends Pull {
     }
 
     public static Stage of(Stage input, int capacity, Shed shed, TaskConsumer<Object, Exception> onDropped) {
-        ArgumentChecks.atLeastOne(capacity, "buffer", "a capacity");
+        ArgumentChecks.atLeastOne(capacity, "buffer", "the capacity");
         String label = "buffer " + capacity + (shed == Shed.OLDEST ? " drop oldest" : " drop newest");
         return StageDescription.of(label, input, (opening, _) -> new SheddingBufferPull(opening, input, capacity, shed, onDropped));
     }

@@ -21,7 +21,7 @@ public final class SlidingPull extends FusedPull {
     }
 
     public static Stage of(Stage input, int size) {
-        ArgumentChecks.atLeastOne(size, "sliding", "a window");
+        ArgumentChecks.atLeastOne(size, "sliding", "the window size");
         return FusedStage.makingLists("sliding " + size, input, (upstream, _) -> new SlidingPull(upstream, size));
     }
 

@@ -19,7 +19,7 @@ public final class TakePull extends FusedPull {
 
     public static Stage of(Stage input, long count) {
         if (count < 0) {
-            throw new IllegalArgumentException("Pipeline.take(" + count + "): a number of elements must be at least 0");
+            throw new IllegalArgumentException("Pipeline.take(" + count + "): the number of elements must be at least 0");
         }
         return new FusedStage("take " + count, input, (upstream, _) -> new TakePull(upstream, count));
     }

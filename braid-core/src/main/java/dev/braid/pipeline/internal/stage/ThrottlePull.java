@@ -33,7 +33,7 @@ public final class ThrottlePull extends FusedPull {
     }
 
     public static Stage of(Stage input, int maxElements, Duration per) {
-        ArgumentChecks.atLeastOne(maxElements, "throttle", "a number of elements");
+        ArgumentChecks.atLeastOne(maxElements, "throttle", "the number of elements");
         long nanos = ArgumentChecks.nanos(per, "throttle", "per");
         String label = "throttle " + maxElements + " per " + per;
         return StageDescription.of(label, input, (opening, _) -> new ThrottlePull(opening, input, maxElements, nanos));
