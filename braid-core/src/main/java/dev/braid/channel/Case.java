@@ -5,26 +5,30 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the alternatives of a {@link Select}: a send, a receive, a time-out or a default, and the function to call if it is selected.
- * Immutable; may be used in any number of selects.
+ * One alternative of a {@link Select}: a send, a receive, a timeout or a default, together with the function to call if it is selected.
+ * Cases are immutable and can be used in any number of selects.
  *
- * <p>Functions run in the selecting thread, after the selection: even if a function throws, its case's element has been sent or received.
- * Variants without a result have names of their own ({@code receive}, {@code receiveRun}), because overloads would be ambiguous for method
- * references.
+ * <p>The function runs on the selecting thread after its case has been selected, so the element has been sent or received even if the
+ * function throws. The variants without a result have separate names, such as {@code receiveRun} for {@code receive}, because overloads
+ * would be ambiguous for method references.
  *
  * @param <R> the type of the function's result, which the select returns
- * @param <X> the exception that the function may throw, besides {@link InterruptedException}
+ * @param <X> the exception that the function may throw in addition to {@link InterruptedException}
  */
 public sealed interface Case<R extends @Nullable Object, X extends Exception> permits ChannelCase, AfterCase, OtherwiseCase {
 
-    /** Receives from {@code channel}. If the channel is drained, the select throws a {@link ChannelClosedException}. */
+    /**
+     * Returns a case that receives an element from {@code channel} and passes it to {@code function}. If the channel is drained, the select
+     * throws a {@link ChannelClosedException}.
+     */
     static <T, R extends @Nullable Object, X extends Exception> Case<R, X> receive(
             Receiver<T> channel, ElementFunction<? super T, ? extends R, ? extends X> function) {
         return receive(channel, function, ReceiveCase.thrower());
     }
 
     /**
-     * Receives from {@code channel}. If the channel is drained, calls {@code whenDrained} with the exception that a receive would throw.
+     * Returns a case that receives an element from {@code channel} and passes it to {@code function}. If the channel is drained, the case
+     * calls {@code whenDrained} with the exception that a receive would have thrown.
      */
     static <T, R extends @Nullable Object, X extends Exception> Case<R, X> receive(
             Receiver<T> channel,
@@ -36,13 +40,13 @@ public sealed interface Case<R extends @Nullable Object, X extends Exception> pe
         return new ReceiveCase<>(ReceiveCase.channel(channel), function, whenDrained);
     }
 
-    /** Like {@link #receive(Receiver, ElementFunction)}, without a result. */
+    /** Like {@link #receive(Receiver, ElementFunction)}, but without a result. */
     static <T, X extends Exception> Case<@Nullable Void, X> receiveRun(
             Receiver<T> channel, ElementConsumer<? super T, ? extends X> action) {
         return receive(channel, ReceiveCase.function(action));
     }
 
-    /** Like {@link #receive(Receiver, ElementFunction, ElementFunction)}, without a result. */
+    /** Like {@link #receive(Receiver, ElementFunction, ElementFunction)}, but without a result. */
     static <T, X extends Exception> Case<@Nullable Void, X> receiveRun(
             Receiver<T> channel,
             ElementConsumer<? super T, ? extends X> action,
@@ -51,7 +55,10 @@ public sealed interface Case<R extends @Nullable Object, X extends Exception> pe
         return receive(channel, ReceiveCase.function(action), ReceiveCase.function(whenDrained));
     }
 
-    /** Sends {@code element} into {@code channel}. If the channel is closed, the select throws a {@link ChannelClosedException}. */
+    /**
+     * Returns a case that sends {@code element} to {@code channel} and then calls {@code function}. If the channel is closed, the select
+     * throws a {@link ChannelClosedException}.
+     */
     static <T, R extends @Nullable Object, X extends Exception> Case<R, X> send(
             Sender<T> channel, T element, CaseCallable<? extends R, ? extends X> function) {
         Objects.requireNonNull(channel, "channel");
@@ -59,15 +66,15 @@ public sealed interface Case<R extends @Nullable Object, X extends Exception> pe
         return new SendCase<>(channel, Channel.requireElement(element), function);
     }
 
-    /** Like {@link #send}, without a result. */
+    /** Like {@link #send}, but without a result. */
     static <T, X extends Exception> Case<@Nullable Void, X> sendRun(
             Sender<T> channel, T element, CaseRunnable<? extends X> action) {
         return send(channel, element, callable(action));
     }
 
     /**
-     * Is selected if no other case was selected within {@code timeout}, counted from the call of the select. If the time-out is zero or
-     * negative, the select does not wait.
+     * Returns a timeout case, which is selected if no other case is selected within {@code timeout}. The timeout starts each time the
+     * select is called. If it is zero or negative, the select does not block.
      */
     static <R extends @Nullable Object, X extends Exception> Case<R, X> after(
             Duration timeout, CaseCallable<? extends R, ? extends X> function) {
@@ -76,19 +83,19 @@ public sealed interface Case<R extends @Nullable Object, X extends Exception> pe
         return new AfterCase<>(Exchange.nanos(timeout), function);
     }
 
-    /** Like {@link #after}, without a result. */
+    /** Like {@link #after}, but without a result. */
     static <X extends Exception> Case<@Nullable Void, X> afterRun(Duration timeout, CaseRunnable<? extends X> action) {
         return after(timeout, callable(action));
     }
 
-    /** The default case: is selected if no other case is possible at once. A select with such a case does not wait. */
+    /** Returns a default case, which is selected if no other case is ready immediately. A select with a default case never blocks. */
     static <R extends @Nullable Object, X extends Exception> Case<R, X> otherwise(
             CaseCallable<? extends R, ? extends X> function) {
         Objects.requireNonNull(function, "function");
         return new OtherwiseCase<>(function);
     }
 
-    /** Like {@link #otherwise}, without a result. */
+    /** Like {@link #otherwise}, but without a result. */
     static <X extends Exception> Case<@Nullable Void, X> otherwiseRun(CaseRunnable<? extends X> action) {
         return otherwise(callable(action));
     }

@@ -1,9 +1,10 @@
 package dev.braid.channel;
 
 /**
- * The action of a selected {@link Case} that passes no element to it.
+ * The body of a {@link Case} that takes no argument and returns no result.
  *
- * @param <X> the exception that the action may throw, besides {@link InterruptedException}; {@code Exception} for two unrelated ones
+ * @param <X> the exception that the action may throw in addition to {@link InterruptedException}; use {@code Exception} if it throws
+ *     several unrelated types
  */
 @FunctionalInterface
 public interface CaseRunnable<X extends Exception> {

@@ -7,17 +7,17 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Passes elements from sending to receiving threads, in the order in which they were sent. Any number of threads may send and receive.
+ * A closeable FIFO queue for passing elements between threads. Any number of threads may send and receive.
  *
  * <pre>{@code
  * Channel<Page> pages = Channel.buffered(16);
- * // one thread
+ * // producer thread
  * try (pages) {
  *     for (URI url : urls) {
  *         pages.send(fetch(url));
  *     }
  * }
- * // another
+ * // consumer thread
  * for (Page page : pages) {
  *     store(page);
  * }
@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>Close a channel to tell its receivers that no more elements will follow. An unused channel need not be closed.
  *
- * @param <T> the elements; never null
+ * @param <T> the type of the elements, which are never null
  */
 public final class Channel<T> implements Sender<T>, Receiver<T> {
 
@@ -61,15 +61,16 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
         this.name = name;
     }
 
-    /** Returns a channel without a buffer: each send waits for a receiver, and each receive for a sender. */
+    /** Returns an unbuffered channel, in which each send blocks until a receiver arrives, and vice versa. */
     public static <T> Channel<T> rendezvous() {
         return new Channel<>(Exchange.rendezvous());
     }
 
     /**
-     * Returns a channel with a buffer: a send waits only while the buffer holds {@code capacity} elements. Its memory is allocated at once.
+     * Returns a channel with a bounded buffer, which is allocated up front. A send blocks only while the buffer holds {@code capacity}
+     * elements.
      *
-     * @throws IllegalArgumentException if {@code capacity} is less than 1, or more than 2<sup>30</sup>
+     * @throws IllegalArgumentException if {@code capacity} is less than 1 or greater than 2<sup>30</sup>
      */
     public static <T> Channel<T> buffered(int capacity) {
         if (capacity < 1) {
@@ -84,14 +85,14 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
     }
 
     /**
-     * Returns a channel whose sends never wait. Its buffer grows with the number of elements that have not been received, without a limit.
+     * Returns a channel with an unbounded buffer. Sends never block, and the buffer grows to hold all elements that have not been received.
      */
     public static <T> Channel<T> unlimited() {
         return new Channel<>(Exchange.over(new SegmentedBuffer()));
     }
 
     /**
-     * Returns this channel with a name, which appears in messages. Both objects share all state.
+     * Returns a view of this channel that uses the given name in messages. The view shares all state with this channel.
      *
      * @throws IllegalArgumentException if the name is blank
      */
@@ -103,7 +104,7 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
     }
 
     /**
-     * Returns a new sender. The channel closes itself when the last of these senders is closed, so no code has to count them:
+     * Returns a new reference-counted sender. The channel closes automatically when the last of these senders is closed:
      *
      * <pre>{@code
      * try (Sender<Page> first = pages.sender()) {        // keeps the channel open until all tasks have their senders
@@ -118,8 +119,8 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
      * }
      * }</pre>
      *
-     * <p>Use one sender for each task. If a sender is closed while another thread waits in its {@code send}, that send continues as long as
-     * the channel is open.
+     * <p>Use one sender per task. If a sender is closed while another thread is blocked in its {@code send} method, that send continues as
+     * long as the channel is open.
      *
      * @throws ChannelClosedException if the channel is closed
      */
@@ -137,17 +138,17 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
         }
     }
 
-    /** Returns a view of this channel that can only receive. It cannot be cast back. */
+    /** Returns a receive-only view of this channel. The view cannot be cast back to a channel. */
     public Receiver<T> readOnly() {
         return new ReadOnly<>(this);
     }
 
-    /** Returns a view of this channel that can only send and close. It cannot be cast back. */
+    /** Returns a view of this channel that can only send and close. The view cannot be cast back to a channel. */
     public Sender<T> writeOnly() {
         return new WriteOnly<>(this);
     }
 
-    /** Returns the number of elements in the buffer, without those of waiting senders. Does not block. */
+    /** Returns the number of buffered elements, excluding any that blocked senders are waiting to send. Does not block. */
     public int size() {
         return exchange.size();
     }
@@ -258,7 +259,7 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
         return Exchange.nanos(Objects.requireNonNull(timeout, "timeout"));
     }
 
-    /** Describes this channel by name, kind, size and whether it is closed. For people; the format may change. */
+    /** Returns a human-readable description with this channel's name, kind and size, and whether it is closed. The format may change. */
     @Override
     public String toString() {
         return "Channel[%s%s%s]".formatted(name.isEmpty() ? "" : name + ", ", exchange, isClosed() ? ", closed" : "");

@@ -4,9 +4,9 @@ import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown on a send into a closed channel and on a receive from a drained one. Its {@linkplain #getCause() cause} is the one that the
- * channel was {@linkplain Sender#close(Throwable) closed with}, if any. If the caller's context is cancelled, the exception for that is
- * thrown instead.
+ * Thrown on an attempt to send to a closed channel or to receive from a drained one. Its {@linkplain #getCause() cause} is the exception
+ * that the channel was {@linkplain Sender#close(Throwable) closed with}, if any. If the caller's context is cancelled, the operation throws
+ * the context's cancellation exception instead.
  */
 public final class ChannelClosedException extends RuntimeException {
 

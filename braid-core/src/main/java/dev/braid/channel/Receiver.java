@@ -6,64 +6,64 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /**
- * The receiving end of a channel: the parameter type for code that only receives.
+ * The receiving side of a channel. Use it as the parameter type for code that only receives.
  *
- * <p>Each element goes to one receiver. Waiting receivers are served first come, first served; but without a buffer, newly arrived
- * receivers may overtake waiting ones, up to 32 times in a row.
+ * <p>Each element is delivered to exactly one receiver. Blocked receivers are served in FIFO order, except that on an unbuffered channel,
+ * new receivers may barge ahead of them up to 32 times in a row.
  *
- * @param <T> the elements; never null
+ * @param <T> the type of the elements, which are never null
  */
 public sealed interface Receiver<T> extends Iterable<T> permits Channel, ReadOnly {
 
     /**
-     * Receives the next element. Blocking.
+     * Receives the next element, blocking until one is available.
      *
-     * @throws ChannelClosedException if the channel is drained; has the cause of the close, if any
-     * @throws InterruptedException if the thread was interrupted first; no element was taken
+     * @throws ChannelClosedException if the channel is drained; its cause is the one that the channel was closed with, if any
+     * @throws InterruptedException if the thread is interrupted before or while waiting; no element is received
      */
     T receive() throws InterruptedException;
 
     /**
-     * Receives the next element, or returns empty if the channel is drained. Blocking.
+     * Receives the next element, blocking until one is available. Returns an empty optional if the channel is drained.
      *
      * @throws ChannelClosedException if the channel is drained and was closed with a cause
-     * @throws InterruptedException if the thread was interrupted first; no element was taken
+     * @throws InterruptedException if the thread is interrupted before or while waiting; no element is received
      */
     Optional<T> receiveOrEmpty() throws InterruptedException;
 
     /**
-     * Receives the next element, or returns empty if none is available at once. Does not block.
+     * Receives the next element if one is available immediately, and otherwise returns an empty optional. Does not block.
      *
-     * @throws ChannelClosedException if the channel is drained; has the cause of the close, if any
+     * @throws ChannelClosedException if the channel is drained; its cause is the one that the channel was closed with, if any
      */
     Optional<T> tryReceive();
 
     /**
-     * Receives the next element, or returns empty if none is available within {@code timeout}. Blocking.
+     * Receives the next element, blocking for up to {@code timeout}. Returns an empty optional if the timeout elapses first.
      *
-     * @param timeout the longest wait; zero or negative for none
-     * @throws ChannelClosedException if the channel is drained; has the cause of the close, if any
-     * @throws InterruptedException if the thread was interrupted first; no element was taken
+     * @param timeout the maximum time to wait; if zero or negative, this method does not wait
+     * @throws ChannelClosedException if the channel is drained; its cause is the one that the channel was closed with, if any
+     * @throws InterruptedException if the thread is interrupted before or while waiting; no element is received
      */
     Optional<T> tryReceive(Duration timeout) throws InterruptedException;
 
     /**
-     * Receives elements until the channel is drained, and calls {@code action} with each. Blocking.
+     * Receives elements and passes each one to {@code action}, blocking until the channel is drained.
      *
-     * @throws X from {@code action}; the remaining elements stay in the channel
+     * @throws X if {@code action} throws it; the remaining elements stay in the channel
      * @throws ChannelClosedException if the channel is drained and was closed with a cause
-     * @throws InterruptedException if the thread was interrupted; {@code action} was called with every element that was received
+     * @throws InterruptedException if the thread is interrupted; every element received until then has been passed to {@code action}
      */
     <X extends Exception> void receiveEach(ElementConsumer<? super T, X> action) throws X, InterruptedException;
 
     /**
      * Returns an iterator that receives elements until the channel is drained.
      *
-     * <p>{@code hasNext} is blocking. Unlike other blocking methods, on an interrupt it throws a {@link CancellationException} and leaves
-     * the thread interrupted; no element was taken. It throws a {@link ChannelClosedException} if the channel is drained and was closed
-     * with a cause.
+     * <p>{@code hasNext} blocks until an element is available and removes it from the channel, so no other receiver can get the element
+     * that {@code next} will return. It throws a {@link ChannelClosedException} if the channel is drained and was closed with a cause.
      *
-     * <p>{@code hasNext} takes the element that {@code next} will return out of the channel: no other receiver gets it.
+     * <p>Unlike the other blocking methods, {@code hasNext} responds to an interrupt by throwing a {@link CancellationException} and
+     * leaving the interrupt status set. No element is removed in that case.
      */
     @Override
     Iterator<T> iterator();

@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until one of several {@linkplain Case cases} is possible, and performs exactly that one.
+ * Waits until one of several {@linkplain Case cases} is ready, and performs only that case.
  *
  * <pre>{@code
  * String news = select(
@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  *         after(ofSeconds(5), () -> "nothing for five seconds"));
  * }</pre>
  *
- * <p>Immutable and thread-safe. Before a loop, create the select once with {@link #of(Case[])}.
+ * <p>Instances are immutable and thread-safe. To select in a loop, create one instance with {@link #of(Case[])} and reuse it.
  *
- * @param <R> the type of the result of the cases' functions
- * @param <X> the exception that they may throw, besides {@link InterruptedException}
+ * @param <R> the result type of the cases' functions
+ * @param <X> the exception that the functions may throw in addition to {@link InterruptedException}
  */
 public final class Select<R extends @Nullable Object, X extends Exception> {
 
@@ -71,7 +71,7 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
     }
 
     /**
-     * Waits until one of {@code cases} is possible, performs it, and returns the result of its function. Same as {@link #of(Case[])}
+     * Blocks until one of {@code cases} is ready, performs it, and returns the result of its function. Equivalent to {@link #of(Case[])}
      * followed by {@link #select()}.
      */
     @SafeVarargs
@@ -82,7 +82,7 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
     }
 
     /**
-     * Returns a select over {@code cases}. Of several time-outs only the shortest takes effect.
+     * Returns a reusable select over {@code cases}. If there are several timeout cases, only the shortest takes effect.
      *
      * @throws IllegalArgumentException if there are no cases, or more than one {@linkplain Case#otherwise default case}
      */
@@ -92,23 +92,22 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
         return new Select<>(Arrays.asList(Objects.requireNonNull(cases, "cases")));
     }
 
-    /** Same as {@link #of(Case[])}, for a collection. */
+    /** Like {@link #of(Case[])}, but takes a collection. */
     public static <R extends @Nullable Object, X extends Exception> Select<R, X> of(
             Collection<? extends Case<? extends R, ? extends X>> cases) {
         return new Select<>(Objects.requireNonNull(cases, "cases"));
     }
 
     /**
-     * Waits until one of the cases is possible, performs it, and returns the result of its function. Blocking. With a
-     * {@linkplain Case#otherwise default case} it does not block, and ignores interrupts.
+     * Blocks until one of the cases is ready, performs it, and returns the result of its function. If there is a
+     * {@linkplain Case#otherwise default case}, this method does not block and ignores interrupts.
      *
-     * <p>If several cases are possible, one is chosen at random, each with the same probability. No element of another case is sent or
-     * received.
+     * <p>If several cases are ready, one is chosen uniformly at random. The other cases send and receive nothing.
      *
-     * @throws X from the function of the selected case
-     * @throws ChannelClosedException if the selected case is a send into a closed channel, or a receive from a drained one without a
-     *     function for that
-     * @throws InterruptedException if the thread was interrupted first, and no case was performed; or from the function
+     * @throws X if the function of the selected case throws it
+     * @throws ChannelClosedException if the selected case sends to a closed channel, or receives from a drained channel and has no
+     *     {@code whenDrained} function
+     * @throws InterruptedException if the thread is interrupted before any case is performed, or if the function throws it
      */
     public R select() throws X, InterruptedException {
         if (otherwise == null && Interrupts.interrupted()) {

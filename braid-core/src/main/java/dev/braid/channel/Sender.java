@@ -3,26 +3,26 @@ package dev.braid.channel;
 import java.time.Duration;
 
 /**
- * The sending end of a channel: the parameter type for code that only sends.
+ * The sending side of a channel. Use it as the parameter type for code that only sends.
  *
- * <p>Elements from one thread are received in the order in which it sent them. Waiting senders are served first come, first served; but
- * without a buffer, newly arrived senders may overtake waiting ones, up to 32 times in a row.
+ * <p>Elements from one thread are received in the order in which it sent them. Blocked senders are served in FIFO order, except that on an
+ * unbuffered channel, new senders may barge ahead of them up to 32 times in a row.
  *
- * @param <T> the elements; never null
+ * @param <T> the type of the elements, which are never null
  */
 public sealed interface Sender<T> extends AutoCloseable permits Channel, CountedSender, WriteOnly {
 
     /**
-     * Sends {@code element}. Waits for a receiver, or, if the channel has a buffer, for room. Blocking.
+     * Sends {@code element}, blocking until a receiver takes it or, on a buffered channel, until there is room in the buffer.
      *
-     * @throws ChannelClosedException if the channel is closed, also while this method waits; the element was not sent
-     * @throws InterruptedException if the thread was interrupted first; the element was not sent
+     * @throws ChannelClosedException if the channel is closed before or while waiting; no element is sent
+     * @throws InterruptedException if the thread is interrupted before or while waiting; no element is sent
      * @throws NullPointerException if {@code element} is null
      */
     void send(T element) throws InterruptedException;
 
     /**
-     * Sends {@code element} if that is possible at once, and returns whether it was sent. Does not block.
+     * Sends {@code element} if it can do so without blocking, and returns whether it was sent.
      *
      * @throws ChannelClosedException if the channel is closed
      * @throws NullPointerException if {@code element} is null
@@ -30,11 +30,11 @@ public sealed interface Sender<T> extends AutoCloseable permits Channel, Counted
     boolean trySend(T element);
 
     /**
-     * Sends {@code element} if that is possible within {@code timeout}, and returns whether it was sent. Blocking.
+     * Tries to send {@code element}, blocking for up to {@code timeout}, and returns whether it was sent.
      *
-     * @param timeout the longest wait; zero or negative for none
-     * @throws ChannelClosedException if the channel is closed, also while this method waits; the element was not sent
-     * @throws InterruptedException if the thread was interrupted first; the element was not sent
+     * @param timeout the maximum time to wait; if zero or negative, this method does not wait
+     * @throws ChannelClosedException if the channel is closed before or while waiting; no element is sent
+     * @throws InterruptedException if the thread is interrupted before or while waiting; no element is sent
      * @throws NullPointerException if {@code element} is null
      */
     boolean trySend(T element, Duration timeout) throws InterruptedException;

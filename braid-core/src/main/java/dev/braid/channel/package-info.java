@@ -1,30 +1,21 @@
 /**
- * Channels and select, as in Go, for code that builds its own stages.
+ * Go-style channels and select, for code that builds its own stages.
  *
- * <p>{@link dev.braid.channel.Channel} passes elements from sending threads to receiving threads; {@link dev.braid.channel.Select} waits
- * for several sends and receives and performs the first that is possible. A channel starts no threads, and both virtual and platform
- * threads may use it. These words are used in this sense throughout:
+ * <p>A {@link dev.braid.channel.Channel} passes elements from sending threads to receiving threads. A {@link dev.braid.channel.Select}
+ * waits on several sends and receives and performs the first one that is ready. Channels start no threads, and work with both virtual and
+ * platform threads. If you only need to run tasks and collect their results, use {@code dev.braid.FanOut} instead.
  *
- * <table class="striped">
- * <caption>Words</caption>
- * <thead>
- * <tr><th scope="col">word</th><th scope="col">means</th></tr>
- * </thead>
- * <tbody>
- * <tr><td>blocking</td><td>waits until the operation is possible. If the thread is interrupted before that, or on entry, the method throws
- *     {@link java.lang.InterruptedException} and has no effect: no element has been sent or received. Likewise, if the caller's
- *     {@code Context} is cancelled without an interrupt while the method waits, as in the block of a {@code Scope}, it throws a
- *     {@code CancelledException} or a {@code DeadlineExceededException}</td></tr>
- * <tr><td>closed</td><td>accepts no more elements: a send throws {@link dev.braid.channel.ChannelClosedException}, also if it was waiting,
- *     and its element has not been sent</td></tr>
- * <tr><td>drained</td><td>closed, and all elements that were sent have been received</td></tr>
- * </tbody>
- * </table>
+ * <p><b>Closing.</b> A <em>closed</em> channel accepts no more elements. Any send, including one that is already blocked, throws
+ * {@link dev.braid.channel.ChannelClosedException} without sending its element. A channel is <em>drained</em> once it is closed and all of
+ * its elements have been received.
  *
- * <p>Actions before sending an element happen-before actions after receiving it. Actions before a close happen-before actions of a thread
- * that has seen the channel closed.
+ * <p><b>Interruption and cancellation.</b> If a thread is interrupted on entry to a blocking method or while waiting in it, the method
+ * throws {@link java.lang.InterruptedException} without sending or receiving an element. Likewise, if the caller's {@code Context} is
+ * cancelled without an interrupt while the method is waiting, as happens in the block of a {@code Scope}, it throws a
+ * {@code CancelledException} or a {@code DeadlineExceededException}.
  *
- * <p>To run tasks and gather their results, use {@code dev.braid.FanOut}: it needs no channels.
+ * <p><b>Memory consistency.</b> Actions before sending an element happen-before actions after receiving it. Actions before closing a
+ * channel happen-before the actions of a thread that has seen it closed.
  */
 @NullMarked
 package dev.braid.channel;

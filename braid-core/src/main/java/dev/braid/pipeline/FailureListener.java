@@ -5,10 +5,10 @@ package dev.braid.pipeline;
 public interface FailureListener {
 
     /**
-     * Called for each dropped element. If it throws, its exception is a failure in place of the one that it received.
+     * Called for each dropped element. If this method throws, its exception replaces the original failure.
      *
-     * @param element what the stage that failed had received, so it may have another type than the elements that arrive
-     * @param failure what the function of that stage has thrown
+     * @param element the input of the stage that failed, whose type may differ from the pipeline's element type at {@code dropFailed}
+     * @param failure the exception that the stage's function threw
      */
     void accept(Object element, Throwable failure) throws Exception;
 }

@@ -1,7 +1,7 @@
 package dev.braid.pipeline;
 
 /**
- * A block that emits elements, for {@link Pipeline#generate}.
+ * Produces the elements of a pipeline created by {@link Pipeline#generate}.
  *
  * @param <T> the type of the elements
  */
@@ -9,7 +9,8 @@ package dev.braid.pipeline;
 public interface Generator<T> {
 
     /**
-     * Emits elements and returns when there are no more. Runs on a thread of Braid, which is interrupted when no more elements are wanted.
+     * Emits elements and returns after the last one. Runs on one of Braid's threads, which is interrupted when the pipeline needs no more
+     * elements.
      */
     void generate(Emitter<T> emitter) throws Exception;
 
@@ -22,9 +23,9 @@ public interface Generator<T> {
     interface Emitter<T> {
 
         /**
-         * Emits an element; waits while the buffer behind the generator is full.
+         * Emits an element, blocking while the generator's output buffer is full.
          *
-         * @throws InterruptedException if no more elements are wanted
+         * @throws InterruptedException if the pipeline needs no more elements
          */
         void emit(T element) throws InterruptedException;
     }

@@ -1,9 +1,11 @@
 package dev.braid.pipeline;
 
-/** The element that a full {@linkplain Stages#buffer(int, Overflow, dev.braid.TaskConsumer) buffer} drops when another one arrives. */
+/**
+ * Specifies which element a full {@linkplain Stages#buffer(int, Overflow, dev.braid.TaskConsumer) buffer} drops when another one arrives.
+ */
 public enum Overflow {
 
-    /** Drops the element that has waited longest. */
+    /** Drops the oldest element in the buffer. */
     DROP_OLDEST,
 
     /** Drops the element that has just arrived. */

@@ -60,11 +60,11 @@ import java.util.stream.Stream;
  * different capacity. When a sink stops early, functions up to the last such stage may have run on as many extra elements as these stages
  * hold; later functions have run on none. Tasks that are still running are then interrupted and joined, and resources are closed.
  *
- * <p><b>Failures.</b> When a source, a function or a close operation fails, the stream ends: nothing more is taken from upstream, and the
- * other tasks of that stage are cancelled, including tasks for earlier elements. Results that were ready are still processed downstream, in
- * order up to the first missing one, including incomplete batches. Then the sink throws the failure. If a function threw it, a suppressed
- * exception identifies the element. If a stage downstream handles failed elements ({@link #outcomes}, {@link #recover},
- * {@link #dropFailed}), an element whose function fails does not end the stream: that stage receives a failed element in its place.
+ * <p><b>Failures.</b> When a source, a function or a close operation fails, the stream terminates: nothing more is taken from upstream, and
+ * the other tasks of that stage are cancelled, including tasks for earlier elements. Results that were ready are still processed
+ * downstream, in order up to the first missing one, including incomplete batches. Then the sink throws the failure. If a function threw it,
+ * a suppressed exception identifies the element. If a stage downstream handles failed elements ({@link #outcomes}, {@link #recover},
+ * {@link #dropFailed}), an element whose function fails does not terminate the stream: that stage receives a failed element in its place.
  * Upstream of branches, this holds if all branches handle failed elements, or a stage after the branches does. A branch that is read during
  * the run by a function, such as the one passed to {@link #using}, is treated as not handling them.
  *
@@ -129,7 +129,7 @@ public final class Pipeline<T> extends Stages<T> {
 
     // Sources
 
-    /** Emits the elements that the collection contains when the pipeline is run. */
+    /** Emits the elements that the collection contains when the pipeline is run. The pipeline can be run repeatedly. */
     public static <T> Pipeline<T> from(Collection<? extends T> elements) {
         return of(CollectionPull.of(Objects.requireNonNull(elements, "elements")));
     }
@@ -181,8 +181,9 @@ public final class Pipeline<T> extends Stages<T> {
     }
 
     /**
-     * Emits the elements of a publisher. Each run subscribes anew, requests up to 256 elements ahead, and cancels the subscription if it
-     * finishes before the publisher does. If the publisher fails, so does the stream, after all elements received until then.
+     * Emits the elements of a publisher. Each run creates a new subscription, requests up to 256 elements ahead, and cancels the
+     * subscription if it finishes before the publisher does. If the publisher fails, so does the stream, after all elements received until
+     * then.
      */
     public static <T> Pipeline<T> from(Flow.Publisher<? extends T> publisher) {
         return of(PublisherPull.of(Objects.requireNonNull(publisher, "publisher")));
@@ -220,7 +221,8 @@ public final class Pipeline<T> extends Stages<T> {
     }
 
     /**
-     * Emits elements computed from a state: {@code function} returns an element and the next state, or an empty optional to end the stream.
+     * Emits elements computed from a state: {@code function} returns an element and the next state, or an empty optional after the last
+     * element.
      */
     public static <T, S> Pipeline<T> unfold(
             S first, TaskFunction<? super S, Optional<Unfolded<T, S>>, ? extends Exception> function) {
@@ -280,11 +282,11 @@ public final class Pipeline<T> extends Stages<T> {
      *         .forEach(store::saveAll);
      * }</pre>
      *
-     * <p>Sequential: the stream's thread passes elements to a run of the pipeline, up to 256 ahead, pushes available results downstream,
-     * and waits for the rest at the end. The stream's terminal operation throws failures of the pipeline as sinks do, after the results
-     * that precede them. If its thread is interrupted while it waits, it throws a {@link dev.braid.FanOutException} caused by the
-     * interrupt. The run is cancelled and joined when the pipeline or the stages downstream need no more elements, or when a downstream
-     * stage throws. No part of the run outlives the terminal operation.
+     * <p>The gatherer is sequential. The stream's thread passes elements to a run of the pipeline, up to 256 ahead, pushes available
+     * results downstream, and waits for the rest at the end. If the pipeline fails, the stream's terminal operation receives the results
+     * that precede the failure and then throws as a sink would. If its thread is interrupted while it waits, it throws a
+     * {@link dev.braid.FanOutException} caused by the interrupt. The run is cancelled and joined when the pipeline or the stages downstream
+     * need no more elements, or when a downstream stage throws. No part of the run outlives the terminal operation.
      *
      * <p>A gatherer cannot detect that the stream failed <em>upstream</em> of it, or that the stream's {@link Stream#iterator() iterator}
      * was abandoned before its end. The run is then cancelled and reported once the garbage collector finds it unreachable. Where that
@@ -304,9 +306,12 @@ public final class Pipeline<T> extends Stages<T> {
     // The whole pipeline
 
     /**
-     * Returns this pipeline with {@code policy} applied to the run as a whole: its name, deadline and timeout, grace period, observers,
-     * whether it interrupts, and the values it propagates to threads. Parallel stages propagate the values specified by their own policies.
-     * Settings for concurrency, attempts and task failures have no effect.
+     * Returns this pipeline with {@code policy} applied to the run as a whole. The policy supplies the run's name, task names, deadline and
+     * timeout, grace period, observers, interrupt behavior, and the values to propagate to its threads. Parallel stages propagate the
+     * values specified by their own policies. Settings for concurrency, attempts, task failures and unstarted tasks have no effect.
+     *
+     * <p>{@link FanOut#withoutInterrupts} and {@link FanOut#withCleanUpTime} also cover the stages upstream of a parallel stage, even
+     * though they run on that stage's threads. The function of a parallel stage follows the stage's own policy.
      *
      * <p>The policy of the pipeline whose sink is called applies to all its parts. The policies of pipelines that are merged into it or
      * created by {@code flatMap} are ignored.
@@ -315,7 +320,10 @@ public final class Pipeline<T> extends Stages<T> {
         return new Pipeline<>(last, Objects.requireNonNull(policy, "policy"), watcher);
     }
 
-    /** Returns this pipeline with {@code watch} showing its runs and the runs of pipelines derived from it. */
+    /**
+     * Returns this pipeline with {@code watch} attached. The watch shows the runs of the returned pipeline and of any pipeline derived from
+     * it.
+     */
     public Pipeline<T> watchedBy(Watch watch) {
         Objects.requireNonNull(watch, "watch");
         return new Pipeline<>(last, policy, watch::show);

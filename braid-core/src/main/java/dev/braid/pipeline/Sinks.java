@@ -32,15 +32,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sinks of a {@link Pipeline}; each call runs it. All but {@link #stream} and {@link #publisher} are blocking and fail-fast: when they
- * return or throw, nothing of the pipeline runs, and all resources it opened are closed. They throw
+ * The sinks, or terminal operations, of a {@link Pipeline}. Each call to a sink runs the pipeline.
+ *
+ * <p>All sinks except {@link #stream} and {@link #publisher} block and fail fast. By the time they return or throw, all of the pipeline's
+ * tasks have finished and all resources that it opened are closed. They throw:
  * <ul>
- * <li>the first failure of a source, a function or a close: an unchecked exception as it is, a checked one as the cause of a
- *     {@link dev.braid.FanOutException}; results that were ready before it have been processed,
- * <li>{@link DeadlineExceededException} if the deadline passed, and {@link CancelledException} if the surrounding context was cancelled,
- * <li>{@link InterruptedException} if the caller was interrupted.
+ * <li>the first failure of a source, a function or a close operation, after processing the results that were ready before it. An unchecked
+ *     exception is rethrown unchanged, and a checked one is wrapped in a {@link dev.braid.FanOutException}.
+ * <li>{@link DeadlineExceededException} if the deadline passes, or {@link CancelledException} if the enclosing context is cancelled.
+ * <li>{@link InterruptedException} if the caller is interrupted.
  * </ul>
- * Sinks that need no more elements stop the stages upstream at once; {@link Pipeline} says how far these may have read ahead.
+ *
+ * <p>A short-circuiting sink cancels the stages upstream as soon as it has enough elements. See {@link Pipeline} for how far those stages
+ * may have read ahead.
  */
 public abstract sealed class Sinks<T> permits Stages {
 
@@ -71,7 +75,7 @@ public abstract sealed class Sinks<T> permits Stages {
         return PipelineRun.callForElements(policy(), watcher(), "Pipeline." + form, last(), (pull, _) -> loop.run(pull), elements);
     }
 
-    /** Calls {@code consumer} with each element, one after the other. */
+    /** Calls {@code consumer} with each element, sequentially. */
     public final void forEach(TaskConsumer<? super T, ? extends Exception> consumer) throws InterruptedException {
         var each = UserFunctions.untypedConsumer(Objects.requireNonNull(consumer, "consumer"));
         this.<@Nullable Object>run("forEach", pull -> FoldingSinks.forEach(pull, each));
@@ -82,19 +86,21 @@ public abstract sealed class Sinks<T> permits Stages {
         return runForElements("toList", FoldingSinks::<T>toList, list -> list);
     }
 
-    /** Returns the result of {@code collector} for all elements. One thread uses the collector. */
+    /** Accumulates all elements with {@code collector} and returns the result. The collector is used by a single thread. */
     public final <A, C extends @Nullable Object> C collect(Collector<? super T, A, ? extends C> collector) throws InterruptedException {
         Objects.requireNonNull(collector, "collector");
         return this.<C>run("collect", pull -> FoldingSinks.collect(pull, collector));
     }
 
-    /** Combines the elements from left to right: ((a ∘ b) ∘ c) ∘ d. Empty if there are none. */
+    /**
+     * Combines the elements from left to right on a single thread: ((a ∘ b) ∘ c) ∘ d. Returns an empty optional if there are no elements.
+     */
     public final Optional<T> reduce(Combiner.Of2<? super T, ? super T, ? extends T, ? extends Exception> function) throws InterruptedException {
         Objects.requireNonNull(function, "function");
         return run("reduce", pull -> FoldingSinks.reduce(pull, function));
     }
 
-    /** Combines {@code first} with each element, from left to right, and returns the result. */
+    /** Combines the elements from left to right on a single thread, using {@code first} as the initial value, and returns the result. */
     public final <A> A fold(A first, Combiner.Of2<? super A, ? super T, ? extends A, ? extends Exception> function) throws InterruptedException {
         Objects.requireNonNull(first, "first");
         Objects.requireNonNull(function, "function");
@@ -102,15 +108,16 @@ public abstract sealed class Sinks<T> permits Stages {
     }
 
     /**
-     * Combines the elements with an <em>associative</em> function, in parallel under a policy. The function need not be commutative: it
-     * combines neighbours, in their order. Empty if there are no elements.
+     * Combines the elements in parallel under {@code policy}, using an <em>associative</em> function. The function need not be commutative,
+     * because it is applied only to adjacent values, in their original order. Returns an empty optional if there are no elements.
      *
-     * <p>A task combines two neighbours, which are elements or results of other tasks, or up to 256 while the function is quick. So at most
-     * 256 × (limit + window) of them are in memory. All calls of the function run in tasks, at most the policy's limit of them at once.
+     * <p>Each task combines two adjacent values (elements, or results of other tasks), or up to 256 as long as the function is fast. At
+     * most 256 × (limit + window) values are therefore held in memory. The function is always called from a task, subject to the policy's
+     * concurrency limit.
      *
-     * <p>If the policy {@linkplain FanOut#tolerating tolerates} the failure of a task, the task's elements are left out; a failure to
-     * combine results of other tasks is always thrown. A {@linkplain FanOut#withLimitPer limit per key} does not apply, because a task
-     * combines elements with different keys.
+     * <p>If the policy {@linkplain FanOut#tolerating tolerates} a task's failure, that task's elements are omitted. A failure to combine
+     * the results of other tasks is always thrown. A {@linkplain FanOut#withLimitPer per-key limit} does not apply, because a task combines
+     * elements with different keys.
      */
     public final Optional<T> reduce(FanOut policy, Combiner.Of2<? super T, ? super T, ? extends T, ? extends Exception> function) throws InterruptedException {
         Objects.requireNonNull(policy, "policy");
@@ -124,26 +131,28 @@ public abstract sealed class Sinks<T> permits Stages {
         return runForElements("count", FoldingSinks::count, _ -> List.of());
     }
 
-    /** Returns the first element, if any, and asks for no other. */
+    /** Returns the first element, if any, without requesting more. */
     public final Optional<T> first() throws InterruptedException {
         return runForElements("first", FoldingSinks::<T>first, first -> first.stream().toList());
     }
 
-    /** Returns whether {@code predicate} accepts any element. Stops at the first accepted element; throws a failure before it. */
+    /** Returns whether any element matches {@code predicate}. Stops at the first match. A failure that precedes the match is thrown. */
     public final boolean any(TaskFunction<? super T, Boolean, ? extends Exception> predicate) throws InterruptedException {
         var accepts = UserFunctions.untyped(Objects.requireNonNull(predicate, "predicate"));
         return run("any", pull -> FoldingSinks.any(pull, element -> UserFunctions.test(accepts, element, "any"), "any"));
     }
 
-    /** Returns whether {@code predicate} accepts all elements. Stops at the first rejected element; throws a failure before it. */
+    /**
+     * Returns whether all elements match {@code predicate}. Stops at the first mismatch. A failure that precedes the mismatch is thrown.
+     */
     public final boolean all(TaskFunction<? super T, Boolean, ? extends Exception> predicate) throws InterruptedException {
         var accepts = UserFunctions.untyped(Objects.requireNonNull(predicate, "predicate"));
         return !run("all", pull -> FoldingSinks.any(pull, element -> !UserFunctions.test(accepts, element, "all"), "all"));
     }
 
     /**
-     * Sends each element to {@code out} and closes it at the end; if the pipeline fails, with the failure as the cause. Waits for room as
-     * {@code send} does.
+     * Sends each element to {@code out}, blocking as {@code send} does, and then closes {@code out}. If the pipeline fails, {@code out} is
+     * closed with the failure as its cause.
      *
      * @throws dev.braid.channel.ChannelClosedException if other code has closed {@code out}
      */
@@ -153,8 +162,8 @@ public abstract sealed class Sinks<T> permits Stages {
     }
 
     /**
-     * Writes each element to {@code out} as the bytes that {@code encoder} returns for it. Flushes {@code out} at the end, and before the
-     * pipeline waits at a buffer, at a parallel stage or for a time; does not close it.
+     * Encodes each element with {@code encoder} and writes the bytes to {@code out}. Flushes {@code out} after the last element, and
+     * whenever the pipeline is about to wait for a buffer, a parallel stage or a timer. Does not close {@code out}.
      */
     public final void writeTo(OutputStream out, TaskFunction<? super T, byte[], ? extends Exception> encoder)
             throws InterruptedException {
@@ -163,7 +172,7 @@ public abstract sealed class Sinks<T> permits Stages {
         this.<@Nullable Object>run("writeTo", (pull, segment) -> WritingSinks.drain(pull, segment, out, bytes));
     }
 
-    /** Writes each element to {@code out} as a line in UTF-8; otherwise like {@link #writeTo(OutputStream, TaskFunction)}. */
+    /** Like {@link #writeTo(OutputStream, TaskFunction)}, but writes each element as a line of UTF-8 text. */
     public final void writeTo(OutputStream out) throws InterruptedException {
         writeTo(out, WritingSinks::line);
     }
@@ -175,28 +184,34 @@ public abstract sealed class Sinks<T> permits Stages {
     }
 
     /**
-     * Returns the elements as a stream. Lazy: the first read starts the pipeline, in the context of this call. It runs at most 256 elements
-     * ahead of the reader, or as many as a {@link Pipeline#buffer(int) buffer} at its end holds. Reads throw as sinks do; a reader that is
-     * interrupted gets a {@link dev.braid.FanOutException} with the interrupt as its cause, and stays interrupted. When the stream has been
-     * read to its end, the run has ended, even if the stream is not closed.
+     * Returns the elements as a lazy stream. The first read starts the pipeline, in the context in which this method was called. The
+     * pipeline runs at most 256 elements ahead of the reader, unless a trailing {@link Pipeline#buffer(int) buffer} sets a different
+     * capacity. Once the stream has been fully consumed, the run has finished, even if the stream has not been closed.
      *
-     * <p>Open the stream in try-with-resources: closing it cancels the run, joins it, and throws failures to close resources. If it is
-     * neither read to its end nor closed, the run is cancelled and reported once the garbage collector finds the stream unreachable.
+     * <p>Reads throw the same exceptions as the other sinks, except that an interrupted reader gets a {@link dev.braid.FanOutException}
+     * caused by the interrupt, and its interrupt status remains set.
+     *
+     * <p>Use the stream in a try-with-resources statement. Closing it cancels the run, waits for its tasks, and throws any failure to close
+     * a resource. If the stream is neither fully consumed nor closed, the run is cancelled and the leak is reported once the garbage
+     * collector finds the stream unreachable.
      */
     public final Stream<T> stream() {
         return StreamReader.of(description());
     }
 
     /**
-     * Returns a publisher of the elements. Each subscription runs the pipeline separately, in the context of the {@code subscribe} call,
-     * from the first {@code request} to the last signal; a pipeline that can be run once fails for all subscriptions but the first.
-     * Elements are sent as they are requested. One more is prepared, so that the end or a failure is signalled without a further request.
+     * Returns a publisher of the elements. Each subscription gets its own run of the pipeline, which starts on the first {@code request},
+     * in the context of the {@code subscribe} call, and lasts until the terminal signal. If the pipeline can be run only once, every
+     * subscription after the first fails. Elements are delivered on demand. One extra element is prefetched, so that completion or failure
+     * can be signaled without another request.
      *
-     * <p>One thread of the run sends all signals, and cancelling the subscription does not interrupt it during a signal. The subscriber may
-     * block in a signal; that holds up its own run only. {@code onError} receives failures as they are, checked or not. Cancelling does not
-     * block: the run stops, joins its tasks and closes its resources by itself. Failures of that are logged, as are exceptions that the
-     * subscriber throws. A subscription that is neither read to its end nor cancelled waits as long as its context lasts, so the subscriber
-     * must cancel it.
+     * <p>All signals are sent by a single thread of the run, and cancelling the subscription does not interrupt that thread during a
+     * signal. The subscriber may block in a signal, which stalls only its own run. {@code onError} receives failures unwrapped, even
+     * checked exceptions.
+     *
+     * <p>Cancelling the subscription does not block. The run stops, joins its tasks and closes its resources in the background. Failures
+     * during this cleanup are logged, as are exceptions that the subscriber throws. A subscriber that stops requesting elements must cancel
+     * its subscription, or the run keeps waiting for the lifetime of its context.
      */
     public final Flow.Publisher<T> publisher() {
         return new PipelinePublisher<>(description(), PipelineSubscription.Start.WHEN_REQUESTED);

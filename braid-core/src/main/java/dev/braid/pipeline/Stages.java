@@ -99,7 +99,12 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
         return then(FlatMapAllPull.of(last(), Objects.requireNonNull(function, "function")));
     }
 
-    /** Keeps the first {@code most} elements and asks for no more. */
+    /**
+     * Keeps the first {@code most} elements and requests no more.
+     *
+     * <p>In a branch, this stage stops reading once it has enough elements. While later stages of that branch are still working, the
+     * branch's buffer can fill up and block the other branches. Use {@code take(most).buffer(1)} to prevent that.
+     */
     public final Pipeline<T> take(long most) {
         return then(TakePull.of(last(), most));
     }
@@ -163,13 +168,20 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
 
     /**
      * Applies {@code function} to elements concurrently under {@code policy}, which sets the concurrency limit, the observers, and each
-     * element's retries and timeouts. Results are emitted in input order; a slow element delays at most the policy's
-     * {@linkplain FanOut#withWindow window} of results. Elements whose failure the policy tolerates are omitted, unless a stage downstream
+     * element's retries and timeouts. Results are emitted in input order, and the policy's {@linkplain FanOut#withWindow window} bounds how
+     * many are buffered behind a slow element. Elements whose failure the policy tolerates are omitted, unless a stage downstream
      * {@linkplain #outcomes handles} failed elements, in which case that stage receives all of them.
      *
      * <p>No call starts while the window is full, so a few slow calls can make this stage several times slower than
      * {@link #parallelUnordered(FanOut, TaskFunction) parallelUnordered} (head-of-line blocking). If you need the order, set the window to
      * the concurrency limit times the ratio of a slow call's duration to a typical one's.
+     *
+     * <p>If {@code function} takes less than a microsecond, handing off a result costs more than computing it. With a fixed concurrency
+     * limit, use a large window such as 1,024, because threads have to be woken each time a small one fills up.
+     *
+     * <p>With {@link FanOut#perCore()}, the window grows automatically, and tasks that take only microseconds are processed in batches. A
+     * result may then arrive 0.4 ms after its task has finished. If the source can be read again (a collection, a range or a file), the
+     * stage may also pull a few thousand elements before their tasks start, and the functions upstream run on those elements too.
      */
     public final <R> Pipeline<R> parallel(FanOut policy, TaskFunction<? super T, ? extends R, ? extends Exception> function) {
         return then(parallel(ParallelPull.Order.INPUT, null, local(policy, function)));
@@ -251,8 +263,8 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     }
 
     /**
-     * Groups elements into lists with a total weight of at most {@code most}; a heavier element gets a list of its own. A list that has
-     * reached this weight is emitted at once; elements of weight zero do not fill a list.
+     * Groups elements into lists with a total weight of at most {@code most}; a heavier element gets a list of its own. A list is emitted
+     * as soon as it reaches this weight. Elements of weight zero do not count toward it.
      *
      * @param weight returns the weight of an element, which must not be negative
      */
@@ -262,7 +274,8 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
 
     /**
      * Groups elements as {@link #batchByWeight(long, TaskFunction)} does, but also emits a list as soon as it has {@code maxCount}
-     * elements. Use it for services that limit both the size of a request and its number of items.
+     * elements. Use it for services that limit both the size of a request and its number of items, as in
+     * {@code batchByWeight(256_000, 10, Message::bytes)}.
      *
      * @throws IllegalArgumentException if {@code most} or {@code maxCount} is less than 1
      */
@@ -358,7 +371,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
         return List.copyOf(all);
     }
 
-    /** Combines each element with the one at the same position in {@code other}, until one of the two pipelines ends. */
+    /** Combines each element with the one at the same position in {@code other}, until either pipeline is exhausted. */
     public final <U, R> Pipeline<R> zip(Pipeline<U> other, Combiner.Of2<? super T, ? super U, ? extends R, ? extends Exception> function) {
         Objects.requireNonNull(other, "other");
         return then(ZipPull.of(last(), other.last(), Objects.requireNonNull(function, "function")));
@@ -426,7 +439,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * without an element for the longest time is closed. Later elements with its key form a new group. When the pipeline of an open group
      * needs no more elements ({@code take}), further ones are dropped.
      *
-     * <p>A group may have its own resource, which is closed however the group terminates:
+     * <p>A group may have its own resource, which is closed no matter how the group terminates:
      *
      * <pre>{@code
      * orders.groupBy(Order::customer, 100, (customer, group) ->
@@ -450,12 +463,12 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
 
     // Timing and buffers
 
-    /** Lets at most {@code most} elements pass in any period of length {@code per}; the others wait. */
+    /** Limits the rate to {@code most} elements in any period of length {@code per}. Excess elements are delayed, not dropped. */
     public final Pipeline<T> throttle(int most, Duration per) {
         return then(ThrottlePull.of(last(), most, per));
     }
 
-    /** Emits an element when no other has followed it for {@code quiet}. Always emits the last one. */
+    /** Emits an element only if no newer one arrives within {@code quiet}. Always emits the final element. */
     public final Pipeline<T> debounce(Duration quiet) {
         return then(DebouncePull.of(last(), quiet));
     }
@@ -463,8 +476,10 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     /**
      * Fails with a {@link TaskTimeoutException} if no element arrives for {@code silence}, whether before the first element, between
      * elements, or after the last one. Backpressure does not count as silence: time is not counted while the stages downstream request no
-     * elements, and the timeout restarts whenever a slow sibling branch or group has blocked the input. Reads ahead in its own task, which
-     * is interrupted on a timeout to stop a blocked source.
+     * elements, and the timeout restarts whenever a slow sibling branch or group has blocked the input.
+     *
+     * <p>Reads ahead in its own task, which is interrupted on a timeout to stop a blocked source. If a read ignores interrupts, as reads
+     * from {@link System#in} or from a process do, the sink cannot throw until the read returns or its stream is closed.
      */
     public final Pipeline<T> idleTimeout(Duration silence) {
         return then(IdleTimeoutPull.of(last(), silence));
@@ -473,9 +488,20 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     /**
      * Reads up to {@code capacity} elements ahead in its own task, so that the stages before and after it run concurrently.
      *
-     * <p>Where a stage already has a buffer, this method sets its capacity instead of adding another: before {@link #merge},
-     * {@link #stream} and the timed {@code batch}, at the start and end of branches and groups, and after {@code merge}, {@code generate}
-     * and stages with branches or groups, for their results.
+     * <p>Where a stage already has a buffer, which holds 256 elements by default, this method sets its capacity instead of adding another:
+     * <ul>
+     * <li>before {@link #merge} for one input, or after it for all inputs,
+     * <li>before {@link #stream}, {@link #debounce}, {@link #idleTimeout} and a timed {@code batch},
+     * <li>after {@code generate} or the input of a {@code gatherer},
+     * <li>at the start or end of a branch or group,
+     * <li>after a stage with branches or groups, for the results of each one.
+     * </ul>
+     *
+     * <p>After {@code from(publisher)} or the input of a {@code processor}, it adds a buffer and also limits the demand on the publisher
+     * to {@code capacity}.
+     *
+     * <p>A branch's buffer accepts up to 256 extra elements if the branches would otherwise deadlock. A group that a function only starts
+     * to read during the run, as with {@link Pipeline#using}, buffers up to 256 elements until then.
      */
     public final Pipeline<T> buffer(int capacity) {
         return then(new BufferStage(last(), capacity));
@@ -500,9 +526,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
                 of));
     }
 
-    /**
-     * Emits the last element of each {@code period} at the end of the period, if there was one. Always emits the stream's final element.
-     */
+    /** Emits the most recent element at the end of each {@code period} in which one arrived. Always emits the final element. */
     public final Pipeline<T> sample(Duration period) {
         return then(SamplePull.of(last(), period));
     }
@@ -510,9 +534,9 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     // Failed elements
 
     /**
-     * Replaces each element with its outcome, so that a failed element does not end the stream. This covers the functions between this
-     * stage and the source, or the previous stage that handles failed elements; a failure of the source itself still ends the stream. After
-     * a {@code parallel} stage, an outcome includes the number of attempts.
+     * Replaces each element with its outcome, so that a failed element does not terminate the stream. This covers the functions between
+     * this stage and the source, or the previous stage that handles failed elements; a failure of the source itself still terminates the
+     * stream. After a {@code parallel} stage, an outcome includes the number of attempts.
      *
      * <p>{@code outcomes().map(Outcome::getOrThrow)} emits all results before the first failure, in order, and then fails with it.
      */
@@ -520,12 +544,14 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
         return then(Steps.outcomes(last()));
     }
 
-    /** Replaces each failed element with the result of {@code function} for its failure. */
+    /** Replaces each failed element with a fallback value, which {@code function} computes from the failure. */
     public final Pipeline<T> recover(TaskFunction<? super Throwable, ? extends T, ? extends Exception> function) {
         return then(Steps.recover(last(), UserFunctions.untyped(Objects.requireNonNull(function, "function"))));
     }
 
-    /** Replaces each failure with the result of {@code function}: failures of elements, and the failure that ends the stream. */
+    /**
+     * Translates failures by applying {@code function} to them. This covers both failed elements and a failure that terminates the stream.
+     */
     public final Pipeline<T> mapError(Function<? super Throwable, ? extends Throwable> function) {
         return then(MapErrorPull.of(last(), Objects.requireNonNull(function, "function")));
     }
@@ -544,7 +570,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * Drops failed elements and reports them with their failures: {@code dropFailed((element, failure) -> log(element, failure))}. The
      * reported element is the one that the failing stage received; for {@code zip}, it is the element from the first pipeline. If
      * {@code collecting} or {@code gather} fails at the end of its input, there is no such element, so the failure is passed in its place.
-     * A source failure is not dropped; it ends the stream.
+     * A source failure is not dropped; it terminates the stream.
      *
      * @param onFailure receives each dropped element; a {@link Watch} counts them
      * @param more additional listeners, which are called after {@code onFailure}

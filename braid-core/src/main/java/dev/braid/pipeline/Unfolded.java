@@ -10,7 +10,7 @@ import java.util.Objects;
  */
 public record Unfolded<T, S>(T element, S state) {
 
-    /** Creates a step, of which neither part may be null. */
+    /** Creates a step. Neither the element nor the state may be null. */
     public Unfolded {
         Objects.requireNonNull(element, "element");
         Objects.requireNonNull(state, "state");

@@ -16,20 +16,20 @@ public final class Watch {
     /** The most recently started run; written by the thread that starts it, null before the first run. */
     private volatile @Nullable PipelineRun run;
 
-    /** Creates a watch that shows no run yet. */
+    /** Creates a watch, which is empty until a run starts. */
     public Watch() {}
 
     /**
-     * The counts of a stage.
+     * A snapshot of one stage's counters.
      *
-     * @param number identifies the stage in the {@code inputs} of others
-     * @param stage the stage as printed
-     * @param inputs the numbers of the stages before it
-     * @param in how many elements these stages have emitted
-     * @param out how many elements it has emitted
-     * @param dropped how many elements it has dropped
-     * @param waiting how many elements are in its buffer, or are waiting for their turn or for a reader
-     * @param busy how many tasks of a parallel stage are running
+     * @param number the number that identifies this stage in the {@code inputs} of other stages
+     * @param stage the stage's label, as shown when the pipeline is printed
+     * @param inputs the numbers that identify the stages directly upstream
+     * @param in the number of elements that those stages have emitted
+     * @param out the number of elements that this stage has emitted
+     * @param dropped the number of elements that this stage has dropped
+     * @param waiting the number of elements that are buffered in this stage, or are waiting for their turn or for a reader
+     * @param busy the number of running tasks, if this is a parallel stage
      */
     public record Counts(
             int number, String stage, List<Integer> inputs, long in, long out, long dropped, int waiting, int busy) {
@@ -55,7 +55,7 @@ public final class Watch {
         run = latest;
     }
 
-    /** Returns the stages, each after its inputs; empty if no run has started. */
+    /** Returns the counts of all stages, with each stage listed after its inputs. The list is empty if no run has started. */
     public List<Counts> stages() {
         PipelineRun shown = run;
         return shown == null
@@ -78,7 +78,7 @@ public final class Watch {
         return shown == null ? "" : shown.printer().mermaid(node -> counts(shown, node).toString());
     }
 
-    /** Returns a line for each stage with its counts. */
+    /** Returns the stages and their counts as text, with one line per stage. */
     @Override
     public String toString() {
         PipelineRun shown = run;

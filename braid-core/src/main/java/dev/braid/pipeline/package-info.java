@@ -1,5 +1,5 @@
 /**
- * Pipelines: streams of elements, composed lazily of stages, run and joined by the call of a sink.
+ * Lazy, multi-stage stream processing with backpressure. Calling a sink runs the pipeline and waits for all of its tasks to finish.
  *
  * @see dev.braid.pipeline.Pipeline
  */
