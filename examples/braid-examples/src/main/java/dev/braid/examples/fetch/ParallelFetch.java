@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/** Fetches the pages that its arguments name, and prints their texts and the spans. */
+/** Fetches the pages given as arguments, and prints their text and the spans. */
 public final class ParallelFetch {
 
     private ParallelFetch() {}
@@ -55,7 +55,7 @@ public final class ParallelFetch {
     }
 
     private static String fetch(String page) throws IOException, InterruptedException {
-        Context.sleep(Duration.ofMillis(10L * page.length())); // stands for a request
+        Context.sleep(Duration.ofMillis(10L * page.length())); // simulates a request
         if (page.equals("missing")) {
             throw new IOException("no such page");
         }
