@@ -12,7 +12,7 @@
 
   <artifactId>braid-cli-cluster</artifactId>
   <name>Braid command: clusters</name>
-  <description>Clusters for the command braid; loaded where they are wanted</description>
+  <description>Cluster support for the braid command, loaded on demand</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -12,7 +12,7 @@
 
   <artifactId>braid-cli-otlp</artifactId>
   <name>Braid command: traces</name>
-  <description>Traces of the command braid, sent by OTLP; loaded where they are wanted</description>
+  <description>OTLP trace export for the braid command, loaded on demand</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

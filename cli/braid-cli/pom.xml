@@ -12,7 +12,7 @@
 
   <artifactId>braid-cli</artifactId>
   <name>Braid command</name>
-  <description>The command braid: fan-out for a shell</description>
+  <description>The braid command, which runs shell jobs in parallel</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

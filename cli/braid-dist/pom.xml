@@ -13,7 +13,7 @@
   <artifactId>braid-dist</artifactId>
   <packaging>pom</packaging>
   <name>Braid command: packages</name>
-  <description>The command braid as a tarball and a Debian package, with its own run-time image</description>
+  <description>The braid command as a tarball and a Debian package, with a bundled Java runtime</description>
 
   <properties>
     <!-- The jars of the run-time image, and the jars that are loaded for clusters. All others are loaded for traces. -->

@@ -16,71 +16,95 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
             List.of("braid run [options] [--] COMMAND [ARG…]", "braid run [options] [--] COMMAND [ARG…] ::: LINE…"),
             List.of(
                     new Paragraph("""
-                            Runs COMMAND once for each line of input, several jobs at a time. Each job's output is printed whole, in input
-                            order. The first failure stops the run: no more jobs start, running jobs are terminated with all their
-                            children, and the failed line is shown with its exit status and output."""),
+                            Runs COMMAND once for each line of input, several jobs in parallel. Output is grouped by job and printed
+                            in input order. The first failure stops the run: no more jobs start, running jobs are terminated along
+                            with their child processes, and the failed job is reported with its input, exit status and output."""),
                     new Heading("Command"),
                     new Paragraph("""
-                            If the first word of COMMAND contains blanks or shell syntax, or is VAR=value, COMMAND is a shell script,
-                            unless that word names a program. Further words are joined to the script. Any other COMMAND runs without a
-                            shell; if it is an exported bash function and no program has its name, bash calls it. Without COMMAND, each
-                            line is itself a script. Jobs have no terminal, and their standard input is empty unless it is a block."""),
+                            COMMAND is a shell script if its first word contains whitespace or shell syntax, or is VAR=value, unless
+                            a program with that name exists. Any further words are appended to the script. Other commands run without
+                            a shell, except that bash calls an exported function if no program has the same name. Jobs have no
+                            terminal, and their standard input is empty unless you use --pipe or --pipe-part."""),
+                    new Paragraph("""
+                            Without COMMAND, each input line is run as a script, by default with sh. A line with bash-only syntax
+                            such as {1..3}, &> or [[ then fails without running, because sh would misinterpret it."""),
                     Definitions.ofOptions(Section.COMMAND.options()),
                     new Heading("Placeholders"),
                     Definitions.of(
                             new Definition("{}", "the line"),
                             new Definition("{.}", "the line without its file extension"),
                             new Definition("{/}", "the line without its directory; {/.} also drops the extension"),
-                            new Definition("{//}", "its directory"),
+                            new Definition("{//}", "the directory part of the line"),
                             new Definition("{1}", "the first column or input, {2} the second, {-1} the last; also {1.} {1/} {1//} {1/.}"),
-                            new Definition("{#}", "the job number, from 1; also in the variable BRAID_SEQ"),
-                            new Definition("{%}", "the slot, a number from 1 to N that no other running job has; also in BRAID_SLOT")),
+                            new Definition("{#}", "the job number, starting at 1; also available as $BRAID_SEQ"),
+                            new Definition("{%}", "the slot number (1 to N), unique among running jobs; also available as $BRAID_SLOT")),
                     new Paragraph("""
-                            Without a placeholder, the line becomes the last argument. Other braces are text, as are those in ${1},
-                            [0-9]{2} and HEAD@{1}; {user}@{host} and {1}@{2} are replaced."""),
+                            Without a placeholder, the line becomes the last argument. Braces that do not form a placeholder are
+                            literal, as are most that follow $, {, ] or ), such as ${1} and [0-9]{2}."""),
+                    new Paragraph("""
+                            After @, a named column is replaced, and so is a numbered column that follows another column, as in
+                            {user}@{host}, {1}@{2} and scp {1} root@{2}:/tmp. Git's HEAD@{1} and {}@{1} keep their {1}."""),
                     new Paragraph("""
                             In a script, a placeholder yields exactly the input, whether it is bare or quoted, and the shell never parses
                             the input as code. Code that you pass on to eval, sh -c, ssh or awk is not protected: a placeholder in it
                             allows command injection."""),
                     new Heading("Input"),
                     Definitions.of(
-                            new Definition("::: LINE…", "use these lines"),
+                            new Definition("::: LINE…", "use these arguments as the input lines"),
                             new Definition(":::: FILE…", """
                                     read lines from these files. Several inputs yield every combination of their lines; :::+ and ::::+
                                     pair their lines with the previous input""")),
                     Definitions.ofOptions(Section.INPUT.options()),
                     new Paragraph("""
-                            Input may be UTF-8, or UTF-16 with a byte order mark, and lines may end with LF, CRLF or CR. Empty lines are
-                            skipped. With -0, -d and :::, every byte is kept."""),
+                            Input may be UTF-8, or UTF-16 with a byte order mark. Lines may end with LF or CRLF, and empty lines are
+                            skipped. Input with no LF in its first 2 MB is split at CR, except with -0, -d or --pipe. With :::, -0 or
+                            a -d other than newline, every byte is preserved, and empty lines are kept. A job fails if its line
+                            contains NUL or is too long for an argument."""),
                     new Heading("Blocks"),
                     Definitions.ofOptions(Section.BLOCKS.options()),
                     new Heading("Execution"),
                     Definitions.ofOptions(Section.EXECUTION.options()),
                     new Paragraph("""
-                            Background processes that outlive their job are terminated after the --grace period; use setsid to keep one
-                            running. Ctrl-Z suspends braid and its jobs, but not the timeouts."""),
+                            Background processes that outlive their job are terminated after the --grace period. Use setsid to keep
+                            one running. When braid terminates a job, it also terminates what the job started with setsid, unless
+                            braid itself was killed. Ctrl-Z suspends braid and its jobs, but does not pause timeouts."""),
                     new Heading("Cluster"),
                     Definitions.ofOptions(Section.CLUSTER.options()),
                     new Heading("Output"),
                     Definitions.ofOptions(Section.OUTPUT.options()),
                     new Paragraph("""
-                            The output of a cancelled job is printed only with --line-buffer, -u or --jsonl. Output that has to wait and
-                            does not fit in memory goes to temporary files."""),
+                            The output of a cancelled job is printed only with --line-buffer, -u or --jsonl. Buffered output that
+                            does not fit in memory spills to temporary files."""),
+                    new Paragraph("""
+                            Jobs can be terminated even while the output is blocked, as with | less. After a signal or --timeout, the
+                            remaining output is dropped if the reader accepts nothing for the --grace period."""),
                     new Heading("Files"),
                     Definitions.ofOptions(Section.FILES.options()),
                     new Paragraph("""
-                            If OTEL_EXPORTER_OTLP_ENDPOINT is set, OpenTelemetry traces are sent: a span for the run, whose parent is
-                            TRACEPARENT, and a child span for each job, which the job gets as its TRACEPARENT."""),
+                            A run locks its job log, so a second run with the same log exits with status 2 before it reads input or
+                            changes a file. A killed run leaves no stale lock. Pipes and devices are not locked, and --dry-run only
+                            reads the log. If the file system does not support locks, braid warns and continues. GNU parallel ignores
+                            the lock."""),
+                    new Paragraph("""
+                            When you resume blocks, GNU parallel's --pipe logs are verified by block size. Its --pipe-part logs and
+                            the logs of earlier Braid versions record no sizes, so they resume with a warning. Such a log is rejected
+                            if you use -L, if it has more blocks than the input, or if --block is negative, in which case the message
+                            gives the size to use."""),
+                    new Heading("Tracing"),
+                    new Paragraph("""
+                            If OTEL_EXPORTER_OTLP_ENDPOINT is set, braid exports OpenTelemetry traces, with a span for the run and a
+                            child span for each job. It reads the parent span from TRACEPARENT, and sets that variable for each job."""),
                     new Heading("Other options"),
                     Definitions.ofOptions(Section.OTHER.options()),
                     new Paragraph("""
-                            docs/command.md translates xargs and GNU parallel command lines. Here -k is --keep-going, since the order is
-                            kept anyway, and --timeout applies to the whole run."""),
+                            Unlike in GNU parallel, -k means --keep-going (output is ordered by default), and --timeout applies to
+                            the whole run. For all differences, see migrating/xargs-and-gnu-parallel.md, which is in share/doc/braid
+                            in a package and in docs in a checkout."""),
                     new Heading("Examples"),
                     new Examples("""
                             find . -name '*.java' | braid run -j 4 md5sum {}
                             find . -name '*.log' -print0 | braid run -0 gzip -9
-                            ls *.jpg | braid run convert {} {.}.png
+                            braid run sort -o {.}.sorted {} ::: *.txt
                             braid run 'gzip -c {} > {}.gz' ::: *.csv
                             braid run -j 20 --keep-going --tag -a hosts -- ssh {} uptime
                             braid run --jsonl -k -a urls curl -sf | jq -r 'select(.outcome != "ok").input'
@@ -89,14 +113,14 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                     new Heading("Exit status"),
                     Definitions.of(
                             new Definition("0", "success"),
-                            new Definition("1", "a job failed, input or output failed, or the run was cancelled from its dashboard"),
-                            new Definition("2", "the command line is wrong, or the cluster secret cannot be used"),
+                            new Definition("1", "a job failed, an I/O error occurred, or the run was cancelled from its dashboard"),
+                            new Definition("2", "the command line is invalid, or the cluster secret cannot be used"),
                             new Definition("124", "--timeout expired"),
                             new Definition("125", "braid itself could not start, for example because of a low ulimit"),
                             new Definition("126", "COMMAND cannot be executed"),
                             new Definition("127", "COMMAND was not found"),
                             new Definition("129", "the terminal was closed"),
-                            new Definition("130", "interrupted: the first Ctrl-C terminates the jobs and reports, the second kills them"),
+                            new Definition("130", "interrupted by Ctrl-C, which terminates the jobs; a second Ctrl-C kills them"),
                             new Definition("141", "the reader closed the output, as | head does"),
                             new Definition("143", "terminated by SIGTERM"))));
 
@@ -104,9 +128,10 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
             List.of("braid report FILE [PAGE]", "braid report --compare OLD NEW [PAGE]"),
             List.of(
                     new Paragraph("""
-                            Writes an HTML report of a run: what ran when, what was slow, and what failed and why. FILE is the output of
-                            braid run --jsonl, or an earlier report. PAGE defaults to the name of FILE with .html, or to the name of NEW
-                            with -compared.html. Only you can read it."""),
+                            Writes an HTML report that shows what ran when, what was slow, and what failed and why. FILE is the
+                            output of braid run --jsonl, or an earlier report. PAGE is the file to write, and is readable only by
+                            you. By default, it is named after FILE with the extension .html, or after NEW with the suffix
+                            -compared.html."""),
                     Definitions.ofOptions(Subcommand.REPORT.options()),
                     new Paragraph("braid run --report PAGE writes the report directly, with all attempts of retried jobs.")));
 
@@ -118,25 +143,35 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             for callers that have the same one. An existing file is never overwritten."""),
                     Definitions.ofOptions(Subcommand.SECRET.options()),
                     new Paragraph("""
-                            The default file is ~/.config/braid/cluster-secret; XDG_CONFIG_HOME, if set, replaces ~/.config. Once it
-                            exists, braid member, braid members and braid run --cluster use it. It must belong to you and be private
-                            (chmod 600); a file that you pass with --secret-file need not be."""),
+                            The default file is ~/.config/braid/cluster-secret. XDG_CONFIG_HOME, if set, replaces ~/.config. If HOME
+                            is unset or inaccessible, ~ is the account's home directory."""),
                     new Paragraph("""
-                            Copy the file to every machine that runs a member or a caller. Running members must be restarted to adopt
-                            it.""")));
+                            Once the default file exists, braid member, braid members and braid run --cluster use it automatically.
+                            It must be owned by you and private (chmod 600). A file that you pass with --secret-file may have any
+                            owner and permissions."""),
+                    new Paragraph("""
+                            Copy the file to every machine that runs a member or a caller, and restart any running members."""),
+                    new Paragraph("""
+                            A caller with the wrong secret exits with status 1 after 5 seconds and reports which file it used. A
+                            member with the wrong secret warns that it cannot join, and forms a separate cluster. The rejecting
+                            member logs each kind of attempt at most once a minute.""")));
 
     private static final HelpPage MEMBER = new HelpPage(
             List.of("braid member [options]"),
             List.of(
                     new Paragraph("""
-                            Starts a cluster member. It runs the jobs of braid run --cluster, in this directory and with this
-                            environment, and the tasks of programs that use the library."""),
+                            Starts a cluster member, which runs jobs for braid run --cluster and tasks for programs that use the
+                            library. Jobs inherit the member's working directory and environment. Without --join, the member starts a
+                            new cluster."""),
                     Definitions.ofOptions(Subcommand.MEMBER.options()),
                     new Paragraph("""
                             Run braid secret first. Without a secret, anyone who can reach the port can run commands as you, including
-                            every other user of this machine. A secret does not encrypt traffic, so use --bind only in a trusted network,
-                            or go through ssh -L."""),
-                    new Paragraph("On SIGTERM or Ctrl-C, the member finishes its running jobs and exits; a second signal kills them.")));
+                            every other user of this machine. A secret does not encrypt traffic, so use --bind only on a trusted network,
+                            or tunnel with ssh -L."""),
+                    new Paragraph("""
+                            On SIGTERM or Ctrl-C, the member finishes its running jobs and exits. A second signal kills the jobs. If the
+                            member runs out of memory, or Hazelcast shuts it down for another reason, it prints an error and exits with
+                            status 1, and its jobs are terminated.""")));
 
     private static final HelpPage MEMBERS = new HelpPage(
             List.of("braid members [options] HOST:PORT[,HOST:PORT…]"),

@@ -21,7 +21,7 @@ public final class ManualPage {
     public static String text(String version, String date) {
         StringBuilder page = new StringBuilder();
         page.append(".TH BRAID 1 \"").append(date).append("\" \"braid ").append(escape(version)).append("\" \"User Commands\"\n");
-        page.append(".SH NAME\nbraid \\- run a process for each line of input, many at a time\n");
+        page.append(".SH NAME\nbraid \\- run a command in parallel for each line of input\n");
         page.append(".SH SYNOPSIS\n.nf\n");
         for (Subcommand command : Subcommand.values()) {
             HelpPage.of(command).synopsis().forEach(line -> page.append(lines(line)));

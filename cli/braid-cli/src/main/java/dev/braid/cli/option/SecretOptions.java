@@ -60,7 +60,7 @@ public record SecretOptions(Optional<Bytes> file, boolean isDisabled) {
     public SecretSetting read(Console console) throws UsageException {
         if (namedFile().isPresent()) {
             if (isDisabled) {
-                throw new UsageException(FILE + " and " + NONE + ": these options contradict each other; use only one");
+                throw new UsageException(FILE + " and " + NONE + ": these options contradict each other; omit one of them");
             }
             return readNamed(file.get());
         }
