@@ -9,6 +9,7 @@ import dev.braid.fixtures.shell.Shell;
 import dev.braid.fixtures.shell.Shell.Result;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -133,6 +134,12 @@ class PackageIT {
     void it_has_a_manual_page_completions_and_licences() throws Exception {
         assertThat(run("cd braid/share && cat man/man1/braid.1 man/man1/braid-run.1 bash-completion/completions/braid zsh/site-functions/_braid | grep -c jobs"
                 + " && ls doc/braid/LICENSE doc/braid/jackson-core*/NOTICE ../lib/braid/runtime/legal/java.base/LICENSE | wc -l").out()).matches("[1-9]\\d*\n3\n");
+    }
+
+    @Test
+    void it_includes_the_pages_about_the_command() {
+        assertThat(List.of("command.md", "command-scripts.md", "migrating/xargs-and-gnu-parallel.md", "observability/command-tracing.md"))
+                .allSatisfy(page -> assertThat(folder.resolve("braid/share/doc/braid").resolve(page)).isRegularFile());
     }
 
     @Test

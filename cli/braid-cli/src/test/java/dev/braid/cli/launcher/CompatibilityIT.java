@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -24,18 +25,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs each row of the tables in {@code docs/command.md}, with Braid and with {@code xargs} or GNU parallel, each in a folder of its own.
+ * Runs each example in {@code docs/migrating/xargs-and-gnu-parallel.md} with Braid and with the original tool, in separate directories.
  */
 @Tag("slow")
 class CompatibilityIT {
 
-    private static final Path PAGE = Shell.launcher().resolveSibling("docs").resolve("command.md");
+    private static final Path PAGE = Shell.launcher().resolveSibling("docs").resolve("migrating/xargs-and-gnu-parallel.md");
+
+    /** A line of an indented code block: a command line in which only the tool's name has to change. */
+    private static final Pattern DROP_IN = Pattern.compile("^ {4}(\\S.*)$", Pattern.MULTILINE);
 
     /** A row with two command lines, each as code in its own cell. */
     private static final Pattern ROW = Pattern.compile("\\| `([^`]+)` \\| `([^`]+)` \\|");
 
     /** The header above commands that Braid refuses in their original form. */
-    private static final String REFUSED = "| refused | Braid |";
+    private static final String REFUSED = "| Unsupported | Alternative |";
 
     private static final Pattern ORIGINAL = Pattern.compile("\\b(xargs|parallel)\\b");
 
@@ -72,7 +76,7 @@ class CompatibilityIT {
             "curl", "echo \"curl $*\"",
             "ssh", "echo \"ssh $*\"");
 
-    /** A row of a table. */
+    /** A command line and its Braid equivalent. */
     record Row(String original, String braid, boolean isRefused) {
 
         /** Returns whether the original prints outputs in the order of the lines. */
@@ -101,8 +105,15 @@ class CompatibilityIT {
     static Stream<Row> rows() throws IOException {
         String page = Files.readString(PAGE);
         int refused = page.indexOf(REFUSED);
-        return ROW.matcher(page).results()
+        List<Row> dropIns = DROP_IN.matcher(page).results().map(line -> new Row(line.group(1), withBraid(line.group(1)), false)).toList();
+        assertThat(dropIns).as("the code blocks of %s", PAGE).isNotEmpty();
+        Stream<Row> translations = ROW.matcher(page).results()
                 .map(row -> new Row(code(row.group(1)), code(row.group(2)), row.start() > refused));
+        return Stream.concat(dropIns.stream(), translations);
+    }
+
+    private static String withBraid(String commandLine) {
+        return ORIGINAL.matcher(commandLine).replaceFirst("braid run");
     }
 
     /** Removes the escapes before pipes in a cell. */
@@ -135,7 +146,7 @@ class CompatibilityIT {
         Path here = copy("here");
         Map<String, String> before = files(here);
 
-        Result result = run(ORIGINAL.matcher(row.original()).replaceFirst("braid run"), here);
+        Result result = run(withBraid(row.original()), here);
 
         assertThat(result.status()).as(result.err()).isEqualTo(2);
         assertThat(result.out()).isEmpty();

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class TutorialIT {
 
-    private static final Path PAGE = Shell.launcher().resolveSibling("docs").resolve("command.md");
+    private static final Path PAGE = Shell.launcher().resolveSibling("docs").resolve("migrating/xargs-and-gnu-parallel.md");
 
     /** The version whose tutorial the list describes. */
     private static final String VERSION = "GNU parallel 20221122";
@@ -117,7 +117,7 @@ class TutorialIT {
         String rows = Stream.of(Difference.values())
                 .filter(listed::containsKey)
                 .map(difference -> "\n| " + listed.get(difference) + " | " + difference.description + " |")
-                .collect(Collectors.joining("", "| " + (all - differences().size()) + " | do the same |", "\n"));
+                .collect(Collectors.joining("", "| " + (all - differences().size()) + " | behave the same |", "\n"));
 
         String page = Files.readString(PAGE);
 

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.option.CommandArguments.GivenOption;
 import dev.braid.cli.text.Bytes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +23,20 @@ class OptionTableTest {
     @EnumSource
     void no_two_options_share_a_spelling(Subcommand command) {
         assertThat(command.options().stream().flatMap(OptionSpec::spellings)).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void the_manual_lists_exactly_the_options_of_braid_run() throws IOException {
+        Pattern optionName = Pattern.compile("`(-[\\w-]+)");
+        List<String> listed = Files.readAllLines(Path.of("../../docs/command.md")).stream()
+                .dropWhile(line -> !line.equals("| Option | Description |"))
+                .takeWhile(line -> line.startsWith("|"))
+                .flatMap(row -> optionName.matcher(row.substring(0, row.indexOf('|', 1))).results())
+                .map(name -> name.group(1))
+                .toList();
+        List<String> names = Stream.of(RunOption.values()).flatMap(option -> option.spec().names().stream()).toList();
+
+        assertThat(listed).containsExactlyInAnyOrderElementsOf(names);
     }
 
     @Test
