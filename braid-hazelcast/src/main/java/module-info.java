@@ -1,4 +1,4 @@
-/** Tasks on the members of a Hazelcast cluster. */
+/** Runs tasks on the members of a Hazelcast cluster. */
 module dev.braid.hazelcast {
     requires transitive com.hazelcast.core;
     requires transitive dev.braid;

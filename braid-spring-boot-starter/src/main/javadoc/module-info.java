@@ -1,6 +1,6 @@
 // For the Javadoc only: the jar is an automatic module.
 
-/** Braid in Spring Boot. */
+/** Integrates Braid with Spring Boot. */
 module dev.braid.spring {
     requires transitive dev.braid;
     requires context.propagation;

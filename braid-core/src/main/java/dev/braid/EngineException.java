@@ -3,11 +3,11 @@ package dev.braid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster could not run a task, or could not bring back its answer: no member can be reached or has the task's classes, a task's
- * members died one after the other, or a result or an exception cannot be serialised. The message says which.
+ * Thrown when a cluster cannot run a task or return its outcome. The message gives the reason: no member is reachable, no member has the
+ * task's classes, the members that ran the task were repeatedly lost, or an object cannot be serialized.
  *
- * <p>An exception of a task whose class the caller does not have, or that cannot be serialised, is replaced by one of these, with its type,
- * its message and its stack.
+ * <p>This exception also replaces a task's own exception if that cannot be serialized or the caller does not have its class. The
+ * replacement carries the original's class name, message and stack trace.
  *
  * @see FanOut#on
  */
@@ -15,12 +15,12 @@ public final class EngineException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    /** Creates an exception with a message that says what to do. */
+    /** Creates an exception with the given message, which should explain how to fix the problem. */
     public EngineException(String message) {
         super(message);
     }
 
-    /** Creates an exception with a cause. */
+    /** Creates an exception with the given message and cause. */
     public EngineException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

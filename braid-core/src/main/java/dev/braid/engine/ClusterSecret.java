@@ -79,7 +79,7 @@ public final class ClusterSecret {
     /**
      * Reads a secret from a file, once. Does not check the file's permissions.
      *
-     * @throws IOException if the file cannot be read, or the secret is too short or too long; the message names the file
+     * @throws IOException if the file cannot be read, or the secret is too short or too long; the message includes the path
      */
     public static ClusterSecret read(Path file) throws IOException {
         String description = describe(file.toAbsolutePath().toString());
@@ -110,13 +110,13 @@ public final class ClusterSecret {
     }
 
     /**
-     * Authenticates the caller's side of an engine's own messages; tasks do not need this. The member must answer through {@link
+     * Authenticates the caller's side of an engine's own messages; tasks do not need this. The member must respond through {@link
      * #verifying} with the same {@code purpose}. Keep the returned function, because its first request to each member takes an extra round
      * trip. It is thread-safe and blocks only if {@code send} does.
      *
      * @param send sends a request to the named member, and returns the reply
      * @return a function like {@code send}, whose stage fails with an {@link EngineException} if the member does not have this secret. The
-     *     message continues a sentence that begins with the member
+     *     exception's message is worded to follow the member's name
      */
     public BiFunction<String, byte[], CompletionStage<byte[]>> signing(
             String purpose, BiFunction<String, byte[], CompletionStage<byte[]>> send) {

@@ -17,11 +17,15 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster whose members run tasks: {@code CRAWL.on(engine).map(urls, Crawler::fetch)}. Create one for each cluster, and keep it.
- * Thread-safe.
+ * A cluster whose members run tasks, as in {@code CRAWL.on(engine).map(urls, Crawler::fetch)}. Create one engine per cluster and reuse it.
+ * This class is thread-safe.
  *
- * <p><b>To connect Braid with another cluster</b>, extend this class. It needs only to list the members and to carry messages to them,
- * where a {@link TaskServer} answers. Braid notices lost and repeated messages.
+ * <p><b>To integrate another kind of cluster</b>, extend this class and implement {@link #members} and {@link #send}. On each member, pass
+ * incoming requests to a {@link TaskServer}. Braid tolerates lost, duplicated and delayed messages. If the cluster stores data, also
+ * override {@link #memberOwning}. To restrict the classes of results, override {@link #resultFilter}.
+ *
+ * <p>To authenticate messages, pass the same {@link ClusterSecret} to the constructors of the engine and the servers. Authentication adds
+ * 65 bytes to a request, 33 bytes to a response, and one round trip on first contact with a member.
  */
 public abstract class Engine {
 
@@ -65,45 +69,46 @@ public abstract class Engine {
     }
 
     /**
-     * Returns the names of the members that are there now, such as {@code 10.0.0.5:5701}. A member that has died and come back may have its
-     * old name. Called several times a second while tasks run, so it must be quick.
+     * Returns the names of the current members, such as {@code 10.0.0.5:5701}. A restarted member may reuse its old name. This method is
+     * called several times per second while tasks are running, so it must be fast.
      */
     protected abstract List<String> members();
 
     /**
-     * Sends a request to a member, and returns the response of its {@link TaskServer}. Must not block. The stage fails if the member cannot
-     * be reached. It may be completed late or never; then Braid sends another request.
+     * Sends a request to a member and returns the response from its {@link TaskServer}. This method must not block. The returned stage
+     * fails if the member is unreachable. It may also complete late or never, in which case Braid sends another request.
      *
-     * <p>A stage that fails with an {@link EngineException} says that the member can run no task at all. The message continues a sentence
-     * that begins with the member: "does not have Braid".
+     * <p>Fail the stage with an {@link EngineException} to indicate that the member cannot run any tasks. Braid puts the member's name in
+     * front of the exception's message, so word it like "does not have Braid".
      */
     protected abstract CompletionStage<byte[]> send(String member, byte[] request);
 
     /**
-     * Returns the member that owns the data of {@code key}; null if there is none. May block. By default the hash code of the key decides, so
-     * that equal keys have the same member for as long as that is there.
+     * Returns the member that owns the data for {@code key}, or null if there is none. This method may block. The default implementation
+     * selects a member by the key's hash code, so equal keys map to the same member as long as the membership is unchanged.
      */
     protected @Nullable String memberOwning(Object key) {
         return Rendezvous.choose(key, members(), member -> member).orElse(null);
     }
 
     /**
-     * Returns the deserialization filter for the results and exceptions of tasks; by default null, for none. The JVM's filter ({@code
-     * jdk.serialFilter}) applies as well, and either can reject a class. Called for each call, so it must be quick.
+     * Returns the deserialization filter for task results and exceptions, or null for none, which is the default. The JVM's filter
+     * ({@code jdk.serialFilter}) applies as well, and either can reject a class. This method is invoked for every cluster call, so it must
+     * be fast.
      */
     protected @Nullable ObjectInputFilter resultFilter() {
         return null;
     }
 
     /**
-     * Returns the keys in groups, in their order, by the name of the member that owns their data now. With {@link RemoteFanOut#withAffinity},
-     * one task at each member then reads all its keys there.
+     * Groups keys by the name of the member that currently owns their data, preserving their order. Combine this with
+     * {@link RemoteFanOut#withAffinity} to run one task per member, which reads all of that member's keys locally:
      *
      * <pre>{@code
      * SUMS.on(cluster).<List<String>>withAffinity(List::getFirst).map(cluster.groupByOwner(ids), Orders::sum);
      * }</pre>
      *
-     * @throws EngineException if the cluster has no member
+     * @throws EngineException if the cluster has no members
      */
     public final <K> Map<String, List<K>> groupByOwner(Collection<? extends K> keys) {
         Map<String, List<K>> groups = new LinkedHashMap<>();

@@ -30,9 +30,9 @@ public final class MemberProfile {
     }
 
     /**
-     * Returns a profile without tags and resources.
+     * Returns a profile with the given number of slots and no tags or resources.
      *
-     * @param slots how many tasks of one call the member runs at once
+     * @param slots the maximum number of tasks that the member runs concurrently for each call
      * @throws IllegalArgumentException if {@code slots} is less than 1
      */
     public static MemberProfile ofSlots(int slots) {
@@ -43,7 +43,8 @@ public final class MemberProfile {
     }
 
     /**
-     * Returns this profile with a further tag, for calls {@linkplain RemoteFanOut#withTag with that tag}. The member runs other calls too.
+     * Returns this profile with an additional tag, which makes the member eligible for calls that {@linkplain RemoteFanOut#withTag require
+     * it}. The member still serves calls that do not.
      *
      * @throws IllegalArgumentException if the tag is blank
      */
@@ -54,8 +55,8 @@ public final class MemberProfile {
     }
 
     /**
-     * Returns this profile with {@code total} of a resource, which the tasks of all calls {@linkplain RemoteFanOut#withResource with that
-     * resource} share. Its unit is yours: cards, licences, bytes of memory.
+     * Returns this profile with {@code total} units of a resource, shared by the tasks of all calls that
+     * {@linkplain RemoteFanOut#withResource require it}. You choose the unit, such as GPUs, licenses or bytes of memory.
      *
      * @throws IllegalArgumentException if the name is blank, or {@code total} is less than 1
      */
@@ -79,7 +80,7 @@ public final class MemberProfile {
         return amount;
     }
 
-    /** Returns how many tasks of one call the member runs at once. */
+    /** Returns the maximum number of tasks that the member runs concurrently for each call. */
     public int slots() {
         return slots;
     }
@@ -89,7 +90,7 @@ public final class MemberProfile {
         return tags;
     }
 
-    /** Returns how much the member has of each resource, sorted by name. */
+    /** Returns the member's total amount of each resource, sorted by name. */
     public Map<String, Long> resources() {
         return resources;
     }

@@ -4,10 +4,10 @@ import dev.braid.TaskConsumer;
 import java.io.Serializable;
 
 /**
- * The function of a task that runs on another machine, without a result; otherwise like {@link RemoteFunction}.
+ * A task function that runs on a cluster member and returns no result. The serialization rules of {@link RemoteFunction} apply.
  *
- * @param <T> the elements, which must be serializable
- * @param <X> its exceptions, besides {@link InterruptedException}
+ * @param <T> the element type, which must be serializable
+ * @param <X> the type of exception that the function may throw, in addition to {@link InterruptedException}
  */
 @FunctionalInterface
 public interface RemoteConsumer<T, X extends Exception> extends TaskConsumer<T, X>, Serializable {}

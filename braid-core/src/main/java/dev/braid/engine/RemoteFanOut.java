@@ -23,32 +23,61 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A policy whose tasks run on the members of a cluster, as returned by {@link FanOut#on}. It has the forms of {@link FanOut} for many tasks
- * and one function, with the same results, failures and order.
+ * A policy whose tasks run on the members of a cluster, as returned by {@link FanOut#on}. It offers the {@link FanOut} methods that apply
+ * one function to many elements, with the same results, failures and ordering.
  *
  * <pre>{@code
  * List<Page> pages = CRAWL.on(cluster).map(urls, Crawler::fetch);
  * }</pre>
  *
- * <p><b>Serialization.</b> The function, the elements and the results are serialized, so each task works on copies. Anything that cannot be
- * serialized is rejected with an {@link dev.braid.EngineException} that names the class and the field, if possible before anything is sent.
+ * <h2>Serialization</h2>
  *
- * <p><b>The policy</b> applies to the whole cluster. The concurrency limit counts the tasks assigned to members, including tasks in
- * transit. Each member runs at most as many tasks of one call at once as it has slots; without a limit, only the slots count. Retries,
- * permits, rate limits and observers are applied on the caller. A {@linkplain FanOut#withHedge hedge} runs on another member. Scoped values
- * must be declared with {@link #withScopedValue}. The state that a propagator captures must be serializable.
+ * <p>The function, the elements and the results are serialized, so each task works on copies. Anything that cannot be serialized is
+ * rejected with an {@link dev.braid.EngineException} that identifies the class and the field, if possible before anything is sent. If a
+ * member cannot deserialize an element, the task moves to another member, and fails if none is left.
  *
- * <p><b>Placement.</b> Tasks go to lightly loaded members, counting the tasks of other callers. A retry goes to a member that has not run
- * the task yet, if there is one. A member at which the function throws far more often than elsewhere gets only occasional tasks until it
- * recovers. A suppressed exception in each failure names the member.
+ * <p>Large objects are sent in chunks of 256 KB per round trip. The transfer has no timeout of its own, but cancellation aborts it. If a
+ * heap cannot hold both an object and its serialized form, the task fails with a message that gives the size.
  *
- * <p><b>Execution is at-least-once</b>, so tasks must be idempotent. A task is rerun elsewhere if its member is lost, or returns a result
- * with a different class version; after three such members, the task fails. Each task still has exactly one outcome. See
+ * <h2>Policy options</h2>
+ *
+ * <p>The policy applies to the whole cluster. The concurrency limit counts the tasks assigned to members, including tasks in transit. Each
+ * member runs at most one task per slot for each call; without a limit, only the slots count. Retries, permits, rate limits and observers
+ * are applied on the caller. A {@linkplain FanOut#withHedge hedge} runs on another member. Scoped values must be declared with
+ * {@link #withScopedValue}. The state that a propagator captures must be serializable.
+ *
+ * <h2>Load balancing</h2>
+ *
+ * <p>Members report how many tasks they have from all callers. For each task, the caller compares the member to which it has sent the least
+ * work with a random one, and picks the less busy of the two. A suppressed exception in each failure identifies the member.
+ *
+ * <p>A retry goes to a member that has not run the task yet, and waits for a slot there. It returns to an earlier member only if no other
+ * healthy one is suitable. The same applies when a local task is retried and makes a call with a single remote task. The wait can be
+ * costly: with one large and one small member, all retries from the large member go through the small one.
+ *
+ * <h2>Outlier detection</h2>
+ *
+ * <p>A member that fails far more tasks than the others is taken out of rotation, and one warning is logged. Six consecutive exceptions are
+ * enough if the other members have none; a {@code CancellationException} does not count. Each caller tracks this separately for each
+ * function and remembers it between calls. The member then receives single tasks as probes until they succeed. The backoff between probes
+ * grows to 30 seconds, or to twice the duration of a task. Probes are real tasks, so configure retries if no task may fail.
+ *
+ * <p>The {@linkplain #withAffinity owner of a key} and the last suitable member always keep their tasks, including retries. If nearly all
+ * members are broken, none is taken out of rotation. When tasks fail everywhere, the first member to report failures is skipped only until
+ * the others fail too, and nothing is logged.
+ *
+ * <h2>At-least-once execution</h2>
+ *
+ * <p><b>Tasks must be idempotent.</b> A task is rerun elsewhere if its member is lost or returns a result that the caller cannot
+ * deserialize because of a different class version. After three such members, the task fails. Each task still has exactly one outcome. See
  * {@link RemoteTask#attempt()}.
  *
- * <p><b>Cancellation</b> propagates to the tasks on the members, and the call returns when they have finished. If a member is unreachable,
- * the call waits for at most 12 seconds, or {@linkplain #withJoinTimeout less}; the member cancels tasks on its own after 10 seconds
- * without contact with their caller. An element that was taken from an iterator when the run was cancelled may be lost.
+ * <h2>Cancellation</h2>
+ *
+ * <p>Cancellation propagates to the tasks on the members, and the call returns when they have finished. If a member is unreachable, the
+ * call waits for at most the member timeout of 12 seconds, or {@linkplain #withJoinTimeout less}. The member itself cancels the tasks when
+ * its lease expires, after 10 seconds without contact with their caller. An element that was taken from an iterator just as the run was
+ * cancelled may be lost.
  */
 public final class RemoteFanOut {
 
@@ -80,7 +109,7 @@ public final class RemoteFanOut {
 
     /**
      * Returns this policy restricted to members that also have the given {@linkplain MemberProfile#withTag tag}. If no member has all the
-     * required tags for 10 seconds, the tasks fail with an {@link dev.braid.EngineException}.
+     * required tags for 10 seconds, the tasks fail with an {@link dev.braid.EngineException} that lists what each member lacks.
      *
      * @throws IllegalArgumentException if the tag is blank
      */
@@ -89,9 +118,13 @@ public final class RemoteFanOut {
     }
 
     /**
-     * Returns this policy with tasks that each hold {@code amount} of an additional {@linkplain MemberProfile#withResource resource} of
-     * their member. The tasks of all callers together never hold more than a member has; calls take turns. Members that have too little get
-     * no tasks, as with {@link #withTag}.
+     * Returns this policy with an additional resource requirement: each task reserves {@code amount} of the given
+     * {@linkplain MemberProfile#withResource resource} on its member. The reservations of all callers together never exceed the member's
+     * total, and competing calls take turns. Braid counts declared amounts and does not measure actual usage. Members whose total is too
+     * small are skipped, as with {@link #withTag}.
+     *
+     * <p>A reservation costs one extra round trip. A waiting task queues on one member, or on two after 10 seconds, and also takes
+     * resources that become free elsewhere.
      *
      * <p>Cluster calls inside such a task cannot use resources or a shared limit, because they could deadlock: they are rejected with an
      * {@link IllegalStateException}.
@@ -122,18 +155,21 @@ public final class RemoteFanOut {
     }
 
     /**
-     * Returns this policy with tasks that run on the member that owns the data of their key, and wait for a slot there. If that member
-     * cannot run a task or does not respond, another one does. Retries stay on the owner.
+     * Returns this policy with data affinity: each task runs on the member that owns its key, waiting for a slot there if necessary. If the
+     * owner is drained, does not respond or cannot run the task, another member runs it. Each call first asks a drained owner whether it
+     * has resumed. Retries stay on the owner, and a task keeps its place there during its backoff.
      *
      * <p>The input may be sorted by key: tasks whose owner is full are deferred, and later tasks overtake them, as with
-     * {@link FanOut#withLimitPer}. If the policy has such a limit, only that limit defers tasks.
+     * {@link FanOut#withLimitPer}. If the policy has such a limit, only that limit defers tasks. Braid looks ahead through an entire
+     * collection. With iterators, {@code stream}, {@code collect} and pipelines, it looks no further than the policy's window, and in an
+     * iterator at most 32 elements per slot.
      *
      * <pre>{@code
      * TOTALS.on(cluster).withAffinity(Order::customerId).map(orders, Orders::total);
      * }</pre>
      *
-     * @param key returns null for a task that may run anywhere. It should be fast: the caller applies it to the elements one at a time,
-     *     and again for each attempt
+     * @param key returns an element's key, or null if the task may run anywhere. It should be fast: the caller applies it to the elements
+     *     one at a time, and again for each attempt
      * @see Engine#groupByOwner
      */
     @SuppressWarnings("unchecked") // a task of another type fails
@@ -146,7 +182,7 @@ public final class RemoteFanOut {
      * {@code quorum}, a hedge, a failure or a deadline. <b>Tasks may then still be running after the call has returned.</b> Tasks whose
      * termination was not confirmed in time are logged, and their results are dropped.
      *
-     * @param timeout how long to wait for a task after cancelling it; zero returns at once
+     * @param timeout how long to wait for a task after cancelling it; zero returns immediately
      * @throws IllegalArgumentException if {@code timeout} is negative
      */
     public RemoteFanOut withJoinTimeout(Duration timeout) {
@@ -222,7 +258,7 @@ public final class RemoteFanOut {
                 });
     }
 
-    /** Like {@link FanOut#outcomes(Collection, dev.braid.TaskFunction)}. If the cluster is lost, the tasks without a member fail. */
+    /** Like {@link FanOut#outcomes(Collection, dev.braid.TaskFunction)}. If the cluster is lost, the unfinished tasks fail. */
     public <T, R extends @Nullable Object> List<Outcome<R>> outcomes(Collection<? extends T> tasks, RemoteFunction<? super T, ? extends R, ?> function)
             throws InterruptedException {
         return forms.<T, R, List<Outcome<R>>>run(TaskInput.of(tasks), tasks, function, Forms::outcomes);

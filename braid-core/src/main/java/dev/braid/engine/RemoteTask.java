@@ -4,19 +4,19 @@ import dev.braid.internal.member.MemberTask;
 import java.util.Optional;
 
 /**
- * A task as the member sees it that runs it.
+ * Describes a task that is running on a cluster member.
  *
- * @param run the name of its run
- * @param index its index among the tasks of that run
- * @param attempt 1, or more if other members were lost while they had this task, or their result was unreadable. Such a member may have
- *     done all of the task's work, so a task that changes something can look here whether it was done before. A {@linkplain dev.braid.Retry
- *     retry} is another attempt at the caller, and begins at 1 again
+ * @param run the name of the task's run
+ * @param index the task's index within the run
+ * @param attempt 1 for the first execution, and higher if the task is being rerun, for example because a member was lost or returned an
+ *     unreadable result. An earlier execution may have completed all of the work, so a task with side effects should then check whether
+ *     they have already been applied. Each {@linkplain dev.braid.Retry retry} is a new submission by the caller and starts again at 1
  */
 public record RemoteTask(String run, long index, int attempt) {
 
     /**
-     * Returns the task that the calling code belongs to. Empty if that is none, or was not sent by another machine, such as a task of a run
-     * that this one has started at its member.
+     * Returns the current remote task, or an empty optional if the calling code is not running in one. The result is also empty in the
+     * tasks of a local run that a remote task has started.
      */
     public static Optional<RemoteTask> current() {
         return MemberTask.CURRENT.isBound()

@@ -4,8 +4,8 @@ import java.io.Serializable;
 import java.util.function.Supplier;
 
 /**
- * Returns a constant that holds a {@link ScopedValue}: {@code () -> Request.USER}. A scoped value itself is known by its identity alone, so
- * other machines would not find it.
+ * Identifies a {@link ScopedValue} across JVMs by returning the constant that holds it, as in {@code () -> Request.USER}. A scoped value
+ * has no name, only an object identity, so other machines could not otherwise look it up.
  */
 @FunctionalInterface
 public interface ScopedValueKey extends Supplier<ScopedValue<?>>, Serializable {}

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the tasks that callers send to this member of a cluster. Made by the module of an {@link Engine}; applications do not need it.
- * Thread-safe.
+ * Runs the tasks that callers send to a cluster member. This class is for {@link Engine} implementations; applications do not need it. It
+ * is thread-safe.
  *
  * <p><b>Tasks are code.</b> Without a {@link ClusterSecret}, anyone who can send requests to a member can run code there.
  */
@@ -23,8 +23,8 @@ public final class TaskServer implements AutoCloseable {
     /**
      * Creates a server without a secret.
      *
-     * @param slots how many tasks of one run it runs at once
-     * @param classes finds the classes of tasks
+     * @param slots the maximum number of tasks to run concurrently for each call
+     * @param classes the class loader for task classes
      * @param filter a deserialization filter that applies in addition to the JVM's ({@code jdk.serialFilter}); null for none
      * @throws IllegalArgumentException if {@code slots} is less than 1
      */
@@ -65,15 +65,16 @@ public final class TaskServer implements AutoCloseable {
     }
 
     /**
-     * Answers a request, within about 100 ms. Does not block. The stage never fails, so an engine that repeats failed messages does not run
-     * tasks again.
+     * Handles a request without blocking. The returned stage completes with the response within about 100 ms. It never fails, so an engine
+     * that resends failed messages does not cause tasks to run again.
      */
     public CompletionStage<byte[]> answer(byte[] request) {
         return verifier.answer(Objects.requireNonNull(request, "request"));
     }
 
     /**
-     * Takes no more tasks, and waits until those that run have ended, at most for {@code timeout}. Tasks that have not begun run elsewhere.
+     * Stops accepting tasks and waits up to {@code timeout} for the running ones to finish. Tasks that have not started run on other
+     * members. Use {@link #restart} to accept tasks again.
      *
      * @throws InterruptedException if the calling thread is interrupted
      */
@@ -92,7 +93,7 @@ public final class TaskServer implements AutoCloseable {
         return new TaskServer(member.restart(profile.slots(), offerOf(profile), classes, filter), secret);
     }
 
-    /** Cancels all tasks. They run elsewhere if the cluster has another member. Does not block. */
+    /** Cancels all tasks without waiting for them. They are rerun on other members, if there are any. */
     @Override
     public void close() {
         member.close();

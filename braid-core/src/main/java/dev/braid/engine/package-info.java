@@ -1,12 +1,12 @@
 /**
- * Runs tasks on the machines of an existing cluster. {@code CRAWL.on(engine)} returns a {@link dev.braid.engine.RemoteFanOut}, which has
- * the forms of a {@link dev.braid.FanOut}. Its functions are {@link dev.braid.engine.RemoteFunction}s and {@link
- * dev.braid.engine.RemoteConsumer}s; a {@link dev.braid.engine.ScopedValueKey} names a scoped value for it, and a {@link
- * dev.braid.engine.RemoteTask} tells a task how often it has begun.
+ * Runs tasks on the members of an existing cluster. {@code CRAWL.on(engine)} returns a {@link dev.braid.engine.RemoteFanOut}, whose methods
+ * mirror {@link dev.braid.FanOut} but take a serializable {@link dev.braid.engine.RemoteFunction} or
+ * {@link dev.braid.engine.RemoteConsumer}. A {@link dev.braid.engine.ScopedValueKey} identifies a scoped value to propagate, and
+ * {@link dev.braid.engine.RemoteTask} tells a task whether it is being rerun.
  *
- * <p>An {@link dev.braid.engine.Engine} carries messages to the members of one kind of cluster, and a {@link dev.braid.engine.TaskServer}
- * answers them there, with the slots, tags and resources of its {@link dev.braid.engine.MemberProfile}. A {@link
- * dev.braid.engine.ClusterSecret} authenticates these messages.
+ * <p>An {@link dev.braid.engine.Engine} is the transport for one kind of cluster. On each member, a {@link dev.braid.engine.TaskServer}
+ * handles its requests, offering the slots, tags and resources of a {@link dev.braid.engine.MemberProfile}. A
+ * {@link dev.braid.engine.ClusterSecret} authenticates the messages between them.
  */
 @NullMarked
 package dev.braid.engine;

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Hazelcast cluster whose members run tasks. Members need only this module and the classes of the tasks on their class path.
+ * An engine that runs tasks on the members of a Hazelcast cluster. Members need only this module and the task classes on their class path.
  *
  * <pre>{@code
  * ClusterSecret secret = ClusterSecret.read(Path.of("/etc/braid/cluster-secret"));
@@ -33,14 +33,18 @@ import org.jspecify.annotations.Nullable;
  * List<Page> pages = CRAWL.on(cluster).map(urls, Crawler::fetch);
  * }</pre>
  *
- * <p><b>Configuration of members.</b> They find the classes of tasks with the class loader of their configuration. If that has a filter for
- * Java serialisation, it must accept {@code dev.braid.} and these classes. Each caller needs one or two threads of the executor {@value
- * #EXECUTOR}, which has {@value #THREADS} if it is not configured.
+ * <p><b>Member configuration.</b> A member loads task classes with the class loader in its Hazelcast configuration. If a Java serialization
+ * filter is configured, it must accept those classes and the prefix {@code dev.braid.}.
  *
- * <p><b>Security.</b> The caller's serialization filter applies to results and exceptions in the same way. A secret authenticates Braid's
- * messages, but it encrypts nothing and does not protect Hazelcast's own services, so restrict access to the members' ports as well.
+ * <p><b>Overhead.</b> A caller polls each member that is running its tasks about ten times per second. It occupies one platform thread
+ * there, and briefly a second one while it sends more tasks. These threads belong to the executor {@value #EXECUTOR}, which has up to
+ * {@value #THREADS} threads unless you configure it. Hazelcast adds little to the cost of a task in a large call, but makes each request
+ * several times as expensive as Braid's own processing.
  *
- * <p>Thread-safe.
+ * <p><b>Security.</b> The caller's serialization filter applies to results and exceptions. A secret authenticates Braid's messages, but it
+ * encrypts nothing and does not protect Hazelcast's own services, so restrict access to the members' ports as well.
+ *
+ * <p>This class is thread-safe.
  */
 public final class HazelcastEngine extends Engine implements AutoCloseable {
 
@@ -90,9 +94,10 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     }
 
     /**
-     * Returns the cluster of an application's own member or client. Such a member runs tasks too, unless it is drained. A member uses the
-     * secret that it {@linkplain MemberConfigs#requireSecret started with}, and logs a warning once if it has none. A client that
-     * {@code connect} has created keeps its secret.
+     * Returns an engine that uses the application's own Hazelcast member or client. A member also runs tasks itself, unless it is drained.
+     *
+     * <p>A member uses the secret that it {@linkplain MemberConfigs#requireSecret started with}. If it has none, it logs one warning,
+     * either when its engine is created or on its first request. A client created by {@code connect} keeps its secret.
      */
     public static HazelcastEngine of(HazelcastInstance hazelcast) {
         if (isMember(hazelcast)) {
@@ -102,7 +107,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     }
 
     /**
-     * Like {@link #of(HazelcastInstance)}, and authenticates all requests and responses with {@code secret}.
+     * Like {@link #of(HazelcastInstance)}, but authenticates all requests and responses with {@code secret}.
      *
      * @throws IllegalStateException if {@code hazelcast} is a member that did not {@linkplain MemberConfigs#requireSecret start with} this
      *     secret. That member keeps running as it was configured, so shut it down
@@ -122,10 +127,11 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     }
 
     /**
-     * Returns the cluster of an application's own member, and sets how many tasks that member runs. Call it when the member starts: tasks
-     * that are there already begin again. A {@linkplain #drain drained} member takes tasks again. The member keeps its secret.
+     * Returns an engine that uses the application's own member, and sets the member's number of slots. Call this at startup, because any
+     * tasks already on the member are restarted. A {@linkplain #drain drained} member resumes accepting tasks. The member keeps its secret.
      *
-     * @param slots how many tasks of one call the member runs at once; {@value MemberServer#DEFAULT_SLOTS} if this is not called
+     * @param slots the maximum number of tasks that the member runs concurrently for each call; the default is
+     *     {@value MemberServer#DEFAULT_SLOTS}
      * @throws IllegalArgumentException if {@code slots} is less than 1, or {@code hazelcast} is a client, which runs no tasks
      */
     public static HazelcastEngine of(HazelcastInstance hazelcast, int slots) {
@@ -154,10 +160,10 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     }
 
     /**
-     * Connects to the cluster {@code dev}, as Hazelcast names it by default, with a client of its own. {@link #close} ends that client.
+     * Creates a client and connects it to the cluster with Hazelcast's default name, {@code dev}. {@link #close} shuts the client down.
      *
-     * @param addresses of one or more members, such as {@code 10.0.0.5:5701}
-     * @throws EngineException if none of them answers within 5 seconds
+     * @param addresses the addresses of one or more members, such as {@code 10.0.0.5:5701}
+     * @throws EngineException if no member responds within 5 seconds
      */
     public static HazelcastEngine connect(String... addresses) {
         return connectToCluster(Config.DEFAULT_CLUSTER_NAME, addresses);
@@ -170,8 +176,8 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
      * <p>The client is meant for Braid only: Hazelcast deserializes no application classes in it. To read them from maps, pass your
      * own client to {@link #of(HazelcastInstance, ClusterSecret)}.
      *
-     * @param addresses of one or more members, such as {@code 10.0.0.5:5701}
-     * @throws EngineException if none of them accepts the connection within 5 seconds, which is also how a wrong secret shows
+     * @param addresses the addresses of one or more members, such as {@code 10.0.0.5:5701}
+     * @throws EngineException if no member accepts the connection within 5 seconds, which also happens if the secret is wrong
      */
     public static HazelcastEngine connect(ClusterSecret secret, String... addresses) {
         return connectToCluster(clusterName(secret), secret, addresses);
@@ -182,7 +188,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
         return open(name, null, addresses);
     }
 
-    /** Like {@link #connect(ClusterSecret, String...)}, for a cluster with a name of its own, such as an application's. */
+    /** Like {@link #connect(ClusterSecret, String...)}, for a cluster with a custom name, such as an application's. */
     public static HazelcastEngine connectToCluster(String name, ClusterSecret secret, String... addresses) {
         return open(name, Objects.requireNonNull(secret, "secret"), addresses);
     }
@@ -267,8 +273,8 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     }
 
     /**
-     * Returns the member with the partition of {@code key}, as for the keys of Hazelcast's maps. A key that Hazelcast cannot serialize,
-     * such as a {@code Path}, is in no map, so its hash code selects the member.
+     * Returns the member that owns the partition for {@code key}, as in Hazelcast's maps. A key that Hazelcast cannot serialize, such as a
+     * {@code Path}, cannot be in a map, so its hash code selects the member instead.
      */
     @Override
     protected @Nullable String memberOwning(Object key) {
@@ -282,19 +288,22 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
         return owner == null ? super.memberOwning(key) : Membership.nameOf(owner); // without data no partition is assigned
     }
 
-    /** Returns the member or client that this uses. */
+    /** Returns the underlying Hazelcast member or client. */
     public HazelcastInstance hazelcast() {
         return hazelcast;
     }
 
     /**
-     * Has an application's own member take no more tasks, and waits until those that run there have ended. Those that have not after
-     * {@code timeout} are cancelled; like those that have not begun, they run elsewhere. Call it before the member is shut down.
+     * Stops the application's own member from accepting tasks, and waits for its running tasks to finish. Tasks that are still running
+     * after {@code timeout} are cancelled. Cancelled and unstarted tasks run on other members. For a graceful shutdown, call this before
+     * shutting the member down.
      *
-     * <p>The member can still make calls. It stays drained until {@link #resume} or {@link #of(HazelcastInstance, int)} is called. To drain
-     * on SIGTERM, set {@code hazelcast.shutdownhook.enabled} to {@code false}: Hazelcast's hook would end the member first.
+     * <p>A drained member can still make calls. It stays drained until {@link #resume} or {@link #of(HazelcastInstance, int)} is called.
      *
-     * @throws IllegalStateException if this uses a client, which runs no tasks
+     * <p>To drain on SIGTERM, set {@code hazelcast.shutdownhook.enabled} to {@code false}. Otherwise, Hazelcast's shutdown hook terminates
+     * the member first. A member logs one warning if the hook is enabled.
+     *
+     * @throws IllegalStateException if this engine uses a client, which runs no tasks
      * @throws InterruptedException if the calling thread is interrupted
      */
     public void drain(Duration timeout) throws InterruptedException {
@@ -305,10 +314,10 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     }
 
     /**
-     * Has a {@linkplain #drain drained} member take tasks again, with the settings that it had. If the drain is still waiting for tasks,
-     * they are cancelled and begin again. A cancelled task keeps its resources until it exits. Does nothing if the member is not drained.
+     * Lets a {@linkplain #drain drained} member accept tasks again, with its previous settings. If the drain is still waiting for tasks,
+     * they are cancelled and restarted. A cancelled task keeps its resources until it exits. Does nothing if the member is not drained.
      *
-     * @throws IllegalStateException if this uses a client, which runs no tasks
+     * @throws IllegalStateException if this engine uses a client, which runs no tasks
      */
     public void resume() {
         if (!isMember(hazelcast)) {
@@ -317,7 +326,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
         MemberServer.resume(hazelcast);
     }
 
-    /** Ends the client that {@link #connect} has created. An application's own member or client stays as it is. */
+    /** Shuts down the client if {@link #connect} created it. An application's own member or client keeps running. */
     @Override
     public void close() {
         if (owned) {

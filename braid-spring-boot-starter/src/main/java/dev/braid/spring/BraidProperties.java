@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param fanOut The policies, each registered as a bean under its name.
  * @param permits The sizes of shared permit pools, each registered as a bean under its name.
  * @param rates The shared rate limits, each registered as a bean under its name.
- * @param transactionWarning Whether a warning is logged when tasks use the data source of their caller's transaction.
+ * @param transactionWarning Whether to log a warning when tasks use their caller's transactional data source or Hibernate session.
  * @param elementText Whether exceptions, logs and reports show the text of a task's element. Turning it off affects the whole process.
  */
 @ConfigurationProperties("braid")

@@ -2,14 +2,17 @@ package dev.braid.spring;
 
 import dev.braid.FanOut;
 
-/** Changes the policies that are made from properties: adds an observer, say. Declare it as a bean; several are called in their order. */
+/**
+ * A callback that customizes the policies created from configuration properties, for example to add an observer. Declare it as a bean.
+ * Multiple customizers are applied in Spring's usual bean order.
+ */
 @FunctionalInterface
 public interface FanOutCustomizer {
 
     /**
-     * Returns {@code policy} with the change.
+     * Returns the policy to use in place of {@code policy}.
      *
-     * @param name the name of the bean
+     * @param name the policy's bean name
      */
     FanOut customize(String name, FanOut policy);
 }

@@ -6,24 +6,25 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The properties of one policy. Each stands for the method of {@link dev.braid.FanOut} with that name.
+ * The configuration properties of one policy. Each corresponds to the {@link dev.braid.FanOut} option of the same name.
  *
- * @param limit How many tasks of a call run at once. Unlimited by default.
- * @param timeout Ends a call that takes longer.
- * @param margin How long before the deadline of its request a call ends, so that there is time to answer.
- * @param taskTimeout Ends an attempt of a task that takes longer.
+ * @param limit Maximum number of concurrent tasks per call. Unlimited by default.
+ * @param timeout Timeout for a whole call, after which its tasks are cancelled.
+ * @param margin How long before the request's deadline a call times out, leaving time to send a response.
+ * @param taskTimeout Timeout for each attempt of a task.
  * @param retry How failed tasks are retried.
- * @param hedge When a second attempt starts beside a slow one.
- * @param permits The names of pools under braid.permits. Each attempt takes one permit from each.
- * @param maxWaiting The queue bound for each of these pools. An attempt that would exceed it fails with a QueueFullException.
- * @param rate How many attempts may start in a time.
- * @param rates The names of shared rate limits under braid.rates. All of them apply, in addition to "rate".
- * @param toleratingAll Whether a call returns what has succeeded, however many tasks fail.
- * @param partialOnDeadline Whether a call that its deadline ends returns the outcomes it has, instead of throwing.
- * @param window How many results may be held back for order or for a slow reader.
- * @param forComputing Whether tasks compute for long, and run on platform threads.
+ * @param hedge When to start a second attempt while a slow one is still running.
+ * @param permits Names of pools under braid.permits. Each attempt takes one permit from each pool.
+ * @param maxWaiting Maximum queue length for each of the policy's permit pools. An attempt that would exceed it fails with a
+ *     QueueFullException. Unbounded by default. With 0, attempts never wait.
+ * @param rate Rate limit for this policy's attempts. It is not a bean; to inject or pause a rate limit, define it under braid.rates.
+ * @param rates Names of shared rate limits under braid.rates. All of them apply, in addition to "rate".
+ * @param toleratingAll Whether a call returns the successful results, no matter how many tasks fail.
+ * @param partialOnDeadline Whether a call that reaches its deadline returns the outcomes so far instead of throwing.
+ * @param window Maximum number of results to buffer for ordering or for a slow consumer.
+ * @param forComputing Whether to run tasks on platform threads, for long CPU-bound work.
  * @param cleanUpTime How long a cancelled task may clean up before it is interrupted again.
- * @param grace How long after its cancel a running task is reported as stuck.
+ * @param grace How long a cancelled task may keep running before it is reported as stuck.
  */
 record FanOutProperties(
         @Nullable Integer limit,
@@ -46,16 +47,17 @@ record FanOutProperties(
     /**
      * The properties of a {@link dev.braid.Retry}.
      *
-     * @param times How many attempts may follow the first. Zero disables retries.
-     * @param backoff The delay before the first retry.
-     * @param factor By how much the delay grows with each retry.
-     * @param longestBackoff The longest delay.
-     * @param jitter The fraction by which a delay is made longer or shorter at random.
-     * @param on The exceptions that are retried, also where another one has them as its cause. All but errors by default.
-     * @param onTimeout Whether attempts that exceeded their time-out are retried, beside the exceptions in "on".
-     * @param unless The exceptions that are not retried, also where another one has them as its cause.
-     * @param retryAfter Whether the delay is that of the header Retry-After, where an exception of Spring's HTTP clients has one. Give the
-     *     policy a timeout, too: a task whose delay would outlast it fails at once.
+     * @param times Maximum number of retries after the first attempt. Zero disables retries.
+     * @param backoff Delay before the first retry.
+     * @param factor Multiplier applied to the delay after each retry, for exponential backoff.
+     * @param longestBackoff Maximum delay between attempts.
+     * @param jitter Fraction by which each delay is randomly lengthened or shortened.
+     * @param on Exception types to retry. Causes match too, because Spring's HTTP clients wrap exceptions. By default, everything except
+     *     errors is retried.
+     * @param onTimeout Whether to retry attempts that timed out, in addition to the exceptions listed in "on".
+     * @param unless Exception types not to retry. Causes match too.
+     * @param retryAfter Whether to take the delay from the Retry-After header when an exception from a Spring HTTP client has one. Also set
+     *     a timeout on the policy: a task whose delay would exceed it fails immediately.
      */
     record RetryProperties(
             @Nullable Integer times,
@@ -71,18 +73,20 @@ record FanOutProperties(
     /**
      * The properties of a {@link dev.braid.Hedge}.
      *
-     * @param after The time after which a second attempt starts.
-     * @param afterP95 Starts it after the 95th percentile of recent attempts, and after this time until that is known.
+     * @param after Delay before a second attempt starts.
+     * @param afterP95 Initial delay before a second attempt starts. Once the 95th percentile latency of recent attempts is known, it is
+     *     used instead.
      */
     record HedgeProperties(@Nullable Duration after, @Nullable Duration afterP95) {}
 
     /**
      * The properties of a {@link dev.braid.Rate}.
      *
-     * @param attempts How many attempts may start in each period.
-     * @param period The period.
-     * @param burst How many attempts may start at once after a quiet time.
-     * @param slidingWindow Whether this is a quota that may be used all at once, instead of an even pace.
+     * @param attempts Maximum number of attempts that may start in each period.
+     * @param period Length of the period.
+     * @param burst Number of attempts that may start together after an idle period. Defaults to 1.
+     * @param slidingWindow Whether a period's attempts are a quota that may be used in a single burst, instead of being evenly spaced.
+     *     Cannot be combined with "burst".
      */
     record RateProperties(
             @Nullable Integer attempts,

@@ -4,9 +4,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The spans of runs and tasks.
+ * The configuration properties for tracing.
  *
- * @param taskSpans How many tasks of a run have a span each. Others also have one if they fail, are slow, or make calls. Zero for none at all.
+ * @param taskSpans Number of tasks per run that always get a span. Further tasks get one if they fail, are slow, or make calls. Zero
+ *     disables all task spans.
  */
 @ConfigurationProperties("braid.tracing")
 record TracingProperties(@DefaultValue("1000") int taskSpans) {

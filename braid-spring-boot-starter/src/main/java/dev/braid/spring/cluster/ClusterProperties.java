@@ -8,12 +8,13 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * What this application does for calls of others in its cluster.
+ * The configuration properties for this application as a cluster member.
  *
- * @param slots How many tasks of one call this application runs at once, if it is a member.
- * @param tags The tags of this member, for calls that want one.
- * @param resources How much this member has of each resource, for the tasks of all calls together.
- * @param secretFile The path of the file with the cluster secret, which authenticates tasks and results.
+ * @param slots Maximum number of tasks that this member runs concurrently for each call.
+ * @param tags Tags of this member that calls can require, such as "eu,ssd".
+ * @param resources Total amount of each resource on this member, shared by all calls, as in braid.cluster.resources.gpu=2.
+ * @param secretFile Path of the file that contains the cluster secret, which authenticates tasks and results. The file is read once, at
+ *     startup. Startup fails if the property is empty or the file is unusable.
  */
 @ConfigurationProperties("braid.cluster")
 record ClusterProperties(

@@ -6,11 +6,13 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How runs end when the application shuts down.
+ * The configuration properties for graceful shutdown.
  *
- * @param enabled Whether a shutdown refuses new runs, and cancels and joins those in progress.
- * @param timeToCancel How long before the end of the shutdown phase the remaining runs are cancelled. By default 5s, or half of a phase that
- *     is shorter than 10s.
+ * @param enabled Whether to reject new runs during shutdown, and to cancel and wait for those in progress. This also disables Hazelcast's
+ *     shutdown hook for a member that is a bean, unless hazelcast.shutdownhook.enabled is set in Hazelcast's configuration or as a system
+ *     property. An application context that is stopped and restarted accepts runs and cluster tasks again.
+ * @param timeToCancel How long before the shutdown phase times out the remaining runs are cancelled. Defaults to 5s, or to half the phase
+ *     if that is shorter than 10s.
  */
 @ConfigurationProperties("braid.shutdown")
 record ShutdownProperties(@DefaultValue("true") boolean enabled, @Nullable Duration timeToCancel) {

@@ -7,14 +7,14 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The contexts of requests.
+ * The configuration properties for Spring MVC requests.
  *
- * @param enabled Whether each request runs in a context of its own, with a deadline, that is cancelled when the client disconnects.
- * @param timeout The time from the arrival of a request to its deadline. Zero for none.
- * @param pathTimeouts Other time-outs for requests whose path matches a pattern, such as [/export/**]. Zero for none.
- * @param timeoutHeader The name of a request header with a time-out, such as x-envoy-expected-rq-timeout-ms. It can make the deadline
- *     earlier, not later.
- * @param errors The answers to cancelled requests.
+ * @param enabled Whether each request runs in its own context, which is cancelled at its deadline or when a client disconnect is detected.
+ * @param timeout Request timeout, measured from the request's arrival. Zero means no timeout.
+ * @param pathTimeouts Timeout overrides by path pattern, such as [/export/**]. The most specific pattern wins. Zero means no timeout.
+ * @param timeoutHeader Name of a request header that can shorten the timeout, such as x-envoy-expected-rq-timeout-ms. Its value is a number
+ *     of milliseconds or a duration such as 2s, except that grpc-timeout uses the gRPC format. Any other value is rejected with status 400.
+ * @param errors Error responses for cancelled requests.
  */
 @ConfigurationProperties("braid.web")
 record WebProperties(
@@ -36,12 +36,14 @@ record WebProperties(
     }
 
     /**
-     * The answers to requests that end with one of Braid's exceptions.
+     * The responses to requests that fail with one of Braid's exceptions.
      *
-     * @param enabled Whether such exceptions are answered with a status of their own, if the application does not handle them.
-     * @param deadlineExceeded The status after a DeadlineExceededException.
-     * @param cancelled The status after a CancelledException.
-     * @param queueFull The status after a QueueFullException.
+     * @param enabled Whether to map Braid's exceptions to HTTP statuses if the application does not handle them. Clients whose Accept
+     *     header prefers text/html to JSON get the application's error page, which receives a fixed message and no exception. If the
+     *     request's deadline has passed, the page gets a new one from braid.web.timeout.
+     * @param deadlineExceeded HTTP status for a DeadlineExceededException.
+     * @param cancelled HTTP status for a CancelledException.
+     * @param queueFull HTTP status for a QueueFullException.
      */
     record ErrorProperties(
             @DefaultValue("true") boolean enabled,
