@@ -11,7 +11,7 @@
 
   <artifactId>braid-micrometer</artifactId>
   <name>Braid Micrometer</name>
-  <description>Metrics of runs and their tasks by Micrometer; the thread-locals that its context propagation knows go along to tasks</description>
+  <description>Micrometer metrics, observations and context propagation for Braid runs and tasks</description>
 
   <properties>
     <javadoc.modules>dev.braid.micrometer</javadoc.modules>

@@ -11,7 +11,7 @@
 
   <artifactId>braid-opentelemetry</artifactId>
   <name>Braid OpenTelemetry</name>
-  <description>Traces and metrics of runs and their tasks, by the API of OpenTelemetry</description>
+  <description>OpenTelemetry traces and metrics for Braid runs and tasks</description>
 
   <properties>
     <javadoc.modules>dev.braid.opentelemetry</javadoc.modules>

@@ -11,7 +11,7 @@
 
   <artifactId>braid-slf4j</artifactId>
   <name>Braid SLF4J</name>
-  <description>The MDC of SLF4J in tasks: what the caller has there, and their names</description>
+  <description>Propagates the SLF4J MDC to Braid tasks and adds run and task names to it</description>
 
   <properties>
     <javadoc.modules>dev.braid.slf4j</javadoc.modules>

@@ -11,7 +11,7 @@
 
   <artifactId>braid-view</artifactId>
   <name>Braid View</name>
-  <description>Shows runs to people: as a page, as progress in the terminal, as a trace file</description>
+  <description>HTML reports, a live dashboard, terminal progress and trace files for Braid runs</description>
 
   <properties>
     <javadoc.modules>dev.braid.view</javadoc.modules>

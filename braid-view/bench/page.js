@@ -103,9 +103,9 @@ const browser = await chromium.launch({
   args: ['--disable-background-networking', '--disable-component-update', '--disable-sync'],
 });
 try {
-  console.log(`Chromium ${browser.version()}, ${cpus().length} processors, ${seconds} s of panning and zooming; times in ms`);
-  print('', '', 'data on', '', 'work in a frame', 'between frames');
-  print('tasks', 'size', 'screen', 'frames', '99 %   longest', '99 %   longest');
+  console.log(`Chromium ${browser.version()}, ${cpus().length} CPUs, ${seconds} s of panning and zooming; times in ms`);
+  print('', '', 'first', '', 'work per frame', 'frame interval');
+  print('tasks', 'size', 'render', 'frames', 'p99       max', 'p99       max');
   for (const count of [100_000, 1_000_000]) {
     const file = join(folder, `${count}.html`);
     writeFileSync(file, reportOf(many(count)));

@@ -1,4 +1,4 @@
-// Takes pictures of reports: pictures.js FOLDER-OF-REPORTS FOLDER-FOR-THE-MANUAL FOLDER-FOR-TROUBLES
+// Takes screenshots of reports. Usage: pictures.js REPORTS_DIR MANUAL_DIR TROUBLES_DIR
 
 import { mkdirSync } from 'node:fs';
 import { chromium } from 'playwright-core';

@@ -39,6 +39,6 @@ test('a person watches a run, looks at a failure and cancels the rest', async ()
   assert.equal(await page.textContent('#outcome'), 'Running', 'nothing is cancelled before the answer');
   await page.click('#confirm');
   await awaitText(page, '#outcome', 'Cancelled');
-  await awaitText(page, '#state', 'cancelled on the live page');
+  await awaitText(page, '#state', 'cancelled from the live dashboard');
   assert.deepEqual(page.errors, []);
 });

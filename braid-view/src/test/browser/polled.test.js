@@ -9,7 +9,7 @@ test('a page that asks for its data shows them as they come, and cancels', async
   await awaitText(page, '#summary', '1 running');
   await page.click('#cancel');
   await page.click('#confirm');
-  await awaitText(page, '#state', 'cancelled on the live page');
+  await awaitText(page, '#state', 'cancelled from the live dashboard');
   await page.waitForFunction(() => document.querySelector('#note').textContent === '');
   assert.deepEqual(page.errors, []);
 });

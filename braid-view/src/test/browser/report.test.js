@@ -35,7 +35,7 @@ test('a report without an end is running if it was written a moment ago, and loa
   const page = await open(`file://${process.env.CUT_OFF}`, { prepare: opened => opened.clock.install({ time: written }) });
   await awaitText(page, '#outcome', 'Running');
   await page.clock.setSystemTime(written + 60_000);
-  await awaitText(page, '#outcome', 'Cut off');
+  await awaitText(page, '#outcome', 'Incomplete');
   await awaitText(page, '#headline', 'probably killed');
 });
 
@@ -48,7 +48,7 @@ test('the address names run and task, and the history goes back', async () => {
   await awaitText(other, '#task-name', name);
   await page.goBack();
   await page.locator('#task').waitFor({ state: 'hidden' });
-  await awaitText(await open(`${report}#run=999999`), '#missing', 'The link names run 999999, which is not here');
+  await awaitText(await open(`${report}#run=999999`), '#missing', 'Run 999999 was not found');
 });
 
 test('a filter and a search narrow the table', async () => {

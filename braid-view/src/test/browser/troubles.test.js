@@ -14,10 +14,10 @@ const isInSight = (page, selector) => page.locator(selector).first().evaluate(fo
 const HEADLINES = {
   hung: /^customer-57 hung in Context\.sleep at BrowserTest\.java:\d+: it had been running for [\d.]+\ss when the deadline passed$/,
   causes: /^40 of 41 failures: row … of … has no key$/,
-  stage: /^The stage resize holds up the pipeline/,
-  retried: /^10 tasks were tried again, all of them at shop\.example: status 503$/,
+  stage: /^Stage resize is the bottleneck/,
+  retried: /^10 tasks were retried, all of them on shop\.example: status 503$/,
   runs: /^10 tasks failed: no answer for …$/,
-  compared: /^Since old\.html: 1 task fails newly, 1 task is much slower, 1 task is gone$/,
+  compared: /^Compared with old\.html: 1 new failure, 1 task much slower, 1 task removed$/,
 };
 
 for (const [name, headline] of Object.entries(HEADLINES)) {
@@ -48,7 +48,7 @@ test('the command of a failed task can be copied', async () => {
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), "load 'a  b'");
 });
 
-test('a host leads to its tasks, and a task says why it was tried again', async () => {
+test('a host leads to its tasks, and a task says why it was retried', async () => {
   const page = await report('retried');
   await page.click('#headline a');
   await awaitText(page, '#tasks output', '1–10 of 10');
@@ -67,14 +67,14 @@ test('a range that is marked shows its numbers', async () => {
   await page.mouse.down();
   await page.mouse.move(x + width * 0.75, y + 30);
   await page.mouse.up();
-  await awaitText(page, '#range', /^\d+ ms to \d+ ms: 48 tasks ended, \d+ per second, \d+ failed; median 10 ms, maximum 10 ms/);
+  await awaitText(page, '#range', /^\d+ ms to \d+ ms: 48 tasks finished, \d+ per second, \d+ failed; median 10 ms, maximum 10 ms/);
 });
 
 test('many runs are sorted and paged, and a chosen one opens in sight', async () => {
   const page = await report('runs', { viewport: { width: 1280, height: 600 } });
   await awaitText(page, '#outcome', '500 runs: 10 failed');
   await awaitText(page, '#runs tbody tr', '1 failed');
-  await page.click('#runs [data-sort=Began]');
+  await page.click('#runs [data-sort=Started]');
   await page.click('#runs [data-turn="1"]');
   await awaitText(page, '#runs output', '21–40 of 500');
   await page.locator('#runs-table a').last().click();

@@ -38,16 +38,16 @@ test('the failure that stopped a run stands before the tasks that it cancelled',
 });
 
 test('a task that lost a race has not hung', () => {
-  assert.deepEqual(saidOfFirst(runOf(1, [['a', 10], ['b', 900, 2]], { end: { outcome: 'satisfied' } })), ['1 task succeeded, and none failed']);
+  assert.deepEqual(saidOfFirst(runOf(1, [['a', 10], ['b', 900, 2]], { end: { outcome: 'satisfied' } })), ['1 task succeeded and none failed']);
 });
 
 test('a run without an end was killed, unless its log is alive', () => {
   const log = logOf(runOf(1, quick(5), { end: null, tasks: 9 }), { run: 1, now: 4e6, running: [[5, 0, 1e6, 'old'], [6, 1, 3.99e6, 'young']] });
-  assert.equal(stateOf(log.first, log.isAlive).word, 'Cut off');
+  assert.equal(stateOf(log.first, log.isAlive).word, 'Incomplete');
   assert.equal(said(log)[0], 'The program was probably killed: this report ends after 4 s, while 2 tasks were running');
   log.isAlive = true;
   assert.equal(stateOf(log.first, log.isAlive).word, 'Running');
-  assert.deepEqual(said(log), ['old may hang: it has been running for 3 s']);
+  assert.deepEqual(said(log), ['old may be hung: it has been running for 3 s']);
   assert.equal(summary(log), '9 tasks, 4 s so far: 5 succeeded, 2 running, 2 waiting; half took less than 10 ms');
 });
 
@@ -69,16 +69,16 @@ test('retries are told with their reason and the host or key that has most of th
   const attempts = [[0, 1, 1, 0, 1], [2, 1, 0, 0]], causes = [{ text: 'status 503' }];
   const ofHost = (host, more) => quick(10, i => `https://${host}/${i}`).map(task => [...task, 0, more]);
   assert.deepEqual(saidOfFirst(runOf(1, [...ofHost('a'), ...ofHost('shop', { attempts })], { causes })),
-    ['10 tasks were tried again, all of them at shop: status 503']);
+    ['10 tasks were retried, all of them on shop: status 503']);
   assert.deepEqual(saidOfFirst(runOf(1, [...ofHost('a', { key: 'x' }), ...ofHost('a', { attempts, key: 'y' })], { causes })),
-    ['10 tasks were tried again, all of them with the key y: status 503']);
-  assert.deepEqual(saidOfFirst(runOf(1, [...ofHost('a', { attempts }), ...ofHost('b', { attempts })], { causes })), ['20 tasks were tried again: status 503']);
+    ['10 tasks were retried, all of them with key y: status 503']);
+  assert.deepEqual(saidOfFirst(runOf(1, [...ofHost('a', { attempts }), ...ofHost('b', { attempts })], { causes })), ['20 tasks were retried: status 503']);
 });
 
 test('members have their counts and medians, and a slow one is named', () => {
   const log = logOf(runOf(1, [...quick(6, undefined, 20), ...quick(5, undefined, 90)].map((task, i) => [...task, 0, { member: i < 6 ? 'a' : 'b' }])));
   assert.deepEqual(analyse(log).groups.map(({ name, tasks, median }) => [name, tasks, median]), [['b', 5, 90_000], ['a', 6, 20_000]]);
-  assert.deepEqual(said(log), ['b is slow: its median is 90 ms, that of the others 20 ms']);
+  assert.deepEqual(said(log), ['b is slow: its median is 90 ms, versus 20 ms elsewhere']);
 });
 
 /** Stages of one second with one lane each: [name, milliseconds working, waiting for input, for output]. */
@@ -86,24 +86,24 @@ const pipeline = (...stages) => logOf(...stages.map(([name, working, input, outp
   runOf(run + 1, [['x', working]], { name, limit: 1, called: run, end: { end: 1e6, outcome: 'completed', stage: [9, input * 1000, output * 1000] } }))));
 
 test('the stage, the source or the sink that holds up a pipeline is named', () => {
-  assert.match(said(pipeline(['a', 200, 0, 1000], ['b', 990, 0, 0], ['c', 100, 1000, 0]))[0], /^The stage b holds up the pipeline: it works 100 %/);
-  assert.equal(said(pipeline(['a', 100, 1000, 0], ['b', 200, 1000, 0]))[0], 'The pipeline waits for its source: the stage a has no input 90 % of the time');
-  assert.match(said(pipeline(['a', 100, 0, 1000], ['b', 200, 0, 1000]))[0], /^The part after the stage b holds up the pipeline/);
-  assert.match(said(pipeline(['a', 100, 0, 1000], ['b', 200, 1000, 0]))[0], /^The part after the stage a holds up the pipeline/);
-  assert.deepEqual(said(pipeline(['a', 950, 0, 100], ['b', 900, 200, 0])), ['All 2 tasks of the parallel stages succeeded']);
+  assert.match(said(pipeline(['a', 200, 0, 1000], ['b', 990, 0, 0], ['c', 100, 1000, 0]))[0], /^Stage b is the bottleneck: it is busy 100%/);
+  assert.equal(said(pipeline(['a', 100, 1000, 0], ['b', 200, 1000, 0]))[0], 'The source is the bottleneck: stage a waits for input 90% of the time');
+  assert.match(said(pipeline(['a', 100, 0, 1000], ['b', 200, 0, 1000]))[0], /^The bottleneck is downstream of stage b,/);
+  assert.match(said(pipeline(['a', 100, 0, 1000], ['b', 200, 1000, 0]))[0], /^The bottleneck is downstream of stage a,/);
+  assert.deepEqual(said(pipeline(['a', 950, 0, 100], ['b', 900, 200, 0])), ['All 2 tasks in parallel stages succeeded']);
 });
 
 const stageOf = (run, name, millis, end, first) => (
   runOf(run, [['x', millis]], { name, limit: 16, called: run, began: 0, ...first, end: { outcome: 'completed', stage: [1, 0, 0], ...end } }));
 
 test('a stage that has ended early does not count as working', () => {
-  assert.match(said(logOf(stageOf(2, 'a', 2), stageOf(3, 'b', 400)))[0], /^The stage b holds up/);
+  assert.match(said(logOf(stageOf(2, 'a', 2), stageOf(3, 'b', 400)))[0], /^Stage b is the bottleneck/);
 });
 
 test('a pipeline that ended before a stage was done is no success', () => {
   const log = logOf(stageOf(2, 'a', 9, { outcome: 'cancelled' }), stageOf(3, 'b', 9));
   assert.equal(stateOfAll(log).word, '2 stages: 1 stopped');
-  assert.match(said(log)[0], /^The pipeline ended before its stage a was done/);
+  assert.match(said(log)[0], /^The pipeline stopped before stage a finished/);
 });
 
 test('the run of a pipeline holds its stages, and tells why they were cancelled', () => {
@@ -173,7 +173,7 @@ test('tasks that were cancelled in a queue are reported as waiting, not as runni
   const tasks = [['a', 1000], queued('b', 8e5, 'waiting for permits of db (1 in use, 1 waiting)'), queued('c', 9e5, [37, '2 waiting)'])];
   assert.deepEqual(saidOfFirst(runOf(1, tasks, DEADLINE)), [
     'The deadline passed after 1 s, with 1 of 3 tasks done',
-    'c was cancelled after 900 ms waiting for permits of db (1 in use, 2 waiting); 1 other cancelled task mostly waited too',
+    'c was cancelled after 900 ms waiting for permits of db (1 in use, 2 waiting); 1 other cancelled task also spent most of the time waiting',
   ]);
 });
 

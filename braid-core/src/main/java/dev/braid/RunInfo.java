@@ -81,7 +81,7 @@ public record RunInfo(
         /** Returns several lines: the thread, then its stack. */
         @Override
         public String toString() {
-            return "gets the next task" + RunFormatter.thread(thread, stack);
+            return "fetching the next task" + RunFormatter.thread(thread, stack);
         }
     }
 

@@ -47,7 +47,7 @@ public final class Diagnosis {
         } catch (InstanceAlreadyExistsException e) {
             return; // another thread has just registered it
         } catch (JMException e) {
-            throw new IllegalStateException("Diagnosis.register: the platform's server refused " + NAME, e);
+            throw new IllegalStateException("Diagnosis.register: the platform MBean server rejected " + NAME, e);
         }
     }
 }

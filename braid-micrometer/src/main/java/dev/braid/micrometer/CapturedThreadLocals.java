@@ -38,7 +38,7 @@ final class CapturedThreadLocals implements Propagator.Snapshot, Serializable {
             for (Map.Entry<?, ?> entry : values.entrySet()) {
                 Object value = entry.getValue();
                 if (value != null && !(value instanceof Serializable) && !entry.getKey().equals(OBSERVATION)) {
-                    throw new NotSerializableException(value.getClass().getName() + ", the thread-local \"" + entry.getKey() + "\"");
+                    throw new NotSerializableException(value.getClass().getName() + " in thread-local \"" + entry.getKey() + "\"");
                 }
                 if (value instanceof Serializable) {
                     sent.put(entry.getKey(), value);

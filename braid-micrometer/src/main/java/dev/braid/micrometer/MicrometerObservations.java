@@ -47,7 +47,7 @@ public final class MicrometerObservations implements Observer {
     public MicrometerObservations withObservedTasks(int count) {
         if (count < 0) {
             throw new IllegalArgumentException(
-                    "MicrometerObservations.withObservedTasks(" + count + "): a number of tasks must be at least 0");
+                    "MicrometerObservations.withObservedTasks(" + count + "): the count must be at least 0");
         }
         return new MicrometerObservations(registry, count);
     }

@@ -53,13 +53,13 @@ final class RunMeters {
         this.tags = Tags.of("braid.run.name", name);
         this.succeeded = taskDuration("success", NONE);
         this.cancelled = taskDuration("cancelled", NONE);
-        this.waitTime = timer("braid.task.wait_time", "How long tasks waited before they began", tags);
-        this.active = gauge("braid.task.active", "Tasks that have begun and not ended");
-        this.waiting = gauge("braid.task.waiting", "Tasks that wait to begin");
+        this.waitTime = timer("braid.task.wait_time", "Time tasks waited before starting", tags);
+        this.active = gauge("braid.task.active", "Tasks in progress");
+        this.waiting = gauge("braid.task.waiting", "Tasks waiting to start");
         this.hedgesWon = hedges("true");
         this.hedgesLost = hedges("false");
-        this.stuck = counter("braid.task.stuck", "Tasks that still ran when the grace period was over", tags);
-        this.runsActive = gauge("braid.run.active", "Runs that have begun and not ended");
+        this.stuck = counter("braid.task.stuck", "Cancelled tasks still running after the grace period", tags);
+        this.runsActive = gauge("braid.run.active", "Runs in progress");
         retries(NONE); // registered at zero, as the other counters are: a series that begins at one shows no increase
     }
 
@@ -88,7 +88,7 @@ final class RunMeters {
         return getOrCreate(
                 errorType,
                 retries,
-                type -> counter("braid.task.retries", "Attempts that were retried", tags.and("error.type", type)));
+                type -> counter("braid.task.retries", "Retried attempts", tags.and("error.type", type)));
     }
 
     Timer runDuration(Summary summary, Function<Throwable, String> errorTypes) {
@@ -114,13 +114,13 @@ final class RunMeters {
     private Timer taskDuration(String outcome, String errorType) {
         return timer(
                 "braid.task.duration",
-                "How long tasks took, with all their attempts",
+                "Task duration, including all attempts",
                 tags.and("braid.task.outcome", outcome, "error.type", errorType));
     }
 
     private Timer runDuration(RunEnd runEnd) {
         String end = runEnd.end().name().toLowerCase(Locale.ROOT);
-        return timer("braid.run.duration", "How long runs took", tags.and("braid.run.end", end, "error.type", runEnd.errorType()));
+        return timer("braid.run.duration", "Run duration", tags.and("braid.run.end", end, "error.type", runEnd.errorType()));
     }
 
     private Timer timer(String metric, String description, Tags all) {
@@ -128,7 +128,7 @@ final class RunMeters {
     }
 
     private Counter hedges(String won) {
-        return counter("braid.task.hedges", "Hedges that have ended: second attempts beside slow ones", tags.and("braid.hedge.won", won));
+        return counter("braid.task.hedges", "Finished hedge attempts", tags.and("braid.hedge.won", won));
     }
 
     private Counter counter(String metric, String description, Tags all) {

@@ -26,15 +26,15 @@ public final class WatchedPermits implements AutoCloseable {
                 List.of(
                         gauge("braid.permit.usage", "Permits in use", permits, Permits::inUse)
                                 .tag("braid.permit.name", name).register(registry),
-                        gauge("braid.permit.limit", "Permits in total", permits, Permits::total)
+                        gauge("braid.permit.limit", "Total permits", permits, Permits::total)
                                 .tag("braid.permit.name", name).register(registry),
-                        gauge("braid.permit.waiting", "Tasks and calls that wait for permits", permits, Permits::waiting)
+                        gauge("braid.permit.waiting", "Tasks and calls waiting for permits", permits, Permits::waiting)
                                 .tag("braid.permit.name", name).register(registry),
                         FunctionCounter.builder("braid.permit.skipped", permits, Permits::skipped)
-                                .description("Attempts that were skipped under overload")
+                                .description("Attempts skipped under overload")
                                 .tag("braid.permit.name", name).register(registry),
                         FunctionCounter.builder("braid.permit.rejected", permits, Permits::rejected)
-                                .description("Attempts that were rejected by a full queue")
+                                .description("Attempts rejected by a full queue")
                                 .tag("braid.permit.name", name).register(registry)));
     }
 

@@ -101,7 +101,7 @@ class ContextSnapshotPropagatorTest {
         try {
             assertThatThrownBy(() -> policy.on(TestCluster.of("a")).map(List.of(1), i -> i))
                     .isInstanceOf(EngineException.class)
-                    .hasMessageContaining("java.lang.Object, the thread-local \"connection\"");
+                    .hasMessageContaining("java.lang.Object in thread-local \"connection\"");
         } finally {
             ContextRegistry.getInstance().removeThreadLocalAccessor("connection");
             CONNECTION.remove();

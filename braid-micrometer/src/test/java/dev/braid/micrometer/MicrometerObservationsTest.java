@@ -128,7 +128,7 @@ class MicrometerObservationsTest {
     @Test
     void a_negative_number_of_tasks_is_rejected() {
         assertThatThrownBy(() -> observations.withObservedTasks(-1))
-                .hasMessage("MicrometerObservations.withObservedTasks(-1): a number of tasks must be at least 0");
+                .hasMessage("MicrometerObservations.withObservedTasks(-1): the count must be at least 0");
     }
 
     @Test

@@ -38,20 +38,20 @@ record Instruments(
 
     static Instruments of(Meter meter) {
         return new Instruments(
-                seconds(meter, "braid.task.duration", "How long tasks took, with all their attempts"),
-                seconds(meter, "braid.task.wait_time", "How long tasks waited before they began"),
-                upDown(meter, "braid.task.active", "{task}", "Tasks that have begun and not ended").build(),
-                upDown(meter, "braid.task.waiting", "{task}", "Tasks that wait to begin").build(),
-                counter(meter, "braid.task.retries", "{retry}", "Attempts that were retried").build(),
-                counter(meter, "braid.task.hedges", "{hedge}", "Hedges that have ended: second attempts beside slow ones").build(),
-                counter(meter, "braid.task.stuck", "{task}", "Tasks that still ran when the grace period was over").build(),
-                seconds(meter, "braid.run.duration", "How long runs took"),
-                upDown(meter, "braid.run.active", "{run}", "Runs that have begun and not ended").build(),
+                seconds(meter, "braid.task.duration", "Task duration, including all attempts"),
+                seconds(meter, "braid.task.wait_time", "Time tasks waited before starting"),
+                upDown(meter, "braid.task.active", "{task}", "Tasks in progress").build(),
+                upDown(meter, "braid.task.waiting", "{task}", "Tasks waiting to start").build(),
+                counter(meter, "braid.task.retries", "{retry}", "Retried attempts").build(),
+                counter(meter, "braid.task.hedges", "{hedge}", "Finished hedge attempts").build(),
+                counter(meter, "braid.task.stuck", "{task}", "Cancelled tasks still running after the grace period").build(),
+                seconds(meter, "braid.run.duration", "Run duration"),
+                upDown(meter, "braid.run.active", "{run}", "Runs in progress").build(),
                 upDown(meter, "braid.permit.usage", "{permit}", "Permits in use").buildObserver(),
-                upDown(meter, "braid.permit.limit", "{permit}", "Permits in total").buildObserver(),
-                upDown(meter, "braid.permit.waiting", "{waiter}", "Tasks and calls that wait for permits").buildObserver(),
-                counter(meter, "braid.permit.skipped", "{attempt}", "Attempts that were skipped under overload").buildObserver(),
-                counter(meter, "braid.permit.rejected", "{attempt}", "Attempts that were rejected by a full queue").buildObserver());
+                upDown(meter, "braid.permit.limit", "{permit}", "Total permits").buildObserver(),
+                upDown(meter, "braid.permit.waiting", "{waiter}", "Tasks and calls waiting for permits").buildObserver(),
+                counter(meter, "braid.permit.skipped", "{attempt}", "Attempts skipped under overload").buildObserver(),
+                counter(meter, "braid.permit.rejected", "{attempt}", "Attempts rejected by a full queue").buildObserver());
     }
 
     private static DoubleHistogram seconds(Meter meter, String name, String description) {

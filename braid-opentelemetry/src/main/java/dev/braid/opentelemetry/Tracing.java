@@ -105,7 +105,7 @@ public final class Tracing implements Observer {
      */
     public Tracing withTaskSpans(int count) {
         if (count < 0) {
-            throw new IllegalArgumentException("Tracing.withTaskSpans(" + count + "): a number of spans must be at least 0");
+            throw new IllegalArgumentException("Tracing.withTaskSpans(" + count + "): the count must be at least 0");
         }
         return new Tracing(nanoTime, tracer, events, count, idsInMdc, errorTypes, taskKind);
     }

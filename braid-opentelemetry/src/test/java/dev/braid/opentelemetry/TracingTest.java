@@ -521,7 +521,7 @@ class TracingTest {
     void a_negative_number_of_spans_is_rejected() {
         assertThat(catchThrowable(() -> tracing.withTaskSpans(-1)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("Tracing.withTaskSpans(-1): a number of spans must be at least 0");
+                .hasMessage("Tracing.withTaskSpans(-1): the count must be at least 0");
     }
 
     @Test

@@ -33,7 +33,7 @@ import java.util.List;
 public final class LivePage implements Observer, AutoCloseable {
 
     /** Why a run was cancelled. */
-    static final String CAUSE = "cancelled on the live page";
+    static final String CAUSE = "cancelled from the live dashboard";
 
     private static final OfRun NOBODY = new OfRun() {};
     private static final Duration INTERVAL = Duration.ofMillis(50);

@@ -97,7 +97,7 @@ class LivePageTest {
                     new CountDownLatch(1).await();
                 }))
                 .isInstanceOf(CancelledException.class)
-                .hasMessageContaining("cancelled on the live page");
+                .hasMessageContaining("cancelled from the live dashboard");
     }
 
     private void post(String path) {

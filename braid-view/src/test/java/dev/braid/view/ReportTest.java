@@ -145,7 +145,7 @@ class ReportTest {
 
         assertThatThrownBy(() -> Report.toFile(missing))
                 .isInstanceOf(UncheckedIOException.class)
-                .hasMessage("Report.toFile(" + missing + "): " + missing + ": its folder does not exist");
+                .hasMessage("Report.toFile(" + missing + "): " + missing + ": the parent directory does not exist");
         assertThatThrownBy(() -> Trace.toFile(folder)).isInstanceOf(UncheckedIOException.class).hasMessageStartingWith("Trace.toFile(" + folder + "): ");
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 @Name("dev.braid.Run")
 @Label("Run")
 @Category("Braid")
-@Description("A run, from its start to the end of its last task")
+@Description("A run, from its start until its last task finishes")
 @StackTrace(false)
 public final class RunEvent extends Event {
 
@@ -24,27 +24,27 @@ public final class RunEvent extends Event {
     @Nullable String name;
 
     @Label("Limit")
-    @Description("How many tasks may run at once; -1 if unlimited")
+    @Description("Concurrency limit, or -1 if unlimited")
     int limit;
 
     @Label("Succeeded")
-    @Description("How many tasks returned")
+    @Description("Number of tasks that succeeded")
     long succeeded;
 
     @Label("Failed")
-    @Description("How many tasks failed")
+    @Description("Number of tasks that failed")
     long failed;
 
     @Label("Cancelled")
-    @Description("How many tasks were cancelled and ended without a result")
+    @Description("Number of tasks that were cancelled and produced no result")
     long cancelled;
 
     @Label("Not Started")
-    @Description("How many tasks never started; -1 if their number is not known")
+    @Description("Number of tasks that never started, or -1 if unknown")
     long notStarted;
 
     @Label("Cause")
-    @Description("Why the run was cancelled, if it was: its first failure, a deadline, an interrupt, or that it needed no more results")
+    @Description("Cause of cancellation, if any: the first failure, a deadline, an interrupt, or having enough results")
     @Nullable String cause;
 
     RunEvent() {}

@@ -15,7 +15,7 @@ import jdk.jfr.Relational;
 @Relational
 @Name("dev.braid.RunId")
 @Label("Run Id")
-@Description("The same for a run, its tasks, and those of them that are stuck")
+@Description("Links a run to its task and stuck task events")
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)
 @interface RunId {}

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 @Name("dev.braid.Stuck")
 @Label("Stuck Task")
 @Category("Braid")
-@Description("A task that was cancelled and still runs after the grace period")
+@Description("A cancelled task that is still running after the grace period")
 @StackTrace(false)
 public final class StuckEvent extends Event {
 
     @Label("Task")
-    @Description("The run's name and the index")
+    @Description("Run name and task index")
     @Nullable String task;
 
     @Label("Run")
@@ -31,17 +31,17 @@ public final class StuckEvent extends Event {
     @Description("0 if the run itself was not recorded")
     long runId;
 
-    @Label("Late")
-    @Description("How long ago it was cancelled")
+    @Label("Time Since Cancellation")
+    @Description("How long ago the task was cancelled")
     @Timespan
     long late;
 
     @Label("Thread")
-    @Description("The thread that runs it")
+    @Description("Thread running the task")
     @Nullable Thread thread;
 
     @Label("Stack")
-    @Description("What it is doing, innermost first")
+    @Description("Stack trace of the task, innermost frame first")
     @Nullable String stack;
 
     StuckEvent() {}

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 @Name("dev.braid.Task")
 @Label("Task")
 @Category("Braid")
-@Description("A task of a run, from its start to its end, with all its attempts and what they waited for")
+@Description("A task from start to finish, including all attempts and their waits")
 @Threshold("10 ms")
 @StackTrace(false)
 public final class TaskEvent extends Event {
 
     @Label("Name")
-    @Description("The run's name and the index")
+    @Description("Run name and task index")
     @Nullable String name;
 
     @Label("Run")
@@ -31,7 +31,7 @@ public final class TaskEvent extends Event {
     long runId;
 
     @Label("Index")
-    @Description("Its place in the order of tasks, from 0")
+    @Description("Zero-based position in the input")
     long index;
 
     @Label("Outcome")
@@ -39,20 +39,20 @@ public final class TaskEvent extends Event {
     @Nullable String outcome;
 
     @Label("Attempts")
-    @Description("How many times it was tried")
+    @Description("Number of attempts")
     int attempts;
 
     @Label("Waited")
-    @Description("How long it waited before it began: since the start of its run, or since it was forked")
+    @Description("Time the task waited to start, measured from the start of the run or from when it was forked")
     @Timespan
     long waited;
 
     @Label("Failure")
-    @Description("What it failed with, if it did")
+    @Description("Exception class, if the task failed")
     @Nullable Class<?> failure;
 
     @Label("Message")
-    @Description("The failure's message")
+    @Description("Exception message")
     @Nullable String message;
 
     TaskEvent() {}

@@ -44,7 +44,7 @@ final class GrpcCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 
     private void cancelWithContext(Throwable cause) {
         cancelled = true;
-        cancel("the context of the call was cancelled", cause);
+        cancel("the caller's context was cancelled", cause);
     }
 
     // The sender does not know of the cancel, which comes from another thread: it learns of it from the call's listener, not from an

@@ -108,7 +108,7 @@ class BrowserTest {
             }
         }, Thread::startVirtualThread);
 
-        assertThatThrownBy(() -> context.run(run)).isInstanceOf(CancelledException.class).hasMessageContaining("cancelled on the live page");
+        assertThatThrownBy(() -> context.run(run)).isInstanceOf(CancelledException.class).hasMessageContaining("cancelled from the live dashboard");
         person.join();
     }
 

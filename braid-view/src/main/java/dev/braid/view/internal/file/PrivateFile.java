@@ -37,7 +37,7 @@ public final class PrivateFile implements OutputFile {
                 Files.setPosixFilePermissions(name, OWNER_ONLY);
             }
         } catch (NoSuchFileException e) {
-            throw new IOException(name + ": its folder does not exist", e);
+            throw new IOException(name + ": the parent directory does not exist", e);
         }
         RandomAccessFile file = new RandomAccessFile(name.toFile(), "rw");
         file.setLength(0);

@@ -28,7 +28,7 @@ public final class ReportReader {
         }
         String first = line == null ? null : lines.readLine();
         if (first == null || !first.startsWith(HEAD) || !isData(first)) {
-            throw new IOException("it is a page, but not the report of one run");
+            throw new IOException("this HTML file is not a report of a single run");
         }
         this.head = first;
     }

@@ -60,7 +60,7 @@ public final class PageServer implements AutoCloseable {
             starter.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while the page was being opened");
+            throw new InterruptedIOException("interrupted while starting the live dashboard");
         }
     }
 
@@ -77,7 +77,7 @@ public final class PageServer implements AutoCloseable {
             exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
             exchange.getResponseHeaders().set("X-Frame-Options", "DENY");
             if (!access.allow(exchange)) {
-                send(exchange, FORBIDDEN, "text/plain", "Use the whole address that the program has printed.\n");
+                send(exchange, FORBIDDEN, "text/plain", "Access denied. Use the full URL that the program printed, including its token.\n");
                 return;
             }
             String request = exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
@@ -89,7 +89,7 @@ public final class PageServer implements AutoCloseable {
                 boolean isCancelled = canceller.test(Long.parseLong(request.substring(request.lastIndexOf('/') + 1)));
                 send(exchange, OK, "text/plain", isCancelled ? "cancelled\n" : "not in progress\n");
             } else {
-                send(exchange, NOT_FOUND, "text/plain", "There is no such page.\n");
+                send(exchange, NOT_FOUND, "text/plain", "Not found.\n");
             }
         }
     }

@@ -9,7 +9,7 @@ final class DetailBudget {
     private static final int WHOLE_CHARACTERS = 16_000_000;
     private static final int MAX_STACK_LENGTH = 64_000;
     private static final int SHORT_LENGTH = 1_000;
-    private static final String GAP = "\n[… left out to keep the report small …]\n";
+    private static final String GAP = "\n[… omitted to keep the report small …]\n";
 
     private long used;
 

@@ -30,7 +30,7 @@ final class StackText {
         try {
             thrown.printStackTrace(new PrintWriter(printed));
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
-            printed.append("(its stack cannot be printed: ").append(e.getClass().getName()).append(')');
+            printed.append("(stack trace unavailable: ").append(e.getClass().getName()).append(')');
         }
         var stack = new StackText();
         printed.toString().lines().forEach(stack::add);

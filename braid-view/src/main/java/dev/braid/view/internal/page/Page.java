@@ -94,7 +94,7 @@ public final class Page {
     private static String resource(String name) {
         try (InputStream in = Page.class.getResourceAsStream(name)) {
             if (in == null) {
-                throw new IllegalStateException("braid-view lacks a part of its page: " + name);
+                throw new IllegalStateException("a resource is missing from braid-view: " + name);
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -79,8 +79,9 @@ public final class ProgressLine {
     String heldFailure(RecordedTask task) {
         Throwable failure = Objects.requireNonNull(task.failure());
         String message = withoutControls(ShortText.of(FailureText.message(failure).replace('\n', ' '), MAX_MESSAGE_LENGTH));
-        return style.failure(printable(task.label()) + " has failed, " + FailureText.kind(failure)) + (message.isEmpty() ? "" : ": " + message)
-                + style.faint(" (its output follows in order)");
+        return style.failure(printable(task.label()) + " failed (" + FailureText.kind(failure) + ")")
+                + (message.isEmpty() ? "" : ": " + message)
+                + style.faint(" (output will follow in input order)");
     }
 
     /** Returns the counts, and the task that the run waits for. */
@@ -91,8 +92,10 @@ public final class ProgressLine {
         parts.add(numbers.ended() + (total == 0 && !isFinal ? "" : "/" + total + (isFinal ? "" : "+")) + " done");
         parts.add(numbers.running() + " running");
         addIfAny(parts, numbers.failed(), "failed");
-        String waiting = numbers.held().map(held -> held.outputs() == 1 ? "1 output waits" : held.outputs() + " outputs wait").orElse("waiting");
-        blocker(numbers).ifPresent(task -> parts.add(waiting + " for " + describe(task)));
+        String waiting = numbers.held()
+                .map(held -> held.outputs() + (held.outputs() == 1 ? " output" : " outputs") + " held back by ")
+                .orElse("waiting for ");
+        blocker(numbers).ifPresent(task -> parts.add(waiting + describe(task)));
         return parts;
     }
 

@@ -93,24 +93,24 @@ for (const id of ['charts', 'histograms']) chartSizes.observe(byId(id));
 
 export function showSeries(run, { width, running, ended }) {
   const axis = timeAxis(run.length, width);
-  runningChart.show(steps(running, width), axis, `At most ${rate(Math.max(...running))} tasks ran at once`);
-  endedChart.show(steps(ended, width), axis, `At most ${rate(Math.max(...ended))} tasks ended in a second`);
+  runningChart.show(steps(running, width), axis, `Peak concurrency: ${rate(Math.max(...running))} tasks`);
+  endedChart.show(steps(ended, width), axis, `Peak throughput: ${rate(Math.max(...ended))} tasks per second`);
 }
 
 export function showTimes(histogram, { count, ...times }) {
   const words = Object.entries(times).map(([name, micros]) => [name, duration(micros)]);
   facts(byId('percentiles'), words);
   const data = [histogram.bars.map((_, bar) => histogram.first + bar), histogram.bars];
-  timesChart.show(data, durationAxis(histogram), `Times of tasks: ${words.map(pair => pair.join(' ')).join(', ')}`);
+  timesChart.show(data, durationAxis(histogram), `Task durations: ${words.map(pair => pair.join(' ')).join(', ')}`);
 }
 
 /** Shows two histograms in one chart, in per cent of their tasks. */
 export function showTimesAlike([before, after]) {
   const shares = ({ bars: counts }) => [...counts.map(count => 100 * count / (sum(counts) || 1)), 0];
   const axis = durationAxis(after);
-  const explain = (place, now, then) => `${axis.label(place)} to ${axis.label(place + 1)}: ${number(then)} % before, ${number(now)} % after`;
+  const explain = (place, now, then) => `${axis.label(place)} to ${axis.label(place + 1)}: ${number(then)}% before, ${number(now)}% after`;
   const places = shares(after).map((_, bar) => after.first + bar);
-  alikeChart.show([places, shares(after), shares(before)], { ...axis, explain }, 'Times of tasks before and after; the table has the numbers');
+  alikeChart.show([places, shares(after), shares(before)], { ...axis, explain }, 'Task durations before and after; see the table for values');
 }
 
 /** The last value stands twice, because a step needs an end. */

@@ -26,7 +26,7 @@ export function showComparison(oldLog, newLog) {
     return [taskLink(after, 'slower'), element('small', {}, text)];
   });
   showList('gone', changes.gone, ({ before }) => middle(taskOf(before).name, 60), changes.isPartial ? 'Unknown.' : 'None.');
-  if (changes.isStopped) fill(byId('gone').previousSibling, 'Gone, or not started');
+  if (changes.isStopped) fill(byId('gone').previousSibling, 'Removed or not started');
   showSides([oldLog, newLog], changes.times);
   showTimesAlike(histogramsAlike(changes.times));
   return describeChanges(changes, oldLog);
@@ -38,11 +38,11 @@ function showList(id, pairs, describe, none = 'None.') {
   fill(byId(id), pairs.length ? list(0, SHOWN) : none, pairs.length <= SHOWN ? undefined : element('details', { class: 'whole' },
     element('summary', {}, `and ${number(pairs.length - SHOWN)} more`),
     list(SHOWN, MOST_LISTED),
-    unlisted > 0 ? `and ${number(unlisted)} that are not listed` : undefined));
+    unlisted > 0 ? `and ${number(unlisted)} more not shown` : undefined));
 }
 
 function showSides(logs, times) {
-  table(byId('sides'), ['Run', 'Tasks', 'Failed', 'Took', 'p50', 'p90', 'p99', 'max', 'Began'], logs.map((log, side) => {
+  table(byId('sides'), ['Run', 'Tasks', 'Failed', 'Duration', 'p50', 'p90', 'p99', 'max', 'Started'], logs.map((log, side) => {
     const { all, failed, length, began } = totalsOf(log.inOrder.filter(run => !run.isWrapper));
     const { p50, p90, p99, max } = percentiles(times[side]);
     const name = element('span', { class: `swatch ${side ? 'after' : 'before'}` }, `${side ? 'After' : 'Before'}: ${middle(log.file, 40)}`);
@@ -53,15 +53,15 @@ function showSides(logs, times) {
 function describeChanges({ failing, slower, gone, unfinished, fixed, added, isStopped, isPartial }, oldLog) {
   const listed = counts => counts.filter(([count]) => count).map(([count, one, many]) => plural(count, one, many)).join(', ');
   const worse = listed([
-    [failing.length, 'task fails newly', 'tasks fail newly'],
-    [slower.length, 'task is much slower', 'tasks are much slower'],
-    [unfinished, 'task did not finish', 'tasks did not finish'],
-    isStopped ? [gone.length, 'task did not run', 'tasks did not run'] : [gone.length, 'task is gone', 'tasks are gone'],
+    [failing.length, 'new failure', 'new failures'],
+    [slower.length, 'task much slower', 'tasks much slower'],
+    [unfinished, 'task unfinished', 'tasks unfinished'],
+    isStopped ? [gone.length, 'task not run', 'tasks not run'] : [gone.length, 'task removed', 'tasks removed'],
   ]);
   const others = listed([[fixed, 'task no longer fails', 'tasks no longer fail'], [added, 'task is new', 'tasks are new']]);
   return [
-    `Since ${oldLog.file}: ${worse || 'no task fails newly or is much slower'}`,
+    `Compared with ${oldLog.file}: ${worse || 'no new failures or major slowdowns'}`,
     others,
-    isPartial && 'Some tasks of these long runs were only counted, and are not compared',
+    isPartial && 'Some tasks in these large runs were not recorded individually and cannot be compared',
   ].filter(Boolean).map(text => [text]);
 }

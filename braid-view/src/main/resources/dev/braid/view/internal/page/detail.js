@@ -12,7 +12,7 @@ export function detailOf(text, key, pattern) {
   return [
     lines(causes, pattern),
     element('details', { class: 'whole', 'data-key': `whole${isFound}${key}`, open: isFound ? '' : undefined },
-      element('summary', {}, 'The whole text'),
+      element('summary', {}, 'Full text'),
       lines(text, pattern)),
   ];
 }
@@ -22,7 +22,7 @@ export function commandOf(command, key, label) {
     label ? element('small', {}, label) : undefined,
     // The text shows invisible characters as symbols, but a copy needs the characters themselves.
     element('code', { tabindex: 0, 'data-exact': encodeURIComponent(JSON.stringify(command)) }, command),
-    element('button', { 'data-key': `copy${key}`, 'aria-label': 'Copy the command that runs it again' }, 'Copy'));
+    element('button', { 'data-key': `copy${key}`, 'aria-label': 'Copy command' }, 'Copy'));
 }
 
 /** Copies the command beside a button. Where the browser forbids that, the command stays selected. */

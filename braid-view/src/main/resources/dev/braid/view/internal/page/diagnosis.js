@@ -48,11 +48,11 @@ function describeHung({ log, longest, usual }) {
   if (!outer) return undefined;
   const task = innermost(outer);
   const took = duration(task.duration), where = whereOf(task.detail);
-  const when = task.run.ended ? STOPPED[task.run.ended.outcome] ?? 'when the run was stopped' : 'when the report ends';
+  const when = task.run.ended ? STOPPED[task.run.ended.outcome] ?? 'when the run was stopped' : 'at the end of the report';
   const text = log.isAlive && task.outcome === 'running'
-    ? ` may hang: it has been running for ${took}`
+    ? ` may be hung: it has been running for ${took}`
     : ` hung${where && ` ${where}`}: it had been running for ${took} ${when}`;
-  const more = others.length ? `, like ${others.length + 1 === longest.length ? 'at least ' : ''}${plural(others.length, 'other task')}` : '';
+  const more = others.length ? `, along with ${others.length + 1 === longest.length ? 'at least ' : ''}${plural(others.length, 'other task')}` : '';
   return [{ task }, `${text}${more}`];
 }
 
@@ -67,7 +67,7 @@ function describeEarlyEnd({ log, scope }) {
   const stage = scope.find(run => run.stage && run.ended?.outcome === 'cancelled' && !log.runs.get(run.outerRun)?.isWrapper);
   const hasReason = run => run.stage?.pipeline === stage.stage.pipeline && run.ended?.outcome === 'failed';
   if (!stage || log.inOrder.some(hasReason)) return undefined;
-  return [`The pipeline ended before its stage ${stage.label} was done: by a failure elsewhere, a deadline, or with enough results`];
+  return [`The pipeline stopped before stage ${stage.label} finished: it failed elsewhere, timed out, or had enough results`];
 }
 
 /** Runs that were stopped, though no task stands out. A run that others cancel is often only no longer needed. */
@@ -80,7 +80,7 @@ function describeStop({ scope, counted, run, log }) {
   const { succeeded, failed, all } = totalsOf(counted);
   const text = own
     ? `${own} after ${duration(single.length)}, with ${number(succeeded + failed)} of ${plural(all, 'task')} done`
-    : `The deadline of ${plural(late.length, 'run')} passed`;
+    : `The deadline passed for ${plural(late.length, 'run')}`;
   const [task] = slowest(own ? counted : late, 1, CANCELLED), where = whereOf(task?.detail);
   if (!task || isStarved(task)) return [text];
   return [`${text}; `, { task }, ` had been running for ${duration(task.duration)}${where && `, ${where}`}`];
@@ -104,7 +104,7 @@ function describeStarved({ scope }) {
     .filter(isStarved);
   if (!tasks.length) return undefined;
   const task = tasks.reduce((longest, other) => other.queued.time > longest.queued.time ? other : longest);
-  const others = tasks.length > 1 ? `; ${plural(tasks.length - 1, 'other cancelled task')} mostly waited too` : '';
+  const others = tasks.length > 1 ? `; ${plural(tasks.length - 1, 'other cancelled task')} also spent most of the time waiting` : '';
   return [{ task }, ` was cancelled after ${duration(task.queued.time)} ${middle(task.queued.reason, MOST_LETTERS)}${others}`];
 }
 
@@ -117,42 +117,42 @@ function describeFailures({ failures, groups, scope }) {
     return [...counted, ...describeCulprit(tasks, groups), `: ${middle(titleOf(kind, text).title, MOST_LETTERS)}`];
   });
   const failedRun = scope.find(run => run.ended?.outcome === 'failed');
-  if (!described.length && failedRun) return [[`${failedRun.label} failed outside of its tasks: ${middle(failedRun.ended.cause ?? '', MOST_LETTERS)}`]];
+  if (!described.length && failedRun) return [[`${failedRun.label} failed outside its tasks: ${middle(failedRun.ended.cause ?? '', MOST_LETTERS)}`]];
   const rest = failures.slice(MOST_FAILURES);
   const others = sum(rest.map(({ count }) => count));
-  return others ? [...described, [`${plural(others, 'task')} failed by ${plural(rest.length, 'other cause')}`]] : described;
+  return others ? [...described, [`${plural(others, 'task')} failed for ${plural(rest.length, 'other reason')}`]] : described;
 }
 
 function describeCulprit(tasks, groups) {
   const culprit = culpritOf(tasks, groups);
   if (!culprit) return [];
   const { group, count } = culprit;
-  return [`, ${count === tasks.length ? 'all' : number(count)} of them ${group.kind === 'key' ? 'with the key' : 'at'} `, { group }];
+  return [`, ${count === tasks.length ? 'all' : number(count)} of them ${group.kind === 'key' ? 'with key' : 'on'} `, { group }];
 }
 
 function describeRetries({ retries: [first], groups }) {
   if (!first) return undefined;
   const { kind, text, tasks, count } = first;
   const why = middle(titleOf(kind, text).title, MOST_LETTERS);
-  return [`${plural(count, 'task was', 'tasks were')} tried again`, ...describeCulprit(tasks, groups), `: ${why}`];
+  return [`${plural(count, 'task was', 'tasks were')} retried`, ...describeCulprit(tasks, groups), `: ${why}`];
 }
 
 function describeBottleneck({ pipelines: [stages] }) {
   const { stage, before, after } = (stages && bottleneckOf(stages)) ?? {};
-  if (stage) return [`The stage ${stage.name} holds up the pipeline: it works ${percent(stage.working)} of the time, and the others wait for it`];
-  if (before) return [`The pipeline waits for its source: the stage ${before.name} has no input ${percent(before.input)} of the time`];
-  return after && [`The part after the stage ${after.name} holds up the pipeline: that stage waits for it ${percent(after.output)} of the time`];
+  if (stage) return [`Stage ${stage.name} is the bottleneck: it is busy ${percent(stage.working)} of the time while other stages wait`];
+  if (before) return [`The source is the bottleneck: stage ${before.name} waits for input ${percent(before.input)} of the time`];
+  return after && [`The bottleneck is downstream of stage ${after.name}, which is blocked on output ${percent(after.output)} of the time`];
 }
 
 function describeSlowGroup({ groups }) {
   const slow = slowGroupOf(groups);
-  return slow && [{ group: slow.group }, ` is slow: its median is ${duration(slow.group.median)}, that of the others ${duration(slow.usual)}`];
+  return slow && [{ group: slow.group }, ` is slow: its median is ${duration(slow.group.median)}, versus ${duration(slow.usual)} elsewhere`];
 }
 
 function describeHealthy({ counted }) {
   const { all, succeeded } = totalsOf(counted);
-  if (counted.some(run => !run.ended)) return [`${plural(succeeded, 'task')} done, and none has failed`];
-  if (!all) return ['There was no task'];
-  const tasks = plural(succeeded, 'task') + (counted.every(run => run.stage) ? ' of the parallel stages' : '');  // other parts may have failed
-  return [succeeded === all && all > 1 ? `All ${tasks} succeeded` : `${tasks} succeeded, and none failed`];
+  if (counted.some(run => !run.ended)) return [`${plural(succeeded, 'task')} done, no failures so far`];
+  if (!all) return ['There were no tasks'];
+  const tasks = plural(succeeded, 'task') + (counted.every(run => run.stage) ? ' in parallel stages' : '');  // other parts may have failed
+  return [succeeded === all && all > 1 ? `All ${tasks} succeeded` : `${tasks} succeeded and none failed`];
 }

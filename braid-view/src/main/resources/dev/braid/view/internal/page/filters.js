@@ -58,9 +58,9 @@ export function showRange(run, { from, to, whole }) {
   }
   const { count, failed, perSecond, median, longest, isExact } = rangeOf(run, from, to);
   const [begin, end] = [from, to].map(time => instant(time - run.began, (to - from) / 20));
-  const ended = `${isExact ? '' : 'about '}${plural(Math.round(count), 'task')} ended`;
+  const ended = `${isExact ? '' : 'about '}${plural(Math.round(count), 'task')} finished`;
   fill(byId('range'),
     element('strong', {}, `${begin} to ${end}: `),
-    count ? `${ended}, ${rate(perSecond)} per second, ${number(failed)} failed; median ${duration(median)}` : 'no task ended',
+    count ? `${ended}, ${rate(perSecond)} per second, ${number(failed)} failed; median ${duration(median)}` : 'no tasks finished',
     longest && [`, maximum ${duration(longest.duration)} (`, taskLink(longest, 'range'), ')']);
 }

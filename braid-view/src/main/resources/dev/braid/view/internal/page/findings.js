@@ -44,7 +44,7 @@ function causeDetails({ key, kind, text, detail, tasks, count }, only, isOpen) {
 function linkToRest(tasks, count, only) {
   const hidden = count - Math.min(tasks.length, MOST_TASKS), runs = new Set(tasks.map(({ run }) => run));
   if (hidden <= 0) return undefined;
-  if (runs.size !== 1) return `and ${number(hidden)} more; ${plural(runs.size, 'run has', 'runs have')} them`;
+  if (runs.size !== 1) return `and ${number(hidden)} more in ${plural(runs.size, 'run')}`;
   const [{ run, cause }] = tasks;
   return link({ run: run.id, only, cause: cause?.cause }, 'rest', `and ${number(hidden)} more`);
 }
@@ -53,8 +53,8 @@ function showAttempts(runs, retries) {
   const { retried, retriedWell, hedged, hedgeWon } = attemptCounts(runs);
   const tasksWere = count => plural(count, 'task was', 'tasks were');
   const sentences = [];
-  if (retried) sentences.push(`${tasksWere(retried)} tried again; ${number(retriedWell)} of them succeeded in the end.`);
-  if (hedged) sentences.push(`${tasksWere(hedged)} hedged; the hedge was first for ${number(hedgeWon)} of them.`);
+  if (retried) sentences.push(`${tasksWere(retried)} retried; ${number(retriedWell)} eventually succeeded.`);
+  if (hedged) sentences.push(`${tasksWere(hedged)} hedged; the hedge won ${plural(hedgeWon, 'time')}.`);
   byId('attempts').hidden = !sentences.length;
   fill(byId('retries'), element('p', {}, sentences.join(' ')), causeList(retries, 'retried'));
 }
@@ -73,8 +73,8 @@ function showGroups(groups, run) {
   const kinds = [...new Set(groups.map(({ kind }) => kind))], hidden = groups.length - MOST_GROUPS;
   byId('groups').hidden = !groups.length;
   fill(byId('groups-title'), `By ${kinds.join(' and ')}`);
-  fill(byId('groups-rest'), hidden > 0 ? `and ${number(hidden)} with fewer failures and retries` : '');
-  table(byId('groups-table'), ['Name', 'Tasks', 'Failed', 'Tried again', 'Median time'], groups.slice(0, MOST_GROUPS).map(group => [
+  fill(byId('groups-rest'), hidden > 0 ? `and ${number(hidden)} more with fewer failures and retries` : '');
+  table(byId('groups-table'), ['Name', 'Tasks', 'Failed', 'Retried', 'Median duration'], groups.slice(0, MOST_GROUPS).map(group => [
     [kinds.length > 1 ? `${group.kind} ` : '', groupLink(run, group, 'groups')],
     ...[group.tasks, group.failed, group.retried].map(number),
     duration(group.median),
@@ -84,9 +84,9 @@ function showGroups(groups, run) {
 function showStages(pipelines) {
   const shares = ['working', 'input', 'output'];
   byId('stages').hidden = !pipelines.length;
-  const headings = ['Working', 'Waiting for input', 'Waiting for output']
+  const headings = ['Busy', 'Waiting for input', 'Blocked on output']
     .map((text, place) => element('th', { scope: 'col', class: `swatch ${shares[place]}` }, text));
-  table(byId('stages-table'), ['Stage', ...headings, 'Its time'], pipelines.slice(0, MOST_PIPELINES).flat().map(stage => [
+  table(byId('stages-table'), ['Stage', ...headings, 'Breakdown'], pipelines.slice(0, MOST_PIPELINES).flat().map(stage => [
     runLink({ id: stage.run.id, label: stage.name }, 'stages'),
     ...shares.map(share => percent(stage[share])),
     element('span', { class: 'track' }, shares.map(share => bar(share, stage[share]))),

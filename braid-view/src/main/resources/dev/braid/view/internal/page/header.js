@@ -1,12 +1,12 @@
 // The head of the page: which run, how it ended, what went wrong and why, and its numbers.
 
-import { clock, duration, plural, visible } from './text.js';
+import { clock, duration, number, plural, visible } from './text.js';
 import { ALL_RUNS } from './address.js';
 import { byId, element, fill, groupLink, link, taskLink } from './dom.js';
 import { hasFailed, stateOf, stateOfAll, summaryOf, totalsOf } from './summary.js';
 import { diagnose } from './diagnosis.js';
 
-const unbroken = text => text.replace(/(\d) (?=(µs|ms|s|min|h)\b|%)/g, '$1\u00a0');  // numbers stay with their units
+const unbroken = text => text.replace(/(\d) (?=(µs|ms|s|min|h)\b)/g, '$1\u00a0');  // numbers stay with their units
 
 /** Shows an analysis. `changes` are sentences that stand before its own. */
 export function showHeader(analysis, changes) {
@@ -36,7 +36,7 @@ function titleOfPage(log, run) {
 
 function linkToAll(log) {
   const failed = log.inOrder.filter(hasFailed).length;
-  return link({ run: ALL_RUNS }, 'title', `All ${plural(log.runs.size, 'run')}${failed ? ` (${plural(failed, 'has', 'have')} failed)` : ''}`);
+  return link({ run: ALL_RUNS }, 'title', `All ${plural(log.runs.size, 'run')}${failed ? ` (${number(failed)} failed)` : ''}`);
 }
 
 function partOf(part, run, place) {
@@ -47,7 +47,7 @@ function partOf(part, run, place) {
 function describeLongest({ longest: [task, second] }) {
   if (!second) return [];
   const outcome = task.outcome === 'succeeded' ? '' : `, ${task.outcome}`;
-  return [unbroken(`; the longest ${duration(task.duration)} (`), taskLink(task, 'summary', 60), `${outcome})`];
+  return [unbroken(`; slowest ${duration(task.duration)} (`), taskLink(task, 'summary', 60), `${outcome})`];
 }
 
 function showProgress(log, run) {

@@ -20,8 +20,8 @@ import { copyCommand } from './detail.js';
 import { revealMark, showTask } from './task.js';
 import { cancelRun, connect, isLive } from './connection.js';
 
-const LOST = 'The connection is lost; trying again …';
-const CANCELLING = 'Cancelling …';
+const LOST = 'Connection lost. Reconnecting…';
+const CANCELLING = 'Cancelling…';
 const RELOAD = 5000;  // milliseconds after which the report of a run in progress is loaded again, unless somebody uses it
 
 const logs = isLive ? [new Log({ isLive })] : readLogs([...document.querySelectorAll('script.braid-run')].map(data => data.textContent).join('\n'));
@@ -63,9 +63,9 @@ function refresh() {
 
 function explainNothing() {
   if (log.version !== undefined && !log.isReadable) {
-    return `These data need another version of this page: theirs is ${visible(log.version)}, it reads 1.`;
+    return `The data uses format version ${visible(log.version)}, but this page supports only version 1.`;
   }
-  return isLive ? 'Waiting for a run …' : 'This file holds no run.';
+  return isLive ? 'Waiting for a run…' : 'This report contains no runs.';
 }
 
 function showRun(run) {
@@ -104,8 +104,8 @@ function showSelected() {
 }
 
 function describeMissing(run) {
-  if (!run) return address.run && address.run !== ALL_RUNS ? `The link names run ${address.run}, which is not here.` : '';
-  return address.task && run.rowOf(Number(address.task)) < 0 ? `The link names task ${address.task}, which is not listed.` : '';
+  if (!run) return address.run && address.run !== ALL_RUNS ? `Run ${address.run} was not found.` : '';
+  return address.task && run.rowOf(Number(address.task)) < 0 ? `Task ${address.task} was not found.` : '';
 }
 
 /** Shows what a link has chosen, and moves it into sight. */
@@ -188,7 +188,7 @@ function step(by) {
 
 function askToCancel() {
   const { name, counts } = analysis.run;
-  fill(byId('question-text'), `Cancel ${name}? It has ${plural(counts.running, 'running task')}, and cannot be continued.`);
+  fill(byId('question-text'), `Cancel ${name}? It has ${plural(counts.running, 'running task')}. This cannot be undone.`);
   changeAddress({});  // a live page stays at this run
   byId('question').showModal();
 }

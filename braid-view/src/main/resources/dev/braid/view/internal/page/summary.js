@@ -6,11 +6,11 @@ import { sum } from './statistics.js';
 // By outcome: good, bad or running; a word; a reason if the run gives none.
 const STATES = {
   running: { tone: 'running', word: 'Running' },
-  cutOff: { tone: 'bad', word: 'Cut off' },
+  cutOff: { tone: 'bad', word: 'Incomplete' },
   completed: { tone: 'good', word: 'Completed' },
-  satisfied: { tone: 'good', word: 'Satisfied', reason: 'enough results; the rest was cancelled' },
+  satisfied: { tone: 'good', word: 'Satisfied', reason: 'enough results; the remaining tasks were cancelled' },
   failed: { tone: 'bad', word: 'Stopped by a failure' },
-  deadline: { tone: 'bad', word: 'Stopped by the deadline' },
+  deadline: { tone: 'bad', word: 'Deadline exceeded' },
   interrupted: { tone: 'bad', word: 'Interrupted' },
   cancelled: { tone: 'bad', word: 'Cancelled' },
 };
@@ -29,7 +29,7 @@ export function stateOfAll(log) {
   if (log.outermost.length === 1) return stateOf(log.first, log.isAlive);
   const runs = log.inOrder, count = test => runs.filter(test).length;
   const failed = count(hasFailed), open = count(run => !run.ended), stopped = count(isStopped);
-  const counts = listCounts({ failed, [log.isAlive ? 'running' : 'cut off']: open, stopped }, 'none failed');
+  const counts = listCounts({ failed, [log.isAlive ? 'running' : 'incomplete']: open, stopped }, 'none failed');
   const isBad = failed || stopped || (open && !log.isAlive);
   return { tone: isBad ? 'bad' : open ? 'running' : 'good', word: `${plural(runs.length, runs.every(run => run.stage) ? 'stage' : 'run')}: ${counts}`, reason: '' };
 }
@@ -70,7 +70,7 @@ export function describeTimeLeft({ left }, since) {
 }
 
 /** Those counts that are not 0, each with its word. */
-function listCounts(counts, none = 'none ended') {
+function listCounts(counts, none = 'none finished') {
   const listed = Object.entries(counts).filter(([, count]) => count);
   return listed.map(([word, count]) => `${number(count)} ${word}`).join(', ') || none;
 }

@@ -10,7 +10,7 @@ import { PagedTable } from './pagedtable.js';
 
 const TONES = ['bad', 'running', 'good'];  // in the order of the table
 
-export const taskTable = new PagedTable(byId('tasks'), 50, 'Began');
+export const taskTable = new PagedTable(byId('tasks'), 50, 'Started');
 export const runTable = new PagedTable(byId('runs'), 20, 'Outcome');
 
 /** `found` is what a search has found; null for all tasks. */
@@ -25,21 +25,21 @@ export function showTasks(run, found) {
   taskTable.show(found?.rows ?? Array(count).keys(), [
     { name: 'Task', key: row => index[row], cell: row => taskLink({ run, row }, 'table', Math.max(30, Math.floor(innerWidth / 18))) },
     { name: 'Outcome', key: row => outcome[row], cell: row => mark(run.task(row).outcome), isDescending: true },
-    { name: 'Began', key: row => start[row], cell: row => duration(start[row] - run.began) },
-    { name: 'Took', key: row => took[row], cell: row => duration(took[row]), isDescending: true },
+    { name: 'Started', key: row => start[row], cell: row => duration(start[row] - run.began) },
+    { name: 'Duration', key: row => took[row], cell: row => duration(took[row]), isDescending: true },
     ...ifAny('waited', { name: 'Waited', key: row => more(row, 'waited') ?? 0, cell: row => duration(more(row, 'waited')), isDescending: true }),
     ...ifAny('queued', ofText('Queued', row => more(row, 'queued')?.reason ?? '')),
     ...ifAny('attempts', { name: 'Attempts', key: tries, cell: tries, isDescending: true }),
     ...ifAny('key', ofText('Key', row => more(row, 'key') ?? '')),
     ...ifAny('member', ofText('Member', row => more(row, 'member') ?? '')),
     ofText('Message', row => run.more.has(row) ? messageOf(run.task(row)) : ''),
-  ], counted ? `, and ${number(counted)} that were only counted` : '');
+  ], counted ? `, plus ${number(counted)} not recorded individually` : '');
 }
 
 /** Why a task failed, or else why it was tried again. */
 function messageOf(task) {
   const { cause, message } = task.cause ? task : task.attempts.findLast(attempt => attempt.cause) ?? {};
-  return cause ? `${task.cause ? '' : 'at first: '}${titleOf(cause.kind, message).title}` : '';
+  return cause ? `${task.cause ? '' : 'earlier attempt: '}${titleOf(cause.kind, message).title}` : '';
 }
 
 /** The runs that have a text in their name or in a task, each with its place in time. */
@@ -56,10 +56,10 @@ export function showRuns(log, shown, text) {
     { name: 'Outcome', key: i => TONES.indexOf(states[i].tone), cell: i => mark(states[i].tone, states[i].word) },
     ofNumber('Tasks', run => run.counts.all, number),
     ofNumber('Failed', run => run.counts.failed, number),
-    ofNumber('Took', run => run.length, duration),
-    { name: 'Began', key: i => runs[i].began, cell: i => clock(log.clockAt(runs[i].began), { year: undefined }) },
-    ...runs.some(run => run.inner.length) ? [{ name: 'Within', key: i => placeOf(runs[i], log), cell: i => placeOf(runs[i], log) }] : [],
-    { name: 'When', key: i => runs[i].began, cell: i => element('span', { class: 'track' }, period(runs[i], states[i].tone)) },
+    ofNumber('Duration', run => run.length, duration),
+    { name: 'Started', key: i => runs[i].began, cell: i => clock(log.clockAt(runs[i].began), { year: undefined }) },
+    ...runs.some(run => run.inner.length) ? [{ name: 'Parent', key: i => placeOf(runs[i], log), cell: i => placeOf(runs[i], log) }] : [],
+    { name: 'Timeline', key: i => runs[i].began, cell: i => element('span', { class: 'track' }, period(runs[i], states[i].tone)) },
   ]);
 }
 

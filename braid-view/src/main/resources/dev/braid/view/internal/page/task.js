@@ -19,14 +19,14 @@ export function showTask(log, task, pattern) {
   fill(root,
     element('div', { class: 'line' },
       element('h3', { id: 'task-name' }, task.name),
-      element('button', { id: 'zoom-task', 'data-key': 'zoom' }, 'Zoom to it'),
+      element('button', { id: 'zoom-task', 'data-key': 'zoom' }, 'Zoom to task'),
       element('button', { id: 'close', 'aria-label': 'Close', 'data-key': 'close' }, '×')),
     element('p', {}, mark(task.outcome), ' ', title, context ? element('small', {}, context) : undefined),
     facts(element('dl', {}), factsOf(task, log)),
     commandOf(task.command, 'task'),
     task.attempts.length ? element('div', { class: 'scroll' }, attemptsTable(task)) : undefined,
-    inner.length ? element('p', { class: 'list' }, 'Runs within:', inner.map(other => runLink(other, 'inner'))) : undefined,
-    task.detail && task.isDetailOfOther ? element('small', {}, 'Of the first task that failed in this way:') : undefined,
+    inner.length ? element('p', { class: 'list' }, 'Nested runs:', inner.map(other => runLink(other, 'inner'))) : undefined,
+    task.detail && task.isDetailOfOther ? element('small', {}, 'From the first task with this failure:') : undefined,
     task.outcome === 'succeeded' && commandOfRun(task.run) ? element('small', {}, NO_OUTPUT) : undefined,
     detailOf(task.detail, 'task', pattern));
 }
@@ -41,9 +41,9 @@ export function revealMark() {
 
 function factsOf(task, log) {
   const values = {
-    'Took': duration(task.duration),
-    'Began': clock(log.clockAt(task.start), { fractionalSecondDigits: 3 }),
-    'After': duration(task.start - task.run.began),
+    'Duration': duration(task.duration),
+    'Started': clock(log.clockAt(task.start), { fractionalSecondDigits: 3 }),
+    'Start offset': duration(task.start - task.run.began),
     'Waited': task.waited === undefined ? undefined : duration(task.waited),
     'Queued': task.queued && `${duration(task.queued.time)} ${task.queued.reason}`,
     'Index': task.index,
@@ -55,7 +55,7 @@ function factsOf(task, log) {
 }
 
 function attemptsTable({ attempts, start }) {
-  return table(element('table', {}), ['Attempt', 'Began after', 'Took', 'Outcome', 'Why'], attempts.map((attempt, place) => [
+  return table(element('table', {}), ['Attempt', 'Start offset', 'Duration', 'Outcome', 'Reason'], attempts.map((attempt, place) => [
     attempt.isHedge ? `${place + 1} (hedge)` : place + 1,
     duration(attempt.start - start),
     duration(attempt.duration),

@@ -14,7 +14,7 @@ export const number = value => withoutDecimals.format(value);
 export const rate = value => (value < 10 ? withOneDecimal : withoutDecimals).format(value);
 export const plural = (count, one, many = `${one}s`) => `${number(count)} ${count === 1 ? one : many}`;
 
-export const percent = share => `${number(100 * share)} %`;
+export const percent = share => `${number(100 * share)}%`;
 
 /** A name of at most `most` characters. The middle of a long one is left out: names differ at their beginning or their end. */
 export function middle(name, most) {

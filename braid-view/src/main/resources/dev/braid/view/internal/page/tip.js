@@ -23,7 +23,7 @@ export function showTip(timeline, x, y) {
 function describeBlock(run, block) {
   const [succeeded, failed, cancelled] = run.blockCounts[block];
   const failures = failed ? `; ${failed} failed` : '';
-  return `${plural(succeeded + failed + cancelled, 'task')} in ${duration(run.blocks.duration[block])}, not listed one by one${failures}`;
+  return `${plural(succeeded + failed + cancelled, 'task')} in ${duration(run.blocks.duration[block])}, not recorded individually${failures}`;
 }
 
 function describeTask({ name, outcome, duration: took, cause, message }) {

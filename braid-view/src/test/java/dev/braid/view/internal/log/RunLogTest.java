@@ -183,7 +183,7 @@ class RunLogTest {
         String log = String.join("\n", lines);
         assertThat(log.length()).isBetween(15_900_000, 16_200_000);
         assertThat(log.startsWith("x".repeat(63_000), log.indexOf("\\nend 250\"") - 63_000)).isTrue();
-        assertThat(log.substring(log.length() - 1_500)).contains("\"no\\nxxx", "left out", "xxx\\nend 299\"");
+        assertThat(log.substring(log.length() - 1_500)).contains("\"no\\nxxx", "omitted", "xxx\\nend 299\"");
     }
 
     @VirtualTimeTest

@@ -192,13 +192,13 @@ class TerminalProgressTest {
         watched.run(2, 10, DONE);
         watched.run(3, 10, failure);
 
-        assertThat(watched.after(500)).as("a short wait").doesNotContain("wait for", "has failed");
+        assertThat(watched.after(500)).as("a short wait").doesNotContain("held back", "failed (");
         assertThat(watched.after(600))
-                .startsWith("crawl: t3 has failed, exit status 3: disk ?[2Jfull (its output follows in order)\n\r")
-                .contains("2 failed, 2 outputs wait for slow (1 s)");
-        assertThat(watched.after(100)).doesNotContain("has failed");
+                .startsWith("crawl: t3 failed (exit status 3): disk ?[2Jfull (output will follow in input order)\n\r")
+                .contains("2 failed, 2 outputs held back by slow (1 s)");
+        assertThat(watched.after(100)).doesNotContain("failed (");
         slow.ended(DONE, Duration.ZERO);
-        assertThat(watched.after(100)).doesNotContain("wait for");
+        assertThat(watched.after(100)).doesNotContain("held back");
     }
 
     @Test
