@@ -74,7 +74,7 @@ class PageInActuatorTest {
                     new CountDownLatch(1).await();
                 }))
                 .isInstanceOf(CancelledException.class)
-                .hasMessageContaining("cancelled on the live page");
+                .hasMessageContaining("cancelled from the live dashboard");
     }
 
     private static void delete(String path) {

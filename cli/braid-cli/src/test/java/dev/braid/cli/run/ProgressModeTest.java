@@ -59,11 +59,11 @@ class ProgressModeTest {
     void ordered_output_says_which_line_holds_it_back_and_which_have_failed_meanwhile() throws UsageException {
         String script = "case $1 in slow) " + wait + ";; bad) echo no disk >&2; exit 3;; esac";
 
-        String err = untilSeen("outputs wait", "slow\nbad\ngood\n").run("-k", "-j", "3", "--progress", "plain", "sh", "-c", script, "_").err();
+        String err = untilSeen("outputs held back", "slow\nbad\ngood\n").run("-k", "-j", "3", "--progress", "plain", "sh", "-c", script, "_").err();
 
         assertThat(err).containsSubsequence(
-                "braid run: bad has failed, exit status 3: no disk (its output follows in order)\n", "\nno disk\nbraid run: line 2")
-                .contains("2 outputs wait for slow (");
+                "braid run: bad failed (exit status 3): no disk (output will follow in input order)\n", "\nno disk\nbraid run: line 2")
+                .contains("2 outputs held back by slow (");
     }
 
     @Test

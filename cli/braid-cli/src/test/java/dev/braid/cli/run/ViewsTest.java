@@ -354,7 +354,7 @@ class ViewsTest {
         assertThat(Files.getPosixFilePermissions(compared)).hasToString("[OWNER_READ, OWNER_WRITE]");
         assertThatThrownBy(() -> compare(old, page))
                 .hasMessageEndingWith("to replace it, use braid report --compare " + old + " " + page + " " + compared);
-        assertThatThrownBy(() -> compare(old, compared, folder.resolve("x"))).hasMessage(compared + ": cannot be read: it is a page, but not the report of one run");
+        assertThatThrownBy(() -> compare(old, compared, folder.resolve("x"))).hasMessage(compared + ": cannot be read: this HTML file is not a report of a single run");
     }
 
     @Test
@@ -365,7 +365,7 @@ class ViewsTest {
 
         assertThatThrownBy(() -> compare(lines)).hasMessageStartingWith("--compare: expected the old run, the new run");
         assertThatThrownBy(() -> compare(lines, folder.resolve("missing"), page)).hasMessageStartingWith(folder + "/missing: cannot be read");
-        assertThatThrownBy(() -> compare(other, lines, page)).hasMessageStartingWith(other + ": cannot be read: it is a page, but not the report");
+        assertThatThrownBy(() -> compare(other, lines, page)).hasMessageStartingWith(other + ": cannot be read: this HTML file is not a report");
         assertThatThrownBy(() -> compare(lines, lines, lines)).hasMessageStartingWith(lines + " is an input file");
         assertThat(page).hasContent("earlier");
     }

@@ -68,7 +68,7 @@ class OperatorPageTest {
                     new CountDownLatch(1).await();
                 }))
                 .isInstanceOf(CancelledException.class)
-                .hasMessageContaining("cancelled on the live page");
+                .hasMessageContaining("cancelled from the live dashboard");
     }
 
     @Test
