@@ -1,6 +1,6 @@
 // For the Javadoc only: the jar is an automatic module.
 
-/** Micrometer metrics of runs and tasks, and Micrometer's context propagation in tasks. */
+/** Micrometer metrics, observations and context propagation for runs and tasks. */
 module dev.braid.micrometer {
     requires transitive dev.braid;
     requires transitive micrometer.core;

@@ -1,4 +1,4 @@
-/** OpenTelemetry traces and metrics of runs and tasks. */
+/** OpenTelemetry traces and metrics for runs and tasks. */
 module dev.braid.opentelemetry {
     requires transitive dev.braid;
     requires transitive io.opentelemetry.api;

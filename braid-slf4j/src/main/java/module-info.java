@@ -1,4 +1,4 @@
-/** The MDC of SLF4J in tasks. */
+/** SLF4J MDC support for tasks. */
 module dev.braid.slf4j {
     requires transitive dev.braid;
     requires static org.jspecify;

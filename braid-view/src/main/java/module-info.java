@@ -1,4 +1,4 @@
-/** Shows runs to people. */
+/** HTML reports, a live dashboard, terminal progress and trace files for runs. */
 @SuppressWarnings("module") // dev.braid.cli is built later
 module dev.braid.view {
     requires com.fasterxml.jackson.core;

@@ -10,25 +10,25 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Receives events about runs and their tasks. The threads that run the tasks call the methods, several at once, so the methods must be
- * thread-safe and quick. Without an observer a run has no cost for events.
+ * Receives events about runs and their tasks. Callbacks are invoked concurrently on the threads that run the tasks, so they must be
+ * thread-safe and return quickly. A run without observers pays nothing for events.
  *
- * <p>An observer cannot harm a run: its exceptions are not rethrown, and for each policy that it was added to, the first one is logged. But
- * if {@link #observe}, {@link OfRun#taskStarted} or {@link OfTask#attemptStarted} throws or returns null, the observer gets no events of
- * that run, task or attempt. An observer that does not return from a call within several seconds is interrupted, and never called again for
- * that policy; that is logged too.
+ * <p>A faulty observer cannot break a run. Exceptions from an observer are never rethrown, and only the first is logged for each policy
+ * that the observer was added to. If {@link #observe}, {@link OfRun#taskStarted} or {@link OfTask#attemptStarted} throws or returns null,
+ * the observer receives no further events for that run, task or attempt. An observer that blocks for several seconds is interrupted and
+ * permanently disabled for that policy, and a warning is logged.
  *
- * <p>To keep data for each run or task, such as a span, override only {@link #observe}. It returns an {@link OfRun} for each run, whose
- * {@code taskStarted} returns an {@link OfTask} for each task.
+ * <p>To keep per-run or per-task state, such as a span, override only {@link #observe}. It returns an {@link OfRun} for each run, whose
+ * {@code taskStarted} method in turn returns an {@link OfTask} for each task.
  *
- * <p>The values that a policy {@linkplain FanOut#withPropagator passes on} to tasks are set when {@link OfTask#enter} is called before the
- * function, but not for the other methods.
+ * <p>The values that a policy {@linkplain FanOut#withPropagator propagates} to tasks are available when {@link OfTask#enter} is called
+ * before the task function. They are not available in other callbacks.
  */
 public interface Observer {
 
     /**
-     * Returns the observer of a run that begins. Called before all other events of the run, by the thread that begins it: the caller, the
-     * first reader of a stream, or, for a stage of a pipeline, one of the pipeline's threads. The default passes the run's events to the
+     * Returns the observer for a new run. Called before any other event of the run, on the thread that starts it: the caller, the first
+     * reader of a stream, or a pipeline thread if the run is a pipeline stage. The default implementation forwards the run's events to the
      * other methods of this interface.
      */
     default OfRun observe(Run run) {
@@ -36,9 +36,10 @@ public interface Observer {
     }
 
     /**
-     * Like {@link #observe(Run)}, which the default calls, for observers that classify failures. Called in place of that method.
+     * Returns the observer for a new run, with access to the policy's failure classification. Braid calls this overload, and the default
+     * implementation delegates to {@link #observe(Run)}.
      *
-     * @param errorTypes returns the first {@link #errorType} that an observer of the policy has for a failure; never throws
+     * @param errorTypes maps a failure to the first {@link #errorType} that any of the policy's observers returns for it; never throws
      */
     default OfRun observe(Run run, Function<Throwable, Optional<String>> errorTypes) {
         return observe(run);
@@ -53,265 +54,273 @@ public interface Observer {
     }
 
     /**
-     * Captures state of the calling thread for {@link #observe}, which runs on another thread when a stage of a pipeline begins. Called by
-     * the caller of a pipeline, once for each stage; the snapshot is set around {@link #observe}. By default empty.
+     * Captures the calling thread's state for {@link #observe}, which runs on a different thread when a pipeline stage starts. Called once
+     * per stage on the thread that calls the pipeline. The snapshot is applied for the duration of {@link #observe}. The default
+     * implementation returns an empty snapshot.
      */
     default Propagator.Snapshot capture() {
         return Propagator.Snapshot.NOTHING;
     }
 
-    /** A run begins. Called by the thread that begins it, like {@link #observe}. */
+    /** Called when a run starts, on the same thread as {@link #observe}. */
     default void runStarted(Run run) {}
 
-    /** A task begins. Called by the task's thread, just before the function. */
+    /** Called when a task starts, on the task's thread, just before the task function. */
     default void taskStarted(Task task) {}
 
     /**
-     * An attempt of a task has failed or returned an unwanted result, and another will follow ({@link FanOut#withRetry}). Called by the
-     * task's thread, before it waits.
+     * Called when an attempt has failed or returned an unwanted result and will be {@linkplain FanOut#withRetry retried}. Runs on the
+     * task's thread, before the backoff.
      *
-     * @param attempt the outcome of the attempt, with its number
-     * @param backOff how long the task waits before the next attempt
+     * @param attempt the attempt's outcome, which includes the attempt number
+     * @param backOff the delay before the next attempt
      */
     default void taskRetried(Task task, Outcome<?> attempt, Duration backOff) {}
 
     /**
-     * A second attempt of a task begins beside a slow one ({@link FanOut#withHedge}). Called by the second attempt's thread.
+     * Called when a {@linkplain FanOut#withHedge hedge} starts because the original attempt is slow. Runs on the hedge's thread.
      *
-     * @param after how long the first attempt had been running alone
+     * @param after how long the original attempt had been running
      */
     default void taskHedged(Task task, Duration after) {}
 
     /**
-     * A task has ended. Called by the task's thread, once for each task that started, before the run ends.
+     * Called when a task has finished. Runs on the task's thread, once for each task that started, and before the run finishes.
      *
-     * @param elapsed from the start of the task to its end, with all attempts and waits
+     * @param elapsed the task's duration, including all attempts and waits
      */
     default void taskEnded(Task task, Outcome<?> outcome, Duration elapsed) {}
 
     /**
-     * A cancelled task still runs after the grace period ({@link FanOut#withGrace}); its run keeps waiting for it. Called once for each
-     * such task or, if tasks are retried, for each such attempt; if a hedge runs beside an attempt, for both of them and for the task that
-     * waits for them. Called by a separate thread, and never after the end of the task has been reported.
+     * Called when a cancelled task is still running after the {@linkplain FanOut#withGrace grace period}. The run continues to wait for the
+     * task.
+     *
+     * <p>This method is called once per stuck task, or once per stuck attempt if tasks are retried. For a hedged task, it is called for
+     * both attempts and for the task that is waiting for them. It runs on a separate thread, and never after the task has been reported as
+     * finished.
      *
      * @param late how long ago the task was cancelled
-     * @param stack the task's stack, the innermost call first
+     * @param stack the task's stack trace, innermost frame first
      */
     default void taskStuck(Task task, Duration late, List<StackTraceElement> stack) {}
 
     /**
-     * A run has ended: none of its tasks is running. Called by the caller, before it gets its result. If no caller waits for the run,
-     * another thread calls this: for a stage, a thread of its pipeline; for a publisher's subscription, the last of its threads or the one
-     * that cancels it; for a stream that was never closed, a separate thread.
+     * Called when a run has finished and none of its tasks is still running. Normally runs on the caller's thread, before the call returns.
+     *
+     * <p>Some runs have no waiting caller. A pipeline stage reports this event on a pipeline thread. A publisher's subscription reports it
+     * on its last remaining thread or on the thread that cancels it. A stream that was never closed reports it on a separate thread.
      */
     default void runEnded(Run run, Summary summary) {}
 
-    /** Receives the events of one run, which has begun. */
+    /** Receives the events of a single run. */
     interface OfRun {
 
         /**
-         * The run is a parallel stage of a pipeline. Called once, after {@link Observer#observe} and by the same thread.
+         * Called once if the run is a parallel pipeline stage, after {@link Observer#observe} and on the same thread.
          *
-         * @param waits may be kept, and read by any thread until the run has ended
+         * @param waits the stage's wait times; may be retained and read from any thread until the run finishes
          */
         default void stageStarted(StageWaits waits) {}
 
         /**
-         * A task was forked, and waits for a thread and a slot. Called by the thread that forks it, before the task can begin; so by
-         * several threads at once, and always before the end of the run. Not called for other tasks: those of collections and maps exist
-         * from the beginning ({@link Run#tasks}), the rest from when they begin.
+         * Called when a task has been forked and is waiting for a thread and a slot. Runs on the forking thread, so calls may be
+         * concurrent. It is always called before the task starts and before the run finishes.
+         *
+         * <p>Only forks produce this event. Tasks from a collection or map are known up front ({@link Run#tasks}), and all other tasks
+         * become known when they start.
          */
         default void taskForked() {}
 
         /**
-         * Returns the observer of a task that begins. Called by the task's thread, just before the function and the policies that wrap its
-         * attempts.
+         * Returns the observer for a task that is starting. Called on the task's thread, just before the task function and the policies
+         * that wrap its attempts.
          */
         default OfTask taskStarted(Task task) {
             return OfTask.NOBODY;
         }
 
         /**
-         * Like {@link #taskStarted(Task)}, which the default calls, with what the task works on. Called in place of that method.
+         * Returns the observer for a task that is starting, with access to its input element. The default implementation delegates to
+         * {@link #taskStarted(Task)}, which is not called otherwise.
          *
-         * @param element the element that the function gets; for a map its entry, for a call without an argument the call itself, and for
-         *     an element of a pipeline that failed before this stage its exception
+         * @param element the element passed to the task function. This is the entry if the input is a map, the callable itself if it takes
+         *     no argument, and the exception if a pipeline element failed in an earlier stage
          */
         default OfTask taskStarted(Task task, Object element) {
             return taskStarted(task);
         }
 
         /**
-         * Like {@link #taskStarted(Task, Object)}, which the default calls, with the text by which people recognise the task. Called in
-         * place of that method.
+         * Returns the observer for a task that is starting, with access to its human-readable name. Braid calls this overload, and the
+         * default implementation delegates to {@link #taskStarted(Task, Object)}.
          *
-         * @param text returns the text, as {@link FanOut#withTaskNames} describes it, but of any length and with control characters; an empty
-         *     string if the task has none
+         * @param text supplies the name described in {@link FanOut#withTaskNames}, or an empty string if the task has none. Unlike in
+         *     messages, the name is not shortened to 80 characters and control characters are not escaped
          */
         default OfTask taskStarted(Task task, Object element, Supplier<String> text) {
             return taskStarted(task, element);
         }
 
         /**
-         * The deadline has passed, and the call returns a partial result instead of throwing ({@link FanOut#withPartialOnDeadline},
-         * {@link Parts}). Called before {@link #ended}, by the same thread.
+         * Called when the deadline has passed and the call returns a partial result instead of throwing
+         * ({@link FanOut#withPartialOnDeadline}, {@link Parts}). Runs before {@link #ended}, on the same thread.
          */
         default void partial() {}
 
-        /** See {@link Observer#runEnded}. */
+        /** Called when the run has finished; see {@link Observer#runEnded}. */
         default void ended(Summary summary) {}
     }
 
-    /** Receives the events of one task, which has begun. Called by one thread at a time, except for hedges. */
+    /** Receives the events of a single task. Callbacks are never concurrent unless the task is hedged. */
     interface OfTask {
 
         /** Ignores all events. */
         OfTask NOBODY = new OfTask() {};
 
         /**
-         * Sets thread state for the function, such as the current span. Called just before each call of the function, after all {@linkplain
-         * Propagator propagators} have set theirs. If the policy has a retry or a hedge, {@link OfAttempt#enter} is called instead.
+         * Sets up thread state for the task function, such as the current span. Called just before each invocation of the function, after
+         * all {@linkplain Propagator propagators} have been applied. If the policy retries or hedges, {@link OfAttempt#enter} is called
+         * instead.
          *
-         * @return restores the thread's state; called on the same thread when the function has ended
+         * @return an action that restores the previous state; it runs on the same thread after the function returns or throws
          */
         default Propagator.Restore enter() {
             return Propagator.Restore.NOTHING;
         }
 
         /**
-         * Returns the observer of an attempt that begins. Called only if the policy has a retry or a hedge, by the attempt's thread, for
-         * each attempt.
+         * Returns the observer for an attempt that is starting. Called on each attempt's thread, but only if the policy retries or hedges.
          */
         default OfAttempt attemptStarted(Attempt attempt) {
             return OfAttempt.NOBODY;
         }
 
         /**
-         * The call may succeed even if this task fails: the task is an optional part, or its form, policy or pipeline tolerates failures.
-         * Called at most once, by the task's thread, before the first attempt.
+         * Indicates that the call can succeed even if this task fails, because the task is an optional part or because the method, policy
+         * or pipeline tolerates failures. Called at most once, on the task's thread, before the first attempt.
          */
         default void optional() {}
 
         /**
-         * The task has a key ({@link FanOut#withLimitPer}). Called once, by the task's thread, before the function.
+         * Reports the task's {@linkplain FanOut#withLimitPer key}. Called once, on the task's thread, before the task function.
          *
-         * @param key its text; only keys that are strings, numbers, addresses and similar values of the JDK are reported
+         * @param key the key as text; only strings, numbers, URIs and similar JDK value types are reported
          */
         default void keyed(String key) {}
 
         /**
-         * An attempt cannot start yet, because it lacks {@linkplain Permits permits} or the tokens of a {@link Rate}. Called by the
-         * attempt's thread, before each such wait.
+         * Called each time an attempt is about to wait for {@linkplain Permits permits} or {@link Rate} tokens. Runs on the attempt's
+         * thread.
          *
-         * @param reason for example, {@code waiting for permits of database (20 in use, 143 waiting)}
+         * @param reason a description such as {@code waiting for permits of database (20 in use, 143 waiting)}
          */
         default void queued(String reason) {}
 
-        /** See {@link Observer#taskRetried}. */
+        /** Called when an attempt will be retried; see {@link Observer#taskRetried}. */
         default void retried(Outcome<?> attempt, Duration backOff) {}
 
-        /** See {@link Observer#taskHedged}. */
+        /** Called when a hedge starts; see {@link Observer#taskHedged}. */
         default void hedged(Duration after) {}
 
         /**
-         * An attempt of the task has ended at a member of a cluster ({@link FanOut#on}). Called by the attempt's thread, before its end is
-         * reported.
+         * Reports the {@linkplain FanOut#on cluster} member that ran an attempt. Called on the attempt's thread, after the attempt has
+         * finished and before its outcome is reported.
          *
          * @param member the member's name
          */
         default void ranAt(String member) {}
 
-        /** See {@link Observer#taskStuck}. */
+        /** Called when the task is still running after the grace period; see {@link Observer#taskStuck}. */
         default void stuck(Duration late, List<StackTraceElement> stack) {}
 
         /**
-         * See {@link Observer#taskEnded}. With several observers, the thread has all the state that they set in {@link #enter} during these
-         * calls, and observers that set any are called first.
+         * Called when the task has finished; see {@link Observer#taskEnded}. If there are several observers, the thread state that any of
+         * them sets in {@link #enter} is in effect during these calls, and observers that set state are called first.
          */
         default void ended(Outcome<?> outcome, Duration elapsed) {}
     }
 
-    /** Receives the events of one attempt, which has begun. */
+    /** Receives the events of a single attempt. */
     interface OfAttempt {
 
         /** Ignores all events. */
         OfAttempt NOBODY = new OfAttempt() {};
 
-        /** Sets thread state for the function that this attempt calls; see {@link OfTask#enter}. */
+        /** Sets up thread state for this attempt's invocation of the task function; see {@link OfTask#enter}. */
         default Propagator.Restore enter() {
             return Propagator.Restore.NOTHING;
         }
 
         /**
-         * The attempt has ended. Called by its thread.
+         * Called on the attempt's thread when the attempt has finished.
          *
-         * @param outcome the outcome of the attempt; {@link Outcome.Cancelled} also if the other attempt of a hedge was faster
+         * @param outcome the attempt's outcome; {@link Outcome.Cancelled} includes losing to the other attempt of a hedged task
          */
         default void ended(Outcome<?> outcome) {}
     }
 
-    /** How long a parallel stage of a pipeline has waited for the stages around it so far, including a wait in progress. */
+    /** The total time that a parallel pipeline stage has spent waiting for its neighbors, including any wait in progress. */
     interface StageWaits {
 
-        /** Returns a number that the stages of one pipeline have in common, unique in this JVM. */
+        /** Returns the pipeline's ID, which is shared by all of its stages and unique within this JVM. */
         long pipeline();
 
-        /** Returns the time in which the stage had room for a task, and waited for the next element. */
+        /** Returns how long the stage has waited for the next element while it had capacity for another task. */
         Duration forInput();
 
-        /** Returns the time in which the stage after it, or the sink, did not ask for a result. */
+        /** Returns how long the stage has waited for the next stage or the sink to request a result. */
         Duration forOutput();
     }
 
     /**
-     * One run.
+     * Describes a run.
      *
-     * @param id unique in this JVM
+     * @param id the run ID, unique within this JVM
      * @param name the policy's name
-     * @param limit empty if unlimited
+     * @param limit the concurrency limit, or empty if unlimited
      * @param tasks the number of tasks, if known
      */
     record Run(long id, String name, OptionalInt limit, OptionalLong tasks) {}
 
     /**
-     * One task of a run.
+     * Describes a task within a run.
      *
-     * @param index its position in the order of tasks, from 0
-     * @param waited the time from the start of its run, or from its fork, until the task began; zero for an element of an iterator, a
-     *     stream or a pipeline, which is taken only when a thread is free
+     * @param index the task's zero-based position in the input
+     * @param waited how long the task waited to start, measured from the start of the run or from when it was forked. This is zero for
+     *     elements of an iterator, stream or pipeline, because they are fetched only when a thread is available
      */
     record Task(Run run, long index, Duration waited) {
 
-        /** Creates a task that has not waited. */
+        /** Creates a task with a wait time of zero. */
         public Task(Run run, long index) {
             this(run, index, Duration.ZERO);
         }
 
-        /** Returns the run's name and the index: {@code crawl/17}. */
+        /** Returns the run name and task index, such as {@code crawl/17}. */
         public String name() {
             return run.name() + "/" + index;
         }
     }
 
     /**
-     * One attempt of a task.
+     * Describes an attempt at a task.
      *
-     * @param number from 1
+     * @param number the attempt number, starting at 1
      * @param hedge whether this is the second of two concurrent attempts
      */
     record Attempt(int number, boolean hedge) {}
 
     /**
-     * The numbers and the end of a run.
+     * The task counts and outcome of a finished run.
      *
-     * @param succeeded how many tasks returned
-     * @param failed how many tasks failed
-     * @param cancelled how many tasks were cancelled while they ran, and ended without a result
-     * @param notStarted how many tasks never started, if known
-     * @param elapsed from the start of the run to the end of its last task
-     * @param end how the run ended
-     * @param cause why the run was cancelled, if it was: the first failure, a deadline, an interrupt, the surrounding context, or enough
-     *     results
+     * @param succeeded the number of tasks that returned normally
+     * @param failed the number of tasks that failed
+     * @param cancelled the number of tasks that were cancelled while running and produced no result
+     * @param notStarted the number of tasks that never started, if known
+     * @param elapsed the time from the start of the run until its last task finished
+     * @param end the reason the run finished
+     * @param cause the cancellation cause, if any: the first failure, a deadline, an interrupt, cancellation of the enclosing context, or
+     *     having enough results
      */
     record Summary(
             long succeeded,
@@ -322,25 +331,25 @@ public interface Observer {
             End end,
             Optional<Throwable> cause) {}
 
-    /** How a run ended. */
+    /** The reason a run finished. */
     enum End {
 
-        /** All tasks ended by themselves; some may have failed, if the policy or the form tolerates that. */
+        /** All tasks ran to completion. Some may have failed if the policy or method tolerates failures. */
         COMPLETED,
 
-        /** The run had enough results, and cancelled the rest. */
+        /** The run had enough results and cancelled its remaining tasks. */
         SATISFIED,
 
-        /** A failure cancelled it. */
+        /** The run was cancelled by a failure. */
         FAILED,
 
-        /** Its deadline passed. */
+        /** The run's deadline passed. */
         DEADLINE_EXCEEDED,
 
-        /** Its caller was interrupted. */
+        /** The calling thread was interrupted. */
         INTERRUPTED,
 
-        /** It was cancelled from outside. */
+        /** The run was cancelled externally. */
         CANCELLED
     }
 }

@@ -9,33 +9,33 @@ import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
-/** Publishes {@link FanOut#running()} over JMX. Needs the {@code java.management} module: a module that calls this must require it. */
+/** Exposes {@link FanOut#running()} over JMX. A modular application must require {@code java.management} to register the bean. */
 public final class Diagnosis {
 
     private static final String NAME = "dev.braid:type=Runs";
 
     private Diagnosis() {}
 
-    /** Returns a view of the runs in progress, in types that any client can read. Needs neither JMX nor its module. */
+    /** Returns a view of the active runs that uses only simple data types. Does not require JMX or the {@code java.management} module. */
     public static RunsMXBean runs() {
         return new RunsView();
     }
 
     /**
-     * Cancels a run in progress, for example when an operator sees it misbehave. Its caller gets a {@link dev.braid.CancelledException}
-     * with this cause. Does not wait for its tasks to finish.
+     * Cancels an active run, for example at an operator's request. The run's caller receives a {@link dev.braid.CancelledException} with
+     * the given cause. This method does not wait for the tasks to finish.
      *
-     * @param run the run's id, as reported to observers and by {@link FanOut#running()} and {@link #runs()}
-     * @return whether this call cancelled the run; false if it has already finished or been cancelled
+     * @param run the run ID, as reported to observers and by {@link FanOut#running()} and {@link #runs()}
+     * @return true if this call cancelled the run; false if it had already finished or been cancelled
      */
     public static boolean cancel(long run, Throwable cause) {
         return LiveRuns.cancel(run, Objects.requireNonNull(cause, "cause"));
     }
 
     /**
-     * Registers a {@link RunsMXBean} as {@code dev.braid:type=Runs} with the platform MBean server, where jconsole and other clients find
-     * it. Does nothing if that name is already registered. Does not block. An application that is undeployed must unregister the bean by
-     * its name, or its classes stay in memory.
+     * Registers a {@link RunsMXBean} with the platform MBean server as {@code dev.braid:type=Runs}, for JMX clients such as JConsole. Does
+     * nothing if that name is already registered, and does not block. To avoid a class loader leak, an application must unregister the bean
+     * by name when it is undeployed.
      */
     public static void register() {
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();

@@ -4,22 +4,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The runs in progress in this JVM, for JMX: {@link dev.braid.FanOut#running()} in types that any client can read.
+ * The management interface for the active runs in this JVM. It exposes {@link dev.braid.FanOut#running()} as open types, which any JMX
+ * client can read.
  *
  * @see Diagnosis#register()
  */
 public interface RunsMXBean {
 
-    /** Returns the number of runs in progress. */
+    /** Returns the number of active runs. */
     int getRunCount();
 
-    /** Returns the number of their running tasks. Takes no stacks, so it may be polled every few seconds. */
+    /** Returns the number of running tasks across all runs. Captures no stack traces, so it is cheap enough to poll every few seconds. */
     int getRunningTaskCount();
 
-    /** Returns the runs, oldest first, with the stacks of their running tasks. */
+    /** Returns the active runs, oldest first, with the stack traces of their running tasks. */
     List<Run> getRuns();
 
-    /** Returns the same as text, like a thread dump; empty if no run is in progress. */
+    /** Returns the active runs as text that resembles a thread dump, or an empty string if there are none. */
     String dump();
 
     /**
@@ -31,13 +32,13 @@ public interface RunsMXBean {
     }
 
     /**
-     * A run in progress; see {@link dev.braid.RunInfo}.
+     * An active run; see {@link dev.braid.RunInfo}.
      *
-     * @param limit -1 if unlimited
-     * @param waiting -1 if unknown
-     * @param cause empty if the run was not cancelled
-     * @param around -1 if the run is not in a task of another one
-     * @param pull the stack of the thread that is taking the next task, if that blocks; empty otherwise
+     * @param limit the concurrency limit, or -1 if unlimited
+     * @param waiting the number of tasks that have not started, or -1 if unknown
+     * @param cause the cancellation cause, or an empty string if the run was not cancelled
+     * @param around the ID of the enclosing run, or -1 if this run is not nested
+     * @param pull the stack trace of the thread that is blocked fetching the next task, or an empty list if there is none
      */
     record Run(
             long id,

@@ -1,6 +1,6 @@
 /**
- * Shows the runs in progress to monitoring tools. {@code Observer} and its events are in {@code dev.braid}, because {@code FanOut} names
- * them, and packages may not depend on each other in a cycle.
+ * Exposes active runs to monitoring tools. {@code Observer} and its events are in {@code dev.braid} instead, because {@code FanOut} refers
+ * to them and placing them here would create a package cycle.
  */
 @NullMarked
 package dev.braid.observe;

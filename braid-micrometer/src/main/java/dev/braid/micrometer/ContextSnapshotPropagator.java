@@ -5,15 +5,15 @@ import io.micrometer.context.ContextSnapshotFactory;
 import java.util.Objects;
 
 /**
- * Propagates the caller's thread-locals to tasks by Micrometer's context propagation: all that have a
+ * Propagates the caller's thread-locals to tasks using Micrometer Context Propagation. This covers every thread-local that has a
  * {@link io.micrometer.context.ThreadLocalAccessor}, such as the current observation.
  *
  * <pre>{@code
  * static final FanOut CRAWL = FanOut.limit(64).withPropagator(new ContextSnapshotPropagator());
  * }</pre>
  *
- * <p>They also go along to tasks {@linkplain dev.braid.FanOut#on on other machines}, whose accessors set them there. Their values must be
- * serializable, except for the current observation, which is left out.
+ * <p>Values also propagate to {@linkplain dev.braid.FanOut#on remote tasks}, where the member's own accessors restore them. In that case
+ * the values must be serializable, except for the current observation, which is not sent.
  *
  * @see <a href="https://docs.micrometer.io/context-propagation/reference/">Context Propagation</a>
  */
@@ -21,14 +21,14 @@ public final class ContextSnapshotPropagator implements Propagator {
 
     private final ContextSnapshotFactory snapshots;
 
-    /** Creates a propagator for all accessors of the global registry. A thread-local without a value in the caller has none in tasks. */
+    /** Creates a propagator for all accessors in the global registry. Thread-locals that are unset in the caller are cleared in tasks. */
     public ContextSnapshotPropagator() {
         this(ContextSnapshotFactory.builder().clearMissing(true).build());
     }
 
     /**
-     * Creates a propagator for the thread-locals that {@code snapshots} captures. The factory should be built with {@code
-     * clearMissing(true)}; otherwise a task may see a value that another task left behind, where the caller had none.
+     * Creates a propagator for the thread-locals that {@code snapshots} captures. Build the factory with {@code clearMissing(true)}.
+     * Otherwise, if a thread-local is unset in the caller, a task may see a value left behind by another task.
      */
     public ContextSnapshotPropagator(ContextSnapshotFactory snapshots) {
         this.snapshots = Objects.requireNonNull(snapshots, "snapshots");

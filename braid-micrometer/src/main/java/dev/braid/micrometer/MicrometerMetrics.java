@@ -10,19 +10,22 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
 
 /**
- * Measures runs and tasks: their durations, numbers and outcomes. One object serves any number of policies; thread-safe.
- * {@code docs/observability/metrics.md} lists the metrics.
+ * An observer that records the durations, counts and outcomes of runs and tasks in Micrometer. Instances are thread-safe and can be shared
+ * by any number of policies. See {@code docs/observability/metrics.md} for the list of metrics.
  *
  * <pre>{@code
  * static final MicrometerMetrics METRICS = new MicrometerMetrics(registry);
  * static final FanOut CRAWL = FanOut.limit(64).withName("crawl").withObserver(METRICS);
  * }</pre>
  *
- * <p>Runs with the same name share their metrics. So give each policy a name, but not a new one for each call. Create one object per
- * registry: with two, the registry shows the gauges of only one. Meters that are removed from the registry are not registered again.
+ * <p>Metrics are tagged with the policy's name, so give each policy a fixed name to keep cardinality low. Create only one instance per
+ * registry, because the registry reports the gauges of only one. Meters that are removed from the registry are not registered again.
  *
- * <p>A cancelled task counts as cancelled, not as an error. If the policy also has an observer that sets a span for each task, the
- * exemplars of the durations refer to that span.
+ * <p>Timers also publish a maximum ({@code _seconds_max} in Prometheus), and those without an error type are initialized to zero. Their
+ * histogram buckets are service level objectives, which a meter filter can extend.
+ *
+ * <p>Cancelled tasks are not counted as errors. If another observer of the policy creates task spans, the duration exemplars link to those
+ * spans.
  */
 public final class MicrometerMetrics implements Observer {
 
@@ -37,11 +40,11 @@ public final class MicrometerMetrics implements Observer {
     }
 
     /**
-     * Registers meters for {@code permits}: their total number, how many are in use, how many tasks and calls wait for them, and how many
-     * attempts were skipped or rejected. Does not block.
+     * Registers meters for {@code permits}: the total, the number in use, the number of waiting tasks and calls, and the number of skipped
+     * and rejected attempts. Does not block.
      *
-     * @param name the value of the tag {@code braid.permit.name}; must be unique
-     * @return removes the meters when closed; not needed for permits that are never discarded
+     * @param name the value of the {@code braid.permit.name} tag; must be unique
+     * @return a handle that removes the meters when closed; it can be ignored if the permits are never discarded
      */
     public WatchedPermits watch(String name, Permits permits) {
         return WatchedPermits.register(registry, Objects.requireNonNull(name, "name"), Objects.requireNonNull(permits, "permits"));

@@ -9,18 +9,18 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Reports runs and tasks by Micrometer's Observation API, so that any tracer that listens to it has their spans: Brave, for Zipkin, or
- * OpenTelemetry. A run is below the observation of its caller, and its tasks are below the run.
+ * An observer that reports runs and tasks through Micrometer's Observation API, so that a tracer such as Brave (for Zipkin) or
+ * OpenTelemetry can turn them into spans. A run is a child of the caller's observation, and tasks are children of the run.
  *
  * <pre>{@code
  * static final FanOut CRAWL = FanOut.limit(64).withName("crawl").withObserver(new MicrometerObservations(registry));
  * }</pre>
  *
- * <p>The first thousand tasks of a run have an observation each, which is current while their function runs; during the others, that of the
- * run is current. {@code docs/observability/tracing.md} lists the names.
+ * <p>The first 1,000 tasks of a run each get an observation, which is current while the task function runs. In the remaining tasks, the
+ * run's observation is current. See {@code docs/observability/tracing.md} for the observation and key names.
  *
- * <p>For OpenTelemetry alone, {@code Tracing} of {@code braid-opentelemetry} says more: it also chooses which of a million tasks have a span.
- * Immutable; one object serves any number of policies.
+ * <p>If you use only OpenTelemetry, prefer {@code Tracing} from {@code braid-opentelemetry}, which records more detail and selects the
+ * interesting tasks in large runs. Instances are immutable and can be shared by any number of policies.
  */
 public final class MicrometerObservations implements Observer {
 
@@ -40,7 +40,7 @@ public final class MicrometerObservations implements Observer {
     }
 
     /**
-     * Returns a copy that gives the first {@code count} tasks of a run an observation each, instead of a thousand.
+     * Returns a copy that creates observations for the first {@code count} tasks of each run. The default is 1,000.
      *
      * @throws IllegalArgumentException if {@code count} is negative
      */
@@ -52,7 +52,7 @@ public final class MicrometerObservations implements Observer {
         return new MicrometerObservations(registry, count);
     }
 
-    /** Captures the caller's observation, for the stages of a pipeline, which begin on other threads. */
+    /** Captures the caller's observation for pipeline stages, which start on other threads. */
     @Override
     public Propagator.Snapshot capture() {
         Observation caller = registry.getCurrentObservation();

@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** The meters of a {@link Permits} object. They are registered until this is closed. */
+/** A handle to the meters for a {@link Permits} instance. The meters stay registered until the handle is closed. */
 public final class WatchedPermits implements AutoCloseable {
 
     private final MeterRegistry registry;

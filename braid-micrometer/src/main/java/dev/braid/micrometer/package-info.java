@@ -1,4 +1,4 @@
-/** Micrometer metrics of runs and tasks, and Micrometer's context propagation in tasks. */
+/** Micrometer metrics, observations and context propagation for runs and tasks. */
 @NullMarked
 package dev.braid.micrometer;
 

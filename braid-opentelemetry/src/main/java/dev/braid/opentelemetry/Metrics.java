@@ -12,18 +12,19 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Measures runs and tasks: their durations, numbers and outcomes. One object serves any number of policies; thread-safe.
- * {@code docs/observability/metrics.md} lists the metrics.
+ * An observer that records the durations, counts and outcomes of runs and tasks in OpenTelemetry. Instances are thread-safe and can be
+ * shared by any number of policies. See {@code docs/observability/metrics.md} for the list of metrics.
  *
  * <pre>{@code
  * static final Metrics METRICS = Metrics.of(GlobalOpenTelemetry.get());
  * static final FanOut CRAWL = FanOut.limit(64).withName("crawl").withObserver(METRICS);
  * }</pre>
  *
- * <p>Runs with the same name share their metrics. So give each policy a name, but not a new one for each call.
+ * <p>Metrics carry the policy's name as an attribute, so give each policy a fixed name to keep cardinality low. A histogram is exported
+ * only after its first value is recorded. Its bucket boundaries are advisory, and a view can override them.
  *
- * <p>A cancelled task counts as cancelled, not as an error. If the policy also has an observer that sets a span for each task, the
- * exemplars of the durations refer to that span.
+ * <p>Cancelled tasks are not counted as errors. If another observer of the policy creates task spans, the duration exemplars link to those
+ * spans.
  */
 public final class Metrics implements Observer {
 
@@ -36,24 +37,24 @@ public final class Metrics implements Observer {
     }
 
     /**
-     * Returns an observer that measures with {@code openTelemetry}: an SDK, or the global one, which is the Java agent's if there is an
-     * agent.
+     * Returns an observer that records metrics with {@code openTelemetry}. Pass your SDK or the global instance, which the Java agent
+     * provides if it is attached.
      */
     public static Metrics of(OpenTelemetry openTelemetry) {
         return of(Objects.requireNonNull(openTelemetry, "openTelemetry").getMeterProvider());
     }
 
-    /** Returns an observer that measures with a meter of {@code meters}. */
+    /** Returns an observer that records metrics with the given meter provider. */
     public static Metrics of(MeterProvider meters) {
         return new Metrics(Objects.requireNonNull(meters, "meters").get(Tracing.SCOPE));
     }
 
     /**
-     * Reports the state of {@code permits} at each collection: their total number, how many are in use, how many tasks and calls wait
-     * for them, and how many attempts were skipped or rejected. Does not block.
+     * Reports the state of {@code permits} whenever metrics are collected: the total, the number in use, the number of waiting tasks and
+     * calls, and the number of skipped and rejected attempts. Does not block.
      *
-     * @param name the value of the attribute {@code braid.permit.name}; must be unique
-     * @return ends the reports when closed; not needed for permits that are never discarded
+     * @param name the value of the {@code braid.permit.name} attribute; must be unique
+     * @return a handle that stops reporting when closed; it can be ignored if the permits are never discarded
      */
     public BatchCallback watch(String name, Permits permits) {
         Attributes attributes = Attributes.of(Instruments.PERMIT_NAME, Objects.requireNonNull(name, "name"));

@@ -13,41 +13,62 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Traces runs and tasks. A run has a span below that of its caller. Each task has a span below the run's, which is current while the
- * function runs, and each attempt has one below the task's if there are several.
+ * An observer that creates OpenTelemetry spans for runs and tasks. The run span is a child of the caller's span. Each task span is a child
+ * of the run span and is current while the task function runs. A task with several attempts has a child span for each attempt.
  *
  * <pre>{@code
  * static final FanOut CRAWL = FanOut.limit(64).withName("crawl").withObserver(Tracing.of(GlobalOpenTelemetry.get()));
  * }</pre>
  *
- * <p>Tasks run in the caller's {@link Context}, with its baggage. The caller is the thread that calls the form or a pipeline's sink; for a
- * stream of {@link dev.braid.FanOut}, the thread that first reads it.
+ * <p>Tasks run in the caller's {@link Context}, including its baggage. The caller is the thread that invokes the fan-out method or the
+ * pipeline's sink. For a {@link dev.braid.FanOut} stream, it is the thread that first reads from the stream.
  *
- * <p><b>A million tasks do not make a million spans.</b> The first tasks of a run ({@link #withTaskSpans}) have a span each. Of the others,
- * only these have one:
+ * <p>Instances are immutable and can be shared by any number of policies. See {@code docs/observability/tracing.md} for the list of
+ * attributes.
+ *
+ * <h2>Span sampling</h2>
+ *
+ * <p>The first <i>n</i> tasks of a run each get a span (see {@link #withTaskSpans}). After that, spans are created only for:
  * <ul>
- * <li>tasks whose function needs a span, because it starts one, hands the trace on, or measures something with exemplars;
- * <li>tasks that failed, up to half as many, and the slowest;
- * <li>a sample, which grows with the logarithm of the number of tasks.
+ * <li>tasks that need one because they start a child span, propagate the trace, or record a measurement with exemplars;
+ * <li>up to <i>n</i>/2 failed tasks, and the slowest tasks;
+ * <li>a sample that grows logarithmically with the number of tasks.
  * </ul>
- * Attempts have up to a fifth as many, below tasks that have one. So unless functions need more, a run makes fewer spans than the SDK's
- * batch processor holds by default. The run's span counts all tasks. With the Java agent, a span cannot be started later, when it is
- * needed: there, spans from the functions of tasks without one are one level higher. Those from first attempts are so everywhere, because it
- * is not known yet whether another attempt follows.
+ * A run also has up to <i>n</i>/5 attempt spans, all within tasks that have a span. With the default settings, a run therefore fits in the
+ * queue of the SDK's batch processor, apart from the spans that tasks need. The counts on the run span always cover all tasks.
  *
- * <p><b>On other machines</b> ({@link dev.braid.FanOut#on}), the spans that a function starts belong to the same trace: they are below that
- * of its task, or of its run if the task has none yet.
+ * <h2>Parent spans</h2>
  *
- * <p><b>Failures</b> have the status ERROR and an {@code error.type}. A task that succeeded on a retry has not failed, but its first
- * attempts have. A run has failed if a failure or its deadline ended it. An exception is recorded once, in the innermost span that failed
- * with it. <b>Cancelled is neutral</b>: an attribute and an event. Exceptions and events are log records in the context of the span,
- * because the semantic conventions have deprecated span events; {@code OTEL_SEMCONV_EXCEPTION_SIGNAL_OPT_IN=logs/dup} records them on the
- * span as well.
+ * <p>Spans started during a first attempt are children of the task span, because it is not yet known whether another attempt will follow.
+ * The Java agent does not allow task spans to be created on demand. With the agent, spans started by an unsampled task are therefore
+ * children of the run span.
  *
- * <p>An exception is logged as a warning if the call is expected to handle it, as for an optional part, and otherwise as an error. If the
- * call throws it after all, the warning is followed by an error.
+ * <p>Spans started by a {@linkplain dev.braid.FanOut#on remote task} belong to the caller's trace. Their parent is the task span, or the
+ * run span if the task does not have one yet.
  *
- * <p>Immutable; one object serves any number of policies. {@code docs/observability/tracing.md} lists all attributes.
+ * <p>Pipeline stages are children of the caller's span. If the pipeline runs {@code under} a traced policy, they are children of the task
+ * span that represents the whole pipeline. The exception is a stage that another stage starts, such as one upstream of a buffer: its span
+ * is a sibling of that task span.
+ *
+ * <h2>Failures and cancellation</h2>
+ *
+ * <p>A failed span has status ERROR and an {@code error.type}. If a task succeeds on a retry, only its earlier attempts are marked as
+ * failed. A run is marked as failed if a failure or its deadline stopped it. Cancellation is not an error, and is recorded as an attribute
+ * and an event.
+ *
+ * <p>Each exception is recorded once, on the innermost span that failed with it. Because the semantic conventions have deprecated span
+ * events, exceptions and events are emitted as log records in the span's context. Set {@code OTEL_SEMCONV_EXCEPTION_SIGNAL_OPT_IN=logs/dup}
+ * to record them on the span as well.
+ *
+ * <p>An exception is logged as a warning instead of an error if the call is expected to handle it. This applies to:
+ * <ul>
+ * <li>optional parts, tasks of {@code outcomes}, {@code firstSuccess}, {@code quorum} and {@code race}, and tasks whose policy tolerates
+ *     failures;
+ * <li>tasks of a pipeline stage that is followed by an error-handling stage such as {@code recover}, even if that stage rethrows;
+ * <li>a deadline after which the call returns a partial result;
+ * <li>runs nested in any of these tasks, or in an attempt whose policy retries or hedges.
+ * </ul>
+ * If the run fails anyway, for example because too many tasks failed, its exception is logged again as an error.
  */
 public final class Tracing implements Observer {
 
@@ -84,8 +105,8 @@ public final class Tracing implements Observer {
     }
 
     /**
-     * Returns an observer that traces with {@code openTelemetry}: an SDK, or the global one, which is the Java agent's if there is an
-     * agent.
+     * Returns an observer that creates spans with {@code openTelemetry}. Pass your SDK or the global instance, which the Java agent
+     * provides if it is attached.
      */
     public static Tracing of(OpenTelemetry openTelemetry) {
         return of(openTelemetry, ExceptionSignal.ofEnvironment(), System::nanoTime);
@@ -99,7 +120,7 @@ public final class Tracing implements Observer {
     }
 
     /**
-     * Returns a copy that gives the first {@code count} tasks of a run a span each, instead of a thousand.
+     * Returns a copy that creates spans for the first {@code count} tasks of each run. The default is 1,000.
      *
      * @throws IllegalArgumentException if {@code count} is negative
      */
@@ -111,38 +132,41 @@ public final class Tracing implements Observer {
     }
 
     /**
-     * Returns a copy that traces runs only. Spans that a task's function starts are below that of the run, which counts the tasks, and has the
-     * exception if a task's failure ended it.
+     * Returns a copy that creates only run spans. Spans started by tasks become children of the run span. The run span still reports task
+     * counts, and records the exception if a task failure stopped the run.
      */
     public Tracing withoutTaskSpans() {
         return new Tracing(nanoTime, tracer, events, NO_TASK_SPANS, idsInMdc, errorTypes, taskKind);
     }
 
     /**
-     * Returns a copy that puts {@code trace_id} and {@code span_id} into SLF4J's MDC while a task's function runs; a task without a span
-     * has the ids of the run's. SLF4J must be on the class path.
+     * Returns a copy that adds {@code trace_id} and {@code span_id} to the SLF4J MDC while a task function runs. A task without its own
+     * span uses the IDs of the run span. Requires SLF4J on the class path.
      */
     public Tracing withIdsInMdc() {
         return new Tracing(nanoTime, tracer, events, taskSpans, true, errorTypes, taskKind);
     }
 
     /**
-     * Returns a copy that takes the {@code error.type} of a failure from {@code types}, instead of its class name. The function should
-     * return few different values. The metrics of a policy with this observer use the same types.
+     * Returns a copy that derives {@code error.type} from {@code types} instead of the exception's class name. The policy's metrics use the
+     * same classification, so the function should return only a few distinct values.
      */
     public Tracing withErrorTypes(Function<Throwable, String> types) {
         Objects.requireNonNull(types, "types");
         return new Tracing(nanoTime, tracer, events, taskSpans, idsInMdc, types.andThen(Optional::ofNullable), taskKind);
     }
 
-    /** Returns a copy whose task spans have this kind instead of {@code INTERNAL}: {@code CLIENT} if each task calls another program. */
+    /**
+     * Returns a copy that creates task spans of the given kind instead of {@code INTERNAL}. For example, use {@code CLIENT} if each task
+     * calls another service.
+     */
     public Tracing withTaskKind(SpanKind kind) {
         return new Tracing(nanoTime, tracer, events, taskSpans, idsInMdc, errorTypes, Objects.requireNonNull(kind, "kind"));
     }
 
     /**
-     * Captures the caller's context. It is not restored in a thread that already has a context, such as that of a task's span. On another
-     * machine it is the remote parent of what the task traces there.
+     * Captures the caller's trace context. The snapshot has no effect on a thread that already has a context, such as a task span. On a
+     * cluster member, it becomes the remote parent of any spans that the task starts.
      */
     @Override
     public Propagator.Snapshot capture() {
@@ -179,7 +203,7 @@ public final class Tracing implements Observer {
         return taskKind;
     }
 
-    /** Returns the type that the function of {@link #withErrorTypes} has for {@code failure}, if any. */
+    /** Returns the type that the {@link #withErrorTypes} function assigns to {@code failure}, if any. */
     @Override
     public Optional<String> errorType(Throwable failure) {
         try {

@@ -7,35 +7,35 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 /**
- * Puts the names of the run and the task into the {@link MDC} during each call of a task's function, so that all log lines of the function
- * name their task:
+ * An observer that adds run and task names to the {@link MDC}, so that every log line identifies the task that wrote it. It sets these keys
+ * while a task function runs:
  * <ul>
  * <li>{@value #RUN}: the policy's name, such as {@code crawl};
- * <li>{@value #TASK}: the policy's name and the task's index, such as {@code crawl/17};
- * <li>{@value #ATTEMPT}: the attempt's number, from 1; only if the policy has a retry or a hedge;
- * <li>{@value #HEDGE}: {@code true} in a hedge, which has the same number as the attempt beside which it runs; otherwise absent.
+ * <li>{@value #TASK}: the policy's name and the task index, such as {@code crawl/17};
+ * <li>{@value #ATTEMPT}: the attempt number, starting at 1, if the policy retries or hedges;
+ * <li>{@value #HEDGE}: {@code true} in a hedge, and absent otherwise. A hedge has the same number as the original attempt.
  * </ul>
  *
  * <pre>{@code
  * static final FanOut CRAWL = FanOut.limit(64).withName("crawl").withObserver(new MdcObserver());
  * }</pre>
  *
- * <p>After the call, these keys have their previous values; other keys do not change. In a nested run whose policy has this observer, the
- * names are those of the nested run. An {@link MdcPropagator} propagates the caller's other values; a policy can have both, in either
- * order. Stateless and thread-safe.
+ * <p>The previous values are restored afterward, and other keys are left untouched. A nested run sets its own names if its policy also has
+ * this observer. To propagate the caller's other MDC values, add an {@link MdcPropagator} as well, in either order. This class is stateless
+ * and thread-safe.
  */
 public final class MdcObserver implements Observer {
 
-    /** The key of the run's name. */
+    /** The MDC key for the run name. */
     public static final String RUN = "braid.run";
 
-    /** The key of the task's name. */
+    /** The MDC key for the task name. */
     public static final String TASK = "braid.task";
 
-    /** The key of the attempt's number, where there may be several. */
+    /** The MDC key for the attempt number, set if the policy retries or hedges. */
     public static final String ATTEMPT = "braid.attempt";
 
-    /** The key that marks a hedge, the second of two parallel attempts. */
+    /** The MDC key that marks a hedge, the second of two concurrent attempts. */
     public static final String HEDGE = "braid.hedge";
 
     private static final String[] KEYS = {RUN, TASK, ATTEMPT, HEDGE};

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 /**
- * Propagates the {@link MDC}: each task logs with the values that the MDC had in the calling thread. Values that a task puts there are
- * removed after the task, and the caller never sees them.
+ * Propagates the caller's {@link MDC} to tasks. Values that a task adds are removed when it finishes and are never visible to the caller.
  *
  * <pre>{@code
  * static final FanOut CRAWL = FanOut.limit(64).withPropagator(new MdcPropagator());
  * }</pre>
  *
- * <p>Values on a stack of the MDC ({@code pushByKey}) are not propagated, because SLF4J cannot list them. Stateless and thread-safe.
+ * <p>MDC stacks ({@code pushByKey}) are not propagated, because SLF4J provides no way to list them. This class is stateless and
+ * thread-safe.
  */
 public final class MdcPropagator implements Propagator {
 

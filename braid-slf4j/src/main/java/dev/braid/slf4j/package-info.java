@@ -1,4 +1,4 @@
-/** SLF4J's MDC in tasks: the caller's values, and the names of the run and the task. */
+/** Propagates the caller's SLF4J MDC to tasks and adds run and task names to it. */
 @NullMarked
 package dev.braid.slf4j;
 

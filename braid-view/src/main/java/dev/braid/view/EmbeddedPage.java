@@ -13,19 +13,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A {@link LivePage} for applications that serve it themselves, behind their own security. An observer, which shows the runs of its policies.
+ * An observer that provides the {@linkplain LivePage live dashboard} for an application to serve from its own web server, behind its own
+ * access control.
  *
- * <p>The application answers three requests, of which the first one can have any address:
+ * <p>The application must handle three requests. The base path, {@code /runs} in this example, can be anything.
  *
  * <table>
- * <caption>Requests</caption>
- * <tr><th>request</th><th>answer</th></tr>
+ * <caption>Endpoints</caption>
+ * <tr><th>Request</th><th>Response</th></tr>
  * <tr><td>{@code GET /runs}</td><td>{@link #html()}, as {@code text/html}</td></tr>
  * <tr><td>{@code GET /runs/lines?after=57}</td><td>{@link #linesAfter linesAfter(57)}, as {@code text/plain}</td></tr>
- * <tr><td>{@code DELETE /runs/3}</td><td>nothing; {@link #cancel cancel(3)}</td></tr>
+ * <tr><td>{@code DELETE /runs/3}</td><td>Empty, after calling {@link #cancel cancel(3)}</td></tr>
  * </table>
  *
- * <p>With Spring Boot's Actuator, {@code braid-spring-boot-starter} does that.
+ * <p>{@code braid-spring-boot-starter} provides these endpoints through Spring Boot Actuator.
  */
 public final class EmbeddedPage implements Observer {
 
@@ -34,35 +35,34 @@ public final class EmbeddedPage implements Observer {
     private final LineStore lines = new LineStore();
     private final Recorder recorder = Recorder.inBackground(INTERVAL, List.of(RunLog.begin(lines, Duration.ZERO)));
 
-    /** Creates a page without runs. */
+    /** Creates an empty dashboard. */
     public EmbeddedPage() {}
 
-    /** Returns the page. */
+    /** Returns the dashboard's HTML. */
     public String html() {
         return html(Map.of());
     }
 
     /**
-     * Returns the page, for an application that accepts a cancel only with a header, such as one that protects its users from requests of
-     * other sites (CSRF).
+     * Returns the HTML for a dashboard that sends extra headers, such as a CSRF token, when it cancels a run.
      *
-     * @param headers the names and values of headers that the page sends with a cancel
+     * @param headers the header names and values to send with each cancellation request
      */
     public String html(Map<String, String> headers) {
         return Page.polledHtml(headers);
     }
 
     /**
-     * Returns what has happened, as lines for the page.
+     * Returns the events that the dashboard has not yet received, as lines of text.
      *
-     * @param number what the page has got up to now; 0 at first
+     * @param number the value of the request's {@code after} parameter, which is 0 in the first request
      */
     public String linesAfter(long number) {
         recorder.update();
         return lines.textAfter(number);
     }
 
-    /** Cancels a run; returns whether it was in progress. Its caller gets a {@link CancelledException}. */
+    /** Cancels a run and returns whether it was active. The run's caller receives a {@link CancelledException}. */
     public boolean cancel(long run) {
         return Diagnosis.cancel(run, new CancelledException(LivePage.CAUSE));
     }

@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * An observer that shows its runs in a browser while they are in progress: the page of a {@link Report}, which grows, and has a button that
- * cancels a run after a question.
+ * An observer that serves a live dashboard of its runs. The dashboard looks like a {@link Report}, but updates continuously and has a
+ * button that cancels a run after confirmation.
  *
  * <pre>{@code
  * LivePage page = LivePage.open();
@@ -24,11 +24,11 @@ import java.util.List;
  * CRAWL.withObserver(page).map(urls, Crawler::fetch);
  * }</pre>
  *
- * <p>Only browsers on this machine can open it, and only with the whole address, which contains a secret. Browsers may come late, be slow, or
- * leave: no run waits for them. Runs that ended long ago are forgotten when there are many. The page ends with the program, or when this is
- * closed.
+ * <p>The dashboard is reachable only from this machine, and only through the full URL, which contains a secret token. Browsers can connect
+ * and disconnect at any time, and a slow browser never blocks a run. When many runs have accumulated, the oldest finished ones are
+ * discarded. The server stops when this object is closed or the program exits.
  *
- * <p>One object serves any number of policies.
+ * <p>An instance can be shared by any number of policies.
  */
 public final class LivePage implements Observer, AutoCloseable {
 
@@ -49,15 +49,15 @@ public final class LivePage implements Observer, AutoCloseable {
         this.recorder = recorder;
     }
 
-    /** Opens a page at any free port. */
+    /** Starts a dashboard on any free port. */
     public static LivePage open() {
         return open(0);
     }
 
     /**
-     * Opens a page at a port of this machine.
+     * Starts a dashboard on the given local port.
      *
-     * @throws UncheckedIOException if the port cannot be used
+     * @throws UncheckedIOException if the port cannot be bound
      */
     public static LivePage open(int port) {
         var lines = new LineStore();
@@ -70,7 +70,7 @@ public final class LivePage implements Observer, AutoCloseable {
         }
     }
 
-    /** Returns the address of the page. Whoever knows it can see the runs and cancel them. */
+    /** Returns the dashboard's URL. Anyone on this machine who knows it can view and cancel runs. */
     public URI address() {
         return server.address();
     }
@@ -85,7 +85,7 @@ public final class LivePage implements Observer, AutoCloseable {
         return isClosed ? NOBODY : recorder.observe(run);
     }
 
-    /** Closes the page. Runs go on. */
+    /** Stops the dashboard. Active runs are not affected. */
     @Override
     public void close() {
         isClosed = true;

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * An observer that shows the progress of runs in the terminal: how many tasks are done, running, waiting and failed, how much time is left,
- * and which tasks have been running longest.
+ * An observer that displays a progress bar in the terminal. It shows how many tasks are done, running, waiting and failed, the estimated
+ * time remaining, and the longest-running tasks.
  *
  * <pre>{@code
  * List<Page> pages = FanOut.limit(64).withName("crawl").withObserver(Progress.toTerminal()).map(urls, Crawler::fetch);
@@ -23,12 +23,20 @@ import java.util.List;
  * crawl: ████████░░░░░░░░░░░░ 412/1000 done, 64 running, 3 failed, 41/s, 15 s left, 524 waiting, https://example.org/a (12 s)
  * }</pre>
  *
- * <p>The progress is one line on standard error, in the last row of the terminal, and at the end the result is printed. What tasks print
- * scrolls above it. Runs of less than 0.3 seconds show none. {@code NO_COLOR} is respected. With {@code TERM=dumb}, and in a terminal whose
- * size {@code stty} cannot tell, a new line is printed now and then instead. So it is where {@code CI} is set, also without a terminal;
- * elsewhere nothing is printed without one.
+ * <p>Progress is written to standard error and occupies the bottom row of the terminal, while task output scrolls above it. A summary is
+ * printed when the run finishes. Runs shorter than 0.3 seconds show no progress. {@code NO_COLOR} is respected.
  *
- * <p>One object serves any number of policies. Of several runs at once, the one that began first is shown.
+ * <p>The line is redrawn three times a second, each time after querying the terminal size with {@code stty}. Resizing the terminal may
+ * leave one stale progress line in the output. The bottom row stays reserved after Ctrl-Z, and after {@code kill -9} until you run
+ * {@code reset}.
+ *
+ * <p>If {@code CI} is set, {@code TERM} is {@code dumb}, or {@code stty} cannot report the size, plain lines are printed periodically
+ * instead. Without a terminal, nothing is printed unless {@code CI} is set.
+ *
+ * <p>The time remaining is estimated from finished tasks. It is shown as unknown once the estimate has been exceeded, or if no task
+ * finishes for three times as long as usual.
+ *
+ * <p>An instance can be shared by any number of policies. If several runs are active, the oldest is shown.
  */
 public final class Progress implements Observer {
 
@@ -41,7 +49,7 @@ public final class Progress implements Observer {
         this.observer = observer;
     }
 
-    /** Returns an observer that shows progress on standard error, if that is a terminal or {@code CI} is set. */
+    /** Returns an observer that shows progress on standard error if it is a terminal or {@code CI} is set. */
     public static Progress toTerminal() {
         TerminalVariables variables = TerminalVariables.ofProcess();
         if (!ErrorTerminal.isTerminal() && !variables.isCi()) {

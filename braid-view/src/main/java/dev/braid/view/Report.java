@@ -7,21 +7,30 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /**
- * An observer that writes a report of its runs: an HTML page that opens without a network. It shows which tasks ran when, which ones were
- * slow, and what failed, and why.
+ * An observer that writes a self-contained HTML report, which can be viewed offline. The report shows when each task ran, which tasks were
+ * slow, and what failed and why.
  *
  * <pre>{@code
  * static final FanOut CRAWL = FanOut.limit(64).withName("crawl").withObserver(Report.toFile(Path.of("crawl.html")));
  * }</pre>
  *
- * <p>The file grows while runs are in progress, and is complete when the call returns. If the program is
- * killed, the report shows what happened until then, and says that it was cut off.
+ * <p>The file is written incrementally and is complete when the call returns. Until then, the report reloads itself in the browser unless
+ * you interact with it. A run that has written nothing for 12 seconds is marked as incomplete, which means that the program was killed or
+ * the file is a copy. The last second of such a run may be missing.
  *
- * <p>Tasks have the names of the strings, numbers, paths, URIs and other values of the JDK that they work on; others have the run's name and
- * a number. The keys of {@link dev.braid.FanOut#withLimitPer} are shown likewise. So the file may contain secrets, and only its owner
- * can read it.
+ * <p>Tasks are labeled as described in {@link dev.braid.FanOut#withTaskNames}, or else with the run name and task index. Keys from
+ * {@link dev.braid.FanOut#withLimitPer} are shown if they are strings, numbers or similar JDK value types. Names, keys and exception
+ * messages may contain secrets, so the file is readable only by its owner.
  *
- * <p>One object serves any number of policies, which share the file.
+ * <p>Failures are grouped by type, message and root cause. Grouping ignores the task's name and any numbers, IDs, paths, addresses and
+ * quoted text in the message, except for HTTP status codes. Stack traces are limited to 100 frames per exception. They are kept for the
+ * first failure in each group and for the longest-running cancelled tasks.
+ *
+ * <p>A task that was queued for at least 1 ms shows its longest wait, with the pool's state at the start of that wait: {@code 900 ms
+ * waiting for permits of database (20 in use, 143 waiting)}. Cancelled tasks that spent most of their time queued are reported below the
+ * headline.
+ *
+ * <p>An instance can be shared by any number of policies, whose runs all go to the same file.
  */
 public final class Report implements Observer {
 
@@ -32,7 +41,7 @@ public final class Report implements Observer {
     }
 
     /**
-     * Returns an observer that writes to {@code file}. Creates the file, or replaces what it contains.
+     * Returns an observer that writes to {@code file}, creating or overwriting it.
      *
      * @throws UncheckedIOException if the file cannot be written
      */

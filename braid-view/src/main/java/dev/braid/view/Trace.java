@@ -7,17 +7,17 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /**
- * An observer that writes its runs as trace events, for tools like Perfetto, speedscope and Chrome's {@code about:tracing}. Each run is a
- * process there, and each lane of tasks a thread.
+ * An observer that writes a trace event file for tools such as Perfetto, speedscope and Chrome's {@code about:tracing}. Each run appears as
+ * a process, and each lane of tasks as a thread.
  *
  * <pre>{@code
  * static final FanOut CRAWL = FanOut.limit(64).withName("crawl").withObserver(Trace.toFile(Path.of("crawl.json")));
  * }</pre>
  *
- * <p>The file grows while runs are in progress, and is complete when the call returns. As with a {@link Report}, tasks have the names of what
- * they work on, and only the owner of the file can read it.
+ * <p>The file is written incrementally and is complete when the call returns. Tasks are labeled as in a {@link Report}, and the file is
+ * readable only by its owner.
  *
- * <p>One object serves any number of policies, which share the file.
+ * <p>An instance can be shared by any number of policies, whose runs all go to the same file.
  */
 public final class Trace implements Observer {
 
@@ -28,7 +28,7 @@ public final class Trace implements Observer {
     }
 
     /**
-     * Returns an observer that writes to {@code file}. Creates the file, or replaces what it contains.
+     * Returns an observer that writes to {@code file}, creating or overwriting it.
      *
      * @throws UncheckedIOException if the file cannot be written
      */

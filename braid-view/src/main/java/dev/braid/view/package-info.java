@@ -1,4 +1,4 @@
-/** Shows runs to people: as a page in a file or live in a browser, as progress in the terminal, and as a trace file. */
+/** Visualizes runs as an HTML report, a live dashboard, a terminal progress bar or a trace file. */
 @NullMarked
 package dev.braid.view;
 

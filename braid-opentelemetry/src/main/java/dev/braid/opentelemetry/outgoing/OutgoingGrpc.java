@@ -17,15 +17,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Passes the trace and the deadline on in gRPC calls, and cancels the calls with their context.
+ * A client interceptor that propagates the trace context, deadline and cancellation to gRPC calls.
  *
  * <pre>{@code
  * Channel channel = ClientInterceptors.intercept(target, OutgoingGrpc.of(openTelemetry));
  * }</pre>
  *
- * <p>Each call belongs to the {@linkplain Context#current() context} in which it is made. It carries the headers of the current trace, has
- * the sooner of the context's deadline and its own, and is cancelled with the context, also if it is asynchronous. In a cancelled context
- * no call is made, and the calling code gets the exception of {@link Context#throwIfCancelled()}. Immutable, thread-safe.
+ * <p>Each call is bound to the {@linkplain Context#current() context} in which it is made. It carries the current trace headers and uses
+ * the earlier of its own deadline and the context's. Cancelling the context cancels the call, even an asynchronous one. If the context is
+ * already cancelled, nothing is sent and the caller receives the exception from {@link Context#throwIfCancelled()}.
+ *
+ * <p>Instances are immutable and thread-safe.
  */
 public final class OutgoingGrpc implements ClientInterceptor {
 
@@ -50,7 +52,10 @@ public final class OutgoingGrpc implements ClientInterceptor {
         return new OutgoingGrpc(() -> openTelemetry);
     }
 
-    /** Returns an interceptor that looks up {@link GlobalOpenTelemetry} at each call, and passes no trace on while that is not set. */
+    /**
+     * Returns an interceptor that looks up {@link GlobalOpenTelemetry} on every call. No trace context is propagated until the global
+     * instance is set.
+     */
     public static OutgoingGrpc ofGlobal() {
         return new OutgoingGrpc(GlobalLookup::getOrNoop);
     }

@@ -12,15 +12,17 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Passes the trace and the remaining time on in requests of {@code java.net.http}.
+ * Propagates the trace context and deadline to {@code java.net.http} requests.
  *
  * <pre>{@code
  * HttpRequest request = outgoing.prepare(HttpRequest.newBuilder(uri)).build();
  * }</pre>
  *
- * <p>Use {@code HttpClient.send}: an interrupt ends it, so a cancelled task ends at once. An interrupt does not end a {@code sendAsync}. If
- * the body does not arrive, only the interrupt ends the call, because the time-out of a request covers only the headers (in JDK 25).
- * Immutable, thread-safe.
+ * <p>Use {@code HttpClient.send}, which is interruptible, so that a cancelled task stops immediately. An interrupt does not abort a
+ * {@code sendAsync} request. In JDK 25, the request timeout covers only the response headers, so only an interrupt can abort a stalled
+ * response body.
+ *
+ * <p>Instances are immutable and thread-safe.
  */
 public final class OutgoingHttp {
 
@@ -50,16 +52,22 @@ public final class OutgoingHttp {
         return new OutgoingHttp(() -> openTelemetry);
     }
 
-    /** Returns a helper that looks up {@link GlobalOpenTelemetry} at each request, and passes no trace on while that is not set. */
+    /**
+     * Returns a helper that looks up {@link GlobalOpenTelemetry} on every request. No trace context is propagated until the global instance
+     * is set.
+     */
     public static OutgoingHttp ofGlobal() {
         return new OutgoingHttp(GlobalLookup::getOrNoop);
     }
 
     /**
-     * Sets the headers of the current trace, such as {@code traceparent}, {@code tracestate} and {@code baggage}, and the time-out: the
-     * time that remains in the {@linkplain Context#current() current context}, plus a millisecond, unless the request's own time-out is
-     * shorter. The millisecond makes sure that a deadline that passes leads to a {@link dev.braid.DeadlineExceededException}, not to a
-     * failed request. Does not block, sends nothing. Call it in the task, anew in each attempt.
+     * Sets the request's timeout and trace headers, such as {@code traceparent}, {@code tracestate} and {@code baggage}. Call this method
+     * inside the task, once per attempt. It does not block or send anything. Headers are replaced rather than appended, so the same builder
+     * can be prepared again, and a tracing agent can overwrite them.
+     *
+     * <p>The timeout is the time remaining in the {@linkplain Context#current() current context} plus one millisecond, unless the request
+     * already has a shorter one. The extra millisecond ensures that a missed deadline is reported as a
+     * {@link dev.braid.DeadlineExceededException} rather than as a failed request.
      *
      * @return {@code request}
      * @throws dev.braid.DeadlineExceededException if the deadline has passed

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the trace and the deadline on in JDBC statements, and cancels the statements with their context.
+ * Propagates the trace context, deadline and cancellation to JDBC statements.
  *
  * <pre>{@code
  * try (var query = connection.prepareStatement(OutgoingJdbc.traced("SELECT name FROM user"))) {
@@ -35,12 +35,14 @@ public final class OutgoingJdbc {
     private OutgoingJdbc() {}
 
     /**
-     * Appends the current trace to a statement, as a comment in the form of sqlcommenter:
-     * {@code SELECT 1 /*traceparent='00-…-01'*}{@code /}. The comment goes before a final semicolon. Returns the statement unchanged if
-     * there is no trace, if it contains {@code --} or {@code /*}, which may begin a comment, or if it is a JDBC escape
-     * ({@code {call …}}), after which drivers accept no comment.
+     * Appends the current trace context to a statement as a sqlcommenter comment. The comment goes before any trailing semicolon and looks
+     * like this: {@code SELECT 1 /*traceparent='00-…-01'*}{@code /}.
      *
-     * <p>The comment makes each statement a different text, which defeats caches of prepared statements and plans.
+     * <p>The statement is returned unchanged if there is no current trace. It is also unchanged if it contains {@code --} or {@code /*},
+     * even in a string literal, because sqlcommenter requires statements with comments to be left alone. The same goes for a JDBC escape
+     * ({@code {call …}}), after which drivers do not accept a comment.
+     *
+     * <p>The comment makes every statement's text unique, which defeats prepared statement and query plan caches.
      *
      * @see <a href="https://google.github.io/sqlcommenter/spec/">sqlcommenter</a>
      */
@@ -70,22 +72,24 @@ public final class OutgoingJdbc {
     }
 
     /**
-     * Calls {@code function} with the statement, under the deadline and the cancellation of the
-     * {@linkplain Context#current() current context}. Read the results within the function.
+     * Calls {@code function} with the statement, subject to the deadline and cancellation of the {@linkplain Context#current() current
+     * context}. Read all results inside the function.
      *
-     * <p>The query time-out is the time that remains in the context, in seconds, rounded up, unless the statement's own is shorter. If the
-     * context is cancelled, the statement is {@linkplain Statement#cancel() cancelled} repeatedly until the function has ended. This method
-     * waits for the function and for a cancel that has begun: after it has returned, no cancel reaches the statement, and the query
-     * timeout is restored. If the cancel requests fail or hang for one second, the connection is aborted.
+     * <p>The query timeout is set to the context's remaining time, rounded up to whole seconds, unless the statement already has a shorter
+     * one. If the context is cancelled, the statement is {@linkplain Statement#cancel() cancelled} repeatedly until the function returns or
+     * throws. If the cancel requests fail or hang for one second, the connection is aborted.
      *
-     * <p>Interrupting a virtual thread closes the socket that it is reading from. To keep the connection, take it from a
+     * <p>This method waits for the function and for any cancel request in flight, so no late request can reach the statement. It restores
+     * the original query timeout before returning.
+     *
+     * <p>Interrupting a virtual thread closes the socket that it is reading from. To keep the connection open, obtain it from a
      * {@linkplain CancellableJdbc#wrap(javax.sql.DataSource) wrapped data source}.
      *
      * @return the result of {@code function}
-     * @throws dev.braid.DeadlineExceededException if the deadline had passed before the call
-     * @throws dev.braid.CancelledException if the context was cancelled for another reason before the call
-     * @throws SQLException if the query time-out cannot be set; a driver that does not support one is no error
-     * @throws X what {@code function} threw, also because the statement was cancelled
+     * @throws dev.braid.DeadlineExceededException if the deadline has already passed
+     * @throws dev.braid.CancelledException if the context is already cancelled for another reason
+     * @throws SQLException if setting the query timeout fails, unless the driver simply does not support timeouts
+     * @throws X if {@code function} throws it, including as a result of cancelling the statement
      */
     public static <S extends Statement, R extends @Nullable Object, X extends Exception> R call(
             S statement, TaskFunction<? super S, ? extends R, X> function) throws SQLException, X, InterruptedException {

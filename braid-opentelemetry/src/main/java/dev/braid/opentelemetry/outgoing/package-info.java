@@ -1,8 +1,8 @@
 /**
- * Helpers for calls to other programs: the calls belong to the trace of their task, and end with the task. They cover {@code java.net.http}
+ * Helpers that propagate a task's trace context, deadline and cancellation to outgoing calls. They cover {@code java.net.http}
  * ({@link dev.braid.opentelemetry.outgoing.OutgoingHttp}), gRPC ({@link dev.braid.opentelemetry.outgoing.OutgoingGrpc}) and JDBC
- * ({@link dev.braid.opentelemetry.outgoing.OutgoingJdbc}). Each works without the libraries of the others, and passes on the deadline and
- * the cancellation even without an OpenTelemetry SDK. None makes spans.
+ * ({@link dev.braid.opentelemetry.outgoing.OutgoingJdbc}). Each helper requires only its own client library. They create no spans, and they
+ * propagate deadlines and cancellation even without an OpenTelemetry SDK.
  */
 @NullMarked
 package dev.braid.opentelemetry.outgoing;
