@@ -11,7 +11,7 @@
 
   <artifactId>braid-spring-boot-starter</artifactId>
   <name>Braid Spring Boot Starter</name>
-  <description>Braid in a Spring Boot application: policies from properties, with tracing and metrics; deadlines of requests; shutdown</description>
+  <description>Spring Boot starter for Braid: policy beans, tracing, metrics, request deadlines and graceful shutdown</description>
 
   <properties>
     <javadoc.modules>dev.braid.spring</javadoc.modules>
