@@ -99,7 +99,7 @@ test('one failure in a thousand tasks is seen, and does not colour the run', asy
 
 test('a task shows what it waited for, with the name of the pool as plain text', async () => {
   const page = await report('queued', { viewport: { width: 360, height: 640 } });
-  const reason = 'waiting for permits of </script><b>database</b> (1 in use, ';
+  const reason = 'waiting for </script><b>database</b> permits (1 in use, ';
   await awaitText(page, '#reasons', reason);
   await awaitText(page, '#tasks-table', reason);
   await page.click('#reasons a');

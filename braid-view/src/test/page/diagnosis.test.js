@@ -170,17 +170,17 @@ test('the data of a released report are read whole, and cut off anywhere', () =>
 
 test('tasks that were cancelled in a queue are reported as waiting, not as running', () => {
   const queued = (name, time, reason) => [name, 0, 2, { waited: time, queued: [time, reason] }];
-  const tasks = [['a', 1000], queued('b', 8e5, 'waiting for permits of db (1 in use, 1 waiting)'), queued('c', 9e5, [37, '2 waiting)'])];
+  const tasks = [['a', 1000], queued('b', 8e5, 'waiting for db permits (1 in use, 1 waiting)'), queued('c', 9e5, [34, '2 waiting)'])];
   assert.deepEqual(saidOfFirst(runOf(1, tasks, DEADLINE)), [
     'The deadline passed after 1 s, with 1 of 3 tasks done',
-    'c was cancelled after 900 ms waiting for permits of db (1 in use, 2 waiting); 1 other cancelled task also spent most of the time waiting',
+    'c was cancelled after 900 ms waiting for db permits (1 in use, 2 waiting); 1 other cancelled task also spent most of the time waiting',
   ]);
 });
 
 test('the queues of live runs are added up until they are empty', () => {
-  const log = logOf([1, 2].flatMap(run => [{ run, began: 0 }, { run, now: 1, queues: { 'waiting for permits of db': run } }]));
+  const log = logOf([1, 2].flatMap(run => [{ run, began: 0 }, { run, now: 1, queues: { 'waiting for db permits': run } }]));
   log.isAlive = true;
-  assert.deepEqual(said(log), ['3 tasks are waiting for permits of db']);
+  assert.deepEqual(said(log), ['3 tasks are waiting for db permits']);
   log.read('{"run":2,"now":2}');
-  assert.deepEqual(said(log), ['1 task is waiting for permits of db']);
+  assert.deepEqual(said(log), ['1 task is waiting for db permits']);
 });

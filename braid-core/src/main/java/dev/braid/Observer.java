@@ -212,7 +212,7 @@ public interface Observer {
          * Called each time an attempt is about to wait for {@linkplain Permits permits} or {@link Rate} tokens. Runs on the attempt's
          * thread.
          *
-         * @param reason a description such as {@code waiting for permits of database (20 in use, 143 waiting)}
+         * @param reason a description such as {@code waiting for database permits (20 in use, 143 waiting)}
          */
         default void queued(String reason) {}
 

@@ -60,8 +60,8 @@ public record RunInfo(
             long index, String name, Duration age, boolean cancelled, Thread thread, List<StackTraceElement> stack) {
 
         /**
-         * Describes the permits, rate limit or retry that the task was waiting for, if any. An example is {@code waiting for permits of
-         * database (20 in use, 143 waiting)}.
+         * Describes the permits, rate limit or retry that the task was waiting for, if any. An example is {@code waiting for database
+         * permits (20 in use, 143 waiting)}.
          */
         public Optional<String> waitingFor() {
             return stack instanceof WaitingStack waiting ? Optional.of(waiting.reason()) : Optional.empty();

@@ -27,7 +27,7 @@ import java.nio.file.Path;
  * first failure in each group and for the longest-running cancelled tasks.
  *
  * <p>A task that was queued for at least 1 ms shows its longest wait, with the pool's state at the start of that wait: {@code 900 ms
- * waiting for permits of database (20 in use, 143 waiting)}. Cancelled tasks that spent most of their time queued are reported below the
+ * waiting for database permits (20 in use, 143 waiting)}. Cancelled tasks that spent most of their time queued are reported below the
  * headline.
  *
  * <p>An instance can be shared by any number of policies, whose runs all go to the same file.

@@ -186,7 +186,7 @@ public final class RecordedRun implements OfRun {
         return retries.sum();
     }
 
-    /** Returns how many tasks are queued right now, by reason, such as {@code waiting for permits of database}. */
+    /** Returns how many tasks are queued right now, by reason, such as {@code waiting for database permits}. */
     public Map<String, Integer> queues() {
         return new TreeMap<>(queues);
     }

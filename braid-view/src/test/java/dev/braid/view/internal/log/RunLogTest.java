@@ -90,7 +90,7 @@ class RunLogTest {
         crawl.withPermits(Permits.of(1).withName("db")).withObserver(recorder(VIRTUAL)).map(List.of(10, 10, 10), RunLogTest::sleep);
 
         assertThat(linesOf("ended").getFirst())
-                .contains("\"queued\":[10000,\"waiting for permits of db (1 in use, 1 waiting)\"]", "\"queued\":[10000,[47,\"\"]]")
+                .contains("\"queued\":[10000,\"waiting for db permits (1 in use, 1 waiting)\"]", "\"queued\":[10000,[44,\"\"]]")
                 .doesNotContain("queues");
     }
 
@@ -112,7 +112,7 @@ class RunLogTest {
         var known = new Run(1, "crawl", OptionalInt.empty(), OptionalLong.empty());
         RecordedTask task = recorder.observe(known).taskStarted(new Task(known, 0), "page");
 
-        task.queued("waiting for permits of db (eu) (1 in use, 1 waiting)");
+        task.queued("waiting for db (eu) permits (1 in use, 1 waiting)");
         now.set(ofSeconds(2).toNanos());
         recorder.update();
         task.queued("waiting for rate 1 per 1 s (1 waiting)");
@@ -123,9 +123,9 @@ class RunLogTest {
         recorder.update();
 
         assertThat(linesOf("queues")).containsExactly(
-                "{\"now\":2000000,\"queues\":{\"waiting for permits of db (eu)\":1}}",
+                "{\"now\":2000000,\"queues\":{\"waiting for db (eu) permits\":1}}",
                 "{\"now\":3000000,\"queues\":{\"waiting for rate 1 per 1 s\":1}}");
-        assertThat(linesOf("ended").getFirst()).contains("\"queued\":[2000000,\"waiting for permits of db (eu) (1 in use");
+        assertThat(linesOf("ended").getFirst()).contains("\"queued\":[2000000,\"waiting for db (eu) permits (1 in use");
     }
 
     @VirtualTimeTest
