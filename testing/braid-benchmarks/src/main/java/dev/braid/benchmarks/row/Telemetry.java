@@ -47,7 +47,7 @@ final class Telemetry {
                 "Cost of observers",
                 "Each task adds one to a number. Spans pass through the SDK's batch processor, whose queue holds all of them, to an"
                         + " exporter that discards them. The handwritten version always creates a span per task, so only the last table"
-                        + " is like for like. By [default](../../../docs/observability/tracing.md#which-tasks-have-a-span), Braid"
+                        + " is like for like. By [default](../../../docs/observability/tracing.md#span-sampling), Braid"
                         + " samples about 1,000. Only Braid emits task events for the Flight Recorder.",
                 List.of(
                         row("observed", "with different observers", tasks, Telemetry::observers, List.of()),
