@@ -77,8 +77,8 @@ public sealed interface Context permits CancellableContext, ContextNode {
     }
 
     /**
-     * Returns a shield: a context that ignores the current context's cancellation and deadline. Use it for cleanup that must run to
-     * completion.
+     * Returns a shield: a context that does not inherit the current context's cancellation and deadline. Use it for cleanup that must run
+     * to completion.
      *
      * <p>While a thread is inside the shield's {@link #run} or {@link #call}, Braid does not interrupt it, and interrupts from other
      * sources do not abort Braid's blocking calls. An interrupt that was pending on entry, or that becomes due during the block, is
@@ -142,16 +142,16 @@ public sealed interface Context permits CancellableContext, ContextNode {
 
     /**
      * Waits for the result of an asynchronous call, and cancels the call if the current context is cancelled or the thread is interrupted
-     * first. Use it in place of {@code get()}, which leaves the call running, and {@code join()}, which ignores the deadline.
+     * first. Use it in place of {@code get()}, which leaves the call running, or {@code join()}, which ignores the deadline.
      *
      * <pre>{@code
      * HttpResponse<String> response = Context.await(client.sendAsync(request, ofString()));
      * }</pre>
      *
-     * <p>It cancels with {@code stage.toCompletableFuture().cancel(true)}; whether that stops the work is up to the client. Pass the stage
-     * that the client returned, because cancelling a dependent stage usually does not cancel its source. If other code shares the future,
-     * pass {@code completedFuture(null).thenCompose(_ -> shared)}, which never cancels it. A stage that has already completed reports its
-     * outcome even in a cancelled context.
+     * <p>This method cancels the stage with {@code stage.toCompletableFuture().cancel(true)}; whether that stops the work is up to the
+     * client. Pass the stage that the client returned, because cancelling a dependent stage usually does not cancel its source. If other
+     * code shares the future, pass {@code completedFuture(null).thenCompose(_ -> shared)}, which never cancels it. A stage that has already
+     * completed reports its outcome even in a cancelled context.
      *
      * @throws ExecutionException if the stage failed
      * @throws java.util.concurrent.CancellationException if other code cancelled the stage
@@ -185,8 +185,8 @@ public sealed interface Context permits CancellableContext, ContextNode {
     Optional<Throwable> cause();
 
     /**
-     * Returns whether the run or task that owns this context has finished, with or without cancellation. Returns false outside a run. If a
-     * task starts its own background threads, they should stop when {@code isCancelled() || isEnded()}.
+     * Returns whether the run or task that owns this context has finished, with or without cancellation. Returns false for a context
+     * outside any run. If a task starts its own background threads, they should stop when {@code isCancelled() || isEnded()}.
      *
      * <p>A context that finishes without being cancelled can no longer be cancelled: its {@link #cause()} remains empty, its
      * {@link #onCancel} actions never run, and its deadline has no effect. From then on, contexts derived from it follow the enclosing

@@ -48,13 +48,14 @@ import org.jspecify.annotations.Nullable;
  *     <td>continues; throws the first failure once all tasks have failed</td></tr>
  * <tr><th scope="row">{@link #quorum quorum}</th><td>the first {@code k} results, in completion order; cancels the rest</td>
  *     <td>continues; throws the first failure once {@code k} results are impossible</td></tr>
- * <tr><th scope="row">{@link #call call}, {@link #run run}</th><td>one call's result, if any</td><td>throws the failure</td></tr>
+ * <tr><th scope="row">{@link #call call}, {@link #run run}</th><td>one call's result; nothing for {@code run}</td>
+ *     <td>throws the failure</td></tr>
  * <tr><th scope="row">{@link #all all}</th><td>the results of two to five different calls, combined</td>
  *     <td>cancels the rest, throws the failure</td></tr>
  * <tr><th scope="row">{@link #race race}</th><td>the first result of two to five different calls; cancels the rest</td>
  *     <td>continues; throws the first failure once all calls have failed</td></tr>
  * <tr><th scope="row">{@link #parts parts}</th><td>a response built from required and optional parts</td>
- *     <td>an optional part is missing; a required one cancels the rest, and its failure is thrown</td></tr>
+ *     <td>continues if the part is optional; otherwise cancels the rest, throws the failure</td></tr>
  * <tr><th scope="row">{@link #scope scope}</th><td>the result of a block that forks tasks</td>
  *     <td>cancels the rest, throws the failure from the next join or when the block exits</td></tr>
  * <tr><th scope="row">{@link #scopeRun scopeRun}</th><td>nothing</td><td>like {@code scope}</td></tr>
@@ -91,7 +92,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>{@link DeadlineExceededException} if the deadline of this policy or of the enclosing {@link Context} passed first,
  * <li>{@link CancelledException} if the enclosing context was cancelled, even if there are no tasks,
- * <li>{@link InterruptedException} if the caller was interrupted before or during the call; a concurrent failure is suppressed in it.
+ * <li>{@link InterruptedException} if the caller was interrupted before or during the call; any concurrent failure is attached as a
+ *     suppressed exception.
  * </ul>
  *
  * @see dev.braid Terminology
@@ -133,13 +135,14 @@ public sealed interface FanOut extends CallForms permits Policy {
      * Returns all runs in progress in this JVM, oldest first, each with its running tasks, their ages and their stack traces. Use it to
      * diagnose a hang: {@code FanOut.running().forEach(System.out::println)}.
      *
-     * <p>The list contains calls of a {@code FanOut}, scopes, streams from their first read until their tasks have finished, pipelines and
+     * <p>The list contains {@code FanOut} calls, scopes, streams from their first read until their tasks have finished, pipelines and
      * their parallel stages, and the attempts of a hedged task. {@link RunInfo#around()} identifies the run in which a nested one was
      * started.
      *
-     * <p>The list is not an atomic snapshot: each run and task is read at a different moment. Ages are exact with an observer. Otherwise a
-     * thread that runs short tasks reads the clock as rarely as once every 64 tasks. The age of a task then includes the tasks since that
-     * reading, and the time spent in an iterator. The stack may belong to the previous task.
+     * <p>The list is not an atomic snapshot: each run and task is read at a different moment. Task ages are exact if the policy has an
+     * observer. Otherwise, a thread that runs short tasks reads the clock as rarely as once every 64 tasks. A task's age then includes the
+     * time that its thread has spent on other tasks and in the input iterator since it last read the clock. The stack trace may belong to
+     * the previous task.
      *
      * <p>Does not block. Each running task costs a few microseconds, during which its thread is paused to capture the stack trace.
      */
@@ -193,8 +196,9 @@ public sealed interface FanOut extends CallForms permits Policy {
      * <ul>
      * <li><b>Limits.</b> The {@linkplain #limit concurrency limit} and the {@linkplain #withLimitPer per-key limit} apply to all tasks of
      *     this executor together; the key function receives the submitted object.
-     * <li><b>Other options</b> apply to each task individually, and observers see each task as a separate run. Its {@linkplain #withTimeout
-     *     timeout} starts when it is submitted. Tolerance, partial results and {@link #interruptingBlock()} have no effect.
+     * <li><b>Other options</b> apply to each task individually, and observers see each task as a separate run. A task's
+     *     {@linkplain #withTimeout timeout} starts when it is submitted. Failure tolerance, partial results and
+     *     {@link #interruptingBlock()} have no effect.
      * <li><b>Context.</b> A task gets the scoped values and the propagated state of the thread that submits it, but not its cancellation
      *     and deadline, because the task may outlive that thread's work. See {@link Propagator#captureDetached()}.
      * <li><b>Cancellation.</b> {@code Future.cancel(true)} and {@code shutdownNow()} cancel running tasks. Cancelling a future before its
@@ -272,7 +276,7 @@ public sealed interface FanOut extends CallForms permits Policy {
      */
     FanOut withTaskTimeout(Duration timeout);
 
-    /** Returns a policy with a rule for retrying failed tasks, which replaces any earlier one. */
+    /** Returns a policy that retries failed tasks according to the given rule. Replaces any earlier rule. */
     FanOut withRetry(Retry retry);
 
     /**
@@ -291,9 +295,9 @@ public sealed interface FanOut extends CallForms permits Policy {
     FanOut withHedge(Hedge hedge);
 
     /**
-     * Returns a policy with permits (a shared semaphore, or bulkhead), which replace any earlier ones: each attempt of a task waits for
-     * its permits and releases them when it finishes. A call within a task that already holds permits of the same pool is rejected with an
-     * {@link IllegalStateException}.
+     * Returns a policy that limits concurrency with a shared semaphore, or bulkhead. Each attempt waits for its permits and releases them
+     * when it finishes. A call from a task that already holds permits from the same pool is rejected with an {@link IllegalStateException}.
+     * Replaces any earlier permits.
      */
     FanOut withPermits(Permits permits);
 
@@ -306,12 +310,12 @@ public sealed interface FanOut extends CallForms permits Policy {
      */
     FanOut withPermits(Permits first, Permits... others);
 
-    /** Returns a policy with a rate limit, which replaces any earlier one: each attempt of a task waits for a token. */
+    /** Returns a policy with a rate limit, so that each attempt waits for a token. Replaces any earlier rate limit. */
     FanOut withRate(Rate rate);
 
     /**
      * Like {@link #withRate(Rate)}, with several rate limits, such as requests and tokens per minute. Together they replace any
-     * earlier ones. An attempt starts when all of them allow it, and counts in each from that moment. Their order does not matter.
+     * earlier ones. An attempt starts when all of them allow it, and is charged to all of them at that moment. Their order does not matter.
      *
      * @throws IllegalArgumentException if two arguments are the same rate, even with different costs
      */
@@ -337,8 +341,8 @@ public sealed interface FanOut extends CallForms permits Policy {
     FanOut withWindow(int window);
 
     /**
-     * Returns a policy with a grace period: how long a cancelled task may keep running before it is reported as stuck, to {@link
-     * Observer#taskStuck} and as a warning in the log. The default is five seconds.
+     * Returns a policy with the given grace period for cancelled tasks. If a task is still running this long after it was cancelled, Braid
+     * logs a warning and calls {@link Observer#taskStuck}. The default is five seconds.
      *
      * @throws IllegalArgumentException if the period is not positive
      */
@@ -506,7 +510,7 @@ public sealed interface FanOut extends CallForms permits Policy {
      * <li>an unbroken sequence of 24 or more letters and digits that is not plain hexadecimal.
      * </ul>
      * Numbers, UUIDs, hashes and the values that {@code name} returns are not masked. A URI's user information and query are always
-     * removed.
+     * removed, even from those values.
      *
      * <p>This option does not propagate to nested calls. To turn element text off for the whole process, set the system property
      * {@code braid.element-text} to {@code false}.
@@ -516,9 +520,9 @@ public sealed interface FanOut extends CallForms permits Policy {
      * counts as unrelated if it runs behind an executor's future, runs in a context obtained elsewhere, or rethrows another call's outcome.
      * An exception's own message cannot be changed, so a cached {@link TaskTimeoutException} still identifies its task.
      *
-     * <p>A timeout or deadline never waits for {@code name}: the function is called after the cancelled task has finished, by the task's
-     * thread or the caller's. Until then, the message of the cancellation cause lacks this text. The function should be quick, and must not
-     * need a lock that the caller holds.
+     * <p>A slow {@code name} function never delays cancellation at a timeout or deadline: the function is called after the cancelled task
+     * has finished, by the task's thread or the caller's. Until then, the message of the cancellation cause lacks this text. The function
+     * should be quick, and must not need a lock that the caller holds.
      *
      * @param name returns the object to display for a task, or null for no name. It is called only when a task is reported, with the same
      *     argument as the key function of {@link #withLimitPer}; {@code call} and {@code run} pass the callable itself. Elements of a type

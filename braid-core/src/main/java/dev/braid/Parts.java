@@ -61,7 +61,7 @@ public sealed interface Parts permits PartsRun {
     List<String> missing() throws InterruptedException;
 
     /**
-     * Cancels the optional parts that are still running or have not started. They are missing from then on, unless they return a result
+     * Cancels the optional parts that are still running or have not started. They are then reported as missing, unless they return a result
      * anyway. Required parts continue, and so do parts that start later. Does not wait; the call still joins all parts before it returns.
      *
      * <pre>{@code

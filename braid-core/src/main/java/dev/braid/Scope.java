@@ -103,8 +103,9 @@ public sealed interface Scope<X extends Exception> permits ScopeRun {
             throws InterruptedException;
 
     /**
-     * Cancels the remaining forks. Use this method when their results are no longer needed: the block can still return normally. It is
-     * idempotent, does not block, and can be called from any thread. Only the first cause is recorded.
+     * Cancels the remaining forks, typically because their results are no longer needed. The block can still return normally, and the scope
+     * does not throw because of this cancellation. This method is idempotent, does not block, and can be called from any thread. Only the
+     * first cause is recorded.
      *
      * @return whether this call cancelled the scope
      */

@@ -184,7 +184,7 @@ public sealed interface TaskForms permits CallForms {
      * tasks have finished.
      *
      * @throws IllegalArgumentException if {@code k} is less than 1, or there are fewer than {@code k} tasks
-     * @throws X the first exception that {@code function} threw, if too many tasks failed to reach the quorum
+     * @throws X the first exception that {@code function} threw, if so many tasks failed that the quorum cannot be reached
      * @throws DeadlineExceededException if the deadline of this policy or of the enclosing context passes first
      * @throws CancelledException if the enclosing context is cancelled for another reason
      * @throws InterruptedException if the caller is interrupted; all tasks have finished by then
