@@ -85,7 +85,8 @@ public abstract class Engine {
 
     /**
      * Returns the member that owns the data for {@code key}, or null if there is none. This method may block. The default implementation
-     * selects a member by the key's hash code, so equal keys map to the same member as long as the membership is unchanged.
+     * selects a member by the key's hash code, so equal keys map to the same member. A key moves only when its owner leaves or a new
+     * member takes it over.
      */
     protected @Nullable String memberOwning(Object key) {
         return Rendezvous.choose(key, members(), member -> member).orElse(null);

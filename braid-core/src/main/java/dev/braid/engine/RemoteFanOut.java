@@ -69,8 +69,8 @@ import org.jspecify.annotations.Nullable;
  * <h2>At-least-once execution</h2>
  *
  * <p><b>Tasks must be idempotent.</b> A task is rerun elsewhere if its member is lost or returns a result that the caller cannot
- * deserialize because of a different class version. After three such members, the task fails. Each task still has exactly one outcome. See
- * {@link RemoteTask#attempt()}.
+ * deserialize because a class is missing or has a different version. The task fails after three lost members or three unreadable results.
+ * Each task still has exactly one outcome. See {@link RemoteTask#attempt()}.
  *
  * <h2>Cancellation</h2>
  *

@@ -26,7 +26,7 @@ public final class MemberConfigs {
      * Makes the member reject Braid's requests unless they are authenticated with {@code secret}. The member's own calls use the secret
      * too. The cluster name does not change, and Hazelcast's own services, such as executors and maps, are not protected.
      *
-     * @throws IllegalStateException if the configuration already has a different secret, or a member is running with it without one
+     * @throws IllegalStateException if the configuration already has a different secret, or belongs to a running member that has none
      */
     public static Config requireSecret(Config config, ClusterSecret secret) {
         Objects.requireNonNull(secret, "secret");

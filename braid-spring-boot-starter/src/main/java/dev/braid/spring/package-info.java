@@ -13,13 +13,25 @@
  * working. Routing, lazy, refresh-scoped and embedded data sources are covered too. Connections can still be cast to their interfaces.
  *
  * <p>Outside tasks, a connection from DBCP or an unpooled driver is not wrapped, so that casts to its class keep working. Connections from
- * HikariCP and Tomcat's pool are wrapped there too.
+ * HikariCP and Tomcat's pool are wrapped even outside tasks, so they can be passed to a task as they are.
  *
  * <p>A bean that cannot be proxied is left unchanged, and a warning gives the reason, such as a final class or method. Declare it as a
  * {@code DataSource} and return {@code CancellableJdbc.wrap(dataSource)}.
  *
  * <p>For a native image, declare the bean by its concrete class, as Spring Boot does, so that AOT processing generates the proxy. In a
  * native image, only connections obtained in tasks are wrapped. The tests cover AOT processing but do not build an image.
+ *
+ * <h2>Error pages</h2>
+ *
+ * <p>If a request's deadline has already passed when its error page is rendered, the page gets a new deadline from
+ * {@code braid.web.timeout}.
+ *
+ * <h2>Shutdown and restart</h2>
+ *
+ * <p>The starter leaves Hazelcast's shutdown hook unchanged if {@code braid.shutdown.enabled} is false, or if
+ * {@code hazelcast.shutdownhook.enabled} is set in Hazelcast's configuration or as a system property.
+ *
+ * <p>An application context that is stopped and then restarted accepts runs and cluster tasks again.
  */
 @NullMarked
 package dev.braid.spring;

@@ -113,8 +113,8 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
         }
         String held = String.join(" and ", options.held());
         if (!around.isEmpty()) {
-            throw new IllegalStateException(plan().label() + " needs " + held + ", but " + around + " and encloses this call, which could"
-                    + " deadlock; use resources and shared limits in either the outer call or the inner call, not both");
+            throw new IllegalStateException(plan().label() + " needs " + held + ", but " + around + " while making this call, which"
+                    + " could deadlock; use resources and shared limits in either the outer call or the inner call, not both");
         }
         return "a task of " + plan().label() + " holds " + held;
     }

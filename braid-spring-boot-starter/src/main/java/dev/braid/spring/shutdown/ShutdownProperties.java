@@ -11,8 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param enabled Whether to reject new runs during shutdown, and to cancel and wait for those in progress. This also disables Hazelcast's
  *     shutdown hook for a member that is a bean, unless hazelcast.shutdownhook.enabled is set in Hazelcast's configuration or as a system
  *     property. An application context that is stopped and restarted accepts runs and cluster tasks again.
- * @param timeToCancel How long before the shutdown phase times out the remaining runs are cancelled. Defaults to 5s, or to half the phase
- *     if that is shorter than 10s.
+ * @param timeToCancel Time reserved for cancelling the remaining runs at the end of the shutdown phase. Defaults to 5s or half the phase,
+ *     whichever is less.
  */
 @ConfigurationProperties("braid.shutdown")
 record ShutdownProperties(@DefaultValue("true") boolean enabled, @Nullable Duration timeToCancel) {

@@ -170,7 +170,7 @@ class MemberResourcesTest {
                         .withResource("gpu", 1)
                         .map(numbers(1), _ -> CALLS.withName("between").on(clusterOfTasks).map(numbers(1), inner)))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageStartingWith("inner needs the shared limit api, but a task of calls holds the resource gpu and encloses this call,");
+                .hasMessageStartingWith("inner needs the shared limit api, but a task of calls holds the resource gpu while making this call,");
     }
 
     @Test
