@@ -18,7 +18,7 @@
  * <li>When a run is <em>cancelled</em>, it starts no more tasks. Each running task has its {@link dev.braid.Context} cancelled, and is
  *     interrupted repeatedly until it finishes, except inside a {@linkplain dev.braid.Context#shielded() shield}.
  * <li>The concurrency limit gives each run a number of <em>slots</em>, and its {@linkplain dev.braid.FanOut#withWindow window} bounds how
- *     many results it buffers. {@link dev.braid.Permits} and {@link dev.braid.Rate} are limits that runs can share.
+ *     many results or elements it buffers. {@link dev.braid.Permits} and {@link dev.braid.Rate} are limits that runs can share.
  * </ul>
  */
 @NullMarked
