@@ -11,6 +11,7 @@
  *
  * <p>Each {@code DataSource} bean is wrapped in a subclass proxy, so injection by concrete type, metrics, health checks and JMX keep
  * working. Routing, lazy, refresh-scoped and embedded data sources are covered too. Connections can still be cast to their interfaces.
+ * The starter does not block a deferred JPA bootstrap.
  *
  * <p>Outside tasks, a connection from DBCP or an unpooled driver is not wrapped, so that casts to its class keep working. Connections from
  * HikariCP and Tomcat's pool are wrapped even outside tasks, so they can be passed to a task as they are.
