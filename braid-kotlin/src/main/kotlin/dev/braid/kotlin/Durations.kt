@@ -7,7 +7,7 @@ import dev.braid.Retry
 import kotlin.time.Duration
 import kotlin.time.toJavaDuration
 
-/** Returns a copy of this policy in which each call times out [timeout] after it starts. */
+/** Returns a copy of this policy with a timeout for each call, measured from the start of the call. */
 public fun FanOut.withTimeout(timeout: Duration): FanOut = withTimeout(timeout.toJavaDuration())
 
 /** Returns a copy of this policy with a timeout for each attempt of a task. */

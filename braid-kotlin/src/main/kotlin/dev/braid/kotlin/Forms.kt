@@ -54,8 +54,10 @@ public fun <T : Any, R> Iterable<T>.firstSuccess(policy: FanOut, function: (T) -
     else policy.firstSuccess<T, R, Exception>(iterator(), function)
 
 /**
- * Like [Iterable.map], for a sequence. Unlike the standard library's `map`, this is a terminal operation that blocks until all tasks have
- * finished. The sequence is iterated once, by one of the run's threads at a time, as they become available.
+ * Applies [function] to each element concurrently under [policy], and returns the results in input order. Unlike the standard library's
+ * `map`, this is a terminal operation. Blocks until all tasks have finished; the first failure cancels the rest.
+ *
+ * The sequence is iterated once. The run's threads take turns reading it as they become available.
  *
  * @throws Exception the first exception thrown by [function], not wrapped
  */

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  *     created inside the block runs each task during submission.
  * <li>Tasks cannot wait for each other, for example on a latch or a channel. If a task blocks for ten seconds while others have yet to
  *     start, it is interrupted, and the block fails with an {@link AssertionError} that shows where the task was waiting. If a timeout or
- *     deadline is set, it interrupts the wait instead. A pipeline whose stages need their own threads fails in the same way, unless all
- *     elements fit in its buffers. Use {@link VirtualTime} to test such code.
+ *     deadline is set, the task waits until that expires instead. A pipeline whose stages need their own threads fails in the same way,
+ *     unless all elements fit in its buffers. Use {@link VirtualTime} to test such code.
  * <li>A hedged attempt starts only after the original attempt has failed, if at all.
  * <li>Locks and thread-locals cannot distinguish tasks from each other or from the caller.
  * <li>Interrupting the caller interrupts the running task, which then fails.
