@@ -9,7 +9,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Braid</name>
-  <description>Fan-out/fan-in for Java: many tasks in parallel, the answers in order, everything stopped at the first failure</description>
+  <description>Structured concurrency for Java: fan-out/fan-in on virtual threads, with ordered results and fail-fast cancellation</description>
   <!-- A reserved name: the project has no public address yet. The first release sets it here and in scm; the profile release insists on it. -->
   <url>https://braid.example</url>
   <licenses>
@@ -1036,7 +1036,7 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
                     <requireProperty>
                       <property>project.url</property>
                       <regex>(?!.*\.example).*</regex>
-                      <regexMessage>${project.url} is no public address; set url, developers and scm in the parent's pom.xml before the first release</regexMessage>
+                      <regexMessage>${project.url} is not a public URL; set url, developers and scm in the parent pom.xml before the first release</regexMessage>
                     </requireProperty>
                   </rules>
                 </configuration>

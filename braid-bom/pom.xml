@@ -12,7 +12,7 @@
   <artifactId>braid-bom</artifactId>
   <packaging>pom</packaging>
   <name>Braid BOM</name>
-  <description>The versions of all Braid modules that fit together, to import</description>
+  <description>Bill of materials (BOM) that keeps the versions of all Braid modules aligned</description>
 
   <dependencyManagement>
     <dependencies>

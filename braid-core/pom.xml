@@ -10,8 +10,8 @@
   </parent>
 
   <artifactId>braid-core</artifactId>
-  <name>Braid core</name>
-  <description>FanOut, Context, Outcome and the kernel; no dependency at run time</description>
+  <name>Braid Core</name>
+  <description>Structured concurrency on virtual threads: fan-out/fan-in, pipelines and channels, with no runtime dependencies</description>
 
   <properties>
     <!-- All other modules wait for this one. -->

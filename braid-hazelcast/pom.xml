@@ -11,7 +11,7 @@
 
   <artifactId>braid-hazelcast</artifactId>
   <name>Braid Hazelcast</name>
-  <description>Runs tasks on the members of a Hazelcast cluster</description>
+  <description>Distributes Braid tasks across a Hazelcast cluster</description>
 
   <properties>
     <javadoc.modules>dev.braid.hazelcast</javadoc.modules>

@@ -11,7 +11,7 @@
 
   <artifactId>braid-kotlin</artifactId>
   <name>Braid Kotlin</name>
-  <description>Kotlin extensions: fan-out without explicit type arguments, and kotlin.time.Duration overloads</description>
+  <description>Kotlin extensions for Braid: fan-out without explicit type arguments, and kotlin.time.Duration overloads</description>
 
   <properties>
     <!-- What kotlin-stdlib exports as a bundle has no version. -->

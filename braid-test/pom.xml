@@ -10,8 +10,8 @@
   </parent>
 
   <artifactId>braid-test</artifactId>
-  <name>Braid test</name>
-  <description>Test support for code that uses Braid: virtual time, reproducible schedules, a recording observer, assertions</description>
+  <name>Braid Test</name>
+  <description>Test support for code that uses Braid: virtual time, reproducible schedules, a recording observer and assertions</description>
 
   <properties>
     <!-- Most other modules wait for this one. -->

@@ -12,7 +12,7 @@
 
   <artifactId>braid-benchmarks</artifactId>
   <name>Braid benchmarks</name>
-  <description>Braid beside its peers, and JMH for its parts; not deployed</description>
+  <description>Benchmarks that compare Braid with alternatives, and JMH microbenchmarks; not deployed</description>
 
   <properties>
     <errorprone.more>-XepExcludedPaths:.*/generated-sources/.*</errorprone.more>

@@ -12,7 +12,7 @@
 
   <artifactId>braid-verification</artifactId>
   <name>Braid verification</name>
-  <description>Tests of the kernel by jcstress (bench/jcstress), a soak (bench/soak) and Lincheck (the unit tests), and of clusters by a chaos run (bench/chaos); not deployed</description>
+  <description>jcstress, Lincheck and soak tests for the kernel, and chaos tests for clusters; not deployed</description>
 
   <properties>
     <errorprone.more>-XepExcludedPaths:.*/generated-sources/.*</errorprone.more>
