@@ -330,7 +330,8 @@ public sealed interface FanOut extends CallForms permits Policy {
      * </ul>
      *
      * <p>No task starts while the window is full of results. If the policy has a concurrency limit, running tasks also count toward the
-     * window: with a window of 2, {@code collect} and {@code stream} run at most two tasks concurrently.
+     * window: with a window of 2, {@code collect} and {@code stream} run at most two tasks concurrently. Without a limit, only finished
+     * tasks count, so the buffered results can exceed the window by the number of running tasks.
      *
      * <p>The default is twice the concurrency limit, or 256 if there is no limit. For {@linkplain #forComputing() CPU-bound} tasks, it
      * grows up to 8,192 as long as each task takes only microseconds. The default is unbounded for executors, for scopes, and for a
