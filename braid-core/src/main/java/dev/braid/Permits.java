@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p><b>Fairness.</b> Permits are granted in arrival order, and a small request never overtakes a larger one. A waiter leaves the queue
- * without any permits when its context is cancelled or its thread is interrupted. Permits that are granted at the same moment go back to
- * the pool.
+ * without any permits when its context is cancelled or its thread is interrupted. If permits are granted just as it leaves, they go back
+ * to the pool.
  *
  * <p><b>Overload</b> is the one exception to that order. While attempts are missing their deadlines, the pool skips waiters that have too
  * little time left to finish, so that its permits go to those that can. A skipped attempt keeps waiting until its deadline, and one without
@@ -66,8 +66,8 @@ public final class Permits {
      * Use it for a service whose capacity is unknown or varies, and that gets most of its load through this pool.
      *
      * <p>The pool starts at {@code least}, grows as long as more concurrency does not slow the service down, and shrinks when requests
-     * start to queue at the service. The first adjustment takes 16 attempts, so set {@code least} close to what the service can always
-     * handle to shorten the ramp-up.
+     * start to queue at the service. The first adjustment comes after 16 attempts. To shorten the ramp-up, set {@code least} close to
+     * what the service can always handle.
      *
      * <p>Latency is measured as the time that an attempt or call holds its permits, including any wait for a {@linkplain FanOut#withRate
      * rate limit}. Failures, timeouts and results that {@link Retry#onResult} rejects shrink the pool, while cancelled attempts are

@@ -68,7 +68,8 @@ public final class Rate {
      *
      * <p>The count is kept in memory, so it does not include attempts made by other JVMs or before a restart.
      *
-     * <p>With more than 10,000 permits, up to 0.01% of the tokens may become available late. This caps memory use at 400 kB.
+     * <p>With more than 10,000 permits, up to 0.01% of the tokens may become available late. This approximation caps
+     * memory use at 400 kB.
      *
      * @throws IllegalArgumentException if {@code permits} is less than 1, or {@code period} is not positive
      */
@@ -114,7 +115,7 @@ public final class Rate {
      * An attempt that costs more than the burst or the whole sliding window waits until all tokens are available, and its excess delays
      * later attempts.
      *
-     * @param cost as for {@link Permits#weighing(ToLongFunction)}
+     * @param cost computes an attempt's cost, as described in {@link Permits#weighing(ToLongFunction)}
      */
     public <T> Rate weighing(ToLongFunction<? super T> cost) {
         return new Rate(request.limiter(), Cost.computedBy(cost, "Rate.weighing"));

@@ -144,7 +144,7 @@ public final class Retry {
     public <T> Retry delayFrom(Class<T> type, Function<? super T, Optional<Duration>> delay) {
         Objects.requireNonNull(type, "type");
         Objects.requireNonNull(delay, "delay");
-        String problem = "the function passed to Retry.delayFrom returned null; return an empty Optional for no delay";
+        String problem = "the function passed to Retry.delayFrom returned null; return an empty Optional to use the backoff";
         return new Retry(rule.withDelayFrom(answer ->
                 type.isInstance(answer) ? Objects.requireNonNull(delay.apply(type.cast(answer)), problem) : Optional.empty()));
     }

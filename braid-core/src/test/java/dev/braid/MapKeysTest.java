@@ -244,7 +244,7 @@ class MapKeysTest {
 
         assertThatThrownBy(() -> results.get(new byte[] {1}))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("ask for a key exactly as it is in that map");
+                .hasMessageContaining("use the key exactly as it appears in that map");
     }
 
     @Test

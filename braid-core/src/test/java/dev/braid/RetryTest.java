@@ -264,7 +264,7 @@ class RetryTest {
 
         assertThatThrownBy(() -> with(retry).call(() -> failing(9).apply(1)))
                 .isInstanceOf(NullPointerException.class)
-                .hasMessage("the function passed to Retry.delayFrom returned null; return an empty Optional for no delay");
+                .hasMessage("the function passed to Retry.delayFrom returned null; return an empty Optional to use the backoff");
     }
 
     // What is retried
