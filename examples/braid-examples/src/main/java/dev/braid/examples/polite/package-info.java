@@ -1,4 +1,4 @@
-/** A polite pace per host, as described in docs/recipes.md. */
+/** Rate limiting per host, as described in docs/recipes.md. */
 @NullMarked
 package dev.braid.examples.polite;
 

@@ -1,4 +1,4 @@
-/** A batch against a token quota, as described in docs/recipes.md. */
+/** Rate limiting by tokens, as described in docs/recipes.md. */
 @NullMarked
 package dev.braid.examples.quota;
 

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Ten races over HTTP. When a race returns, all racers have ended, and the losers have released their connections. The client closes these
- * on its own threads, so the servers may notice it a moment later.
+ * Ten races over HTTP. When a race returns, all racers have finished, and the losers have released their connections. The client closes
+ * these on its own threads, so the servers may notice it a moment later.
  */
 public final class Races {
 
@@ -52,7 +52,7 @@ public final class Races {
         return racing.withGrace(ofMinutes(1)).firstSuccess(Collections.nCopies(racers, uri), http::get);
     }
 
-    /** Makes two calls, the second with a time-out of its own: that of a nested run. */
+    /** Makes two calls, the second with its own timeout, which a nested run enforces. */
     public String withOwnTimeout(URI patient, URI hasty) throws IOException, InterruptedException {
         FanOut alone = racing.withTaskTimeout(ofSeconds(1));
         return racing.race(() -> http.get(patient), () -> alone.call(() -> http.get(hasty)));

@@ -1,4 +1,4 @@
-/** One shared load for many callers, as described in docs/recipes.md. */
+/** Request coalescing, as described in docs/recipes.md. */
 @NullMarked
 package dev.braid.examples.shared;
 

@@ -1,4 +1,4 @@
-/** Calls to a service that limits its callers and says when to try again, as described in docs/recipes.md. */
+/** Honoring Retry-After, as described in docs/recipes.md. */
 @NullMarked
 package dev.braid.examples.throttled;
 
