@@ -35,7 +35,7 @@ import java.util.function.LongSupplier;
  * <li>a sample that grows logarithmically with the number of tasks.
  * </ul>
  * A run also has up to <i>n</i>/5 attempt spans, all within tasks that have a span. With the default settings, a run therefore fits in the
- * queue of the SDK's batch processor, apart from the spans that tasks need. The counts on the run span always cover all tasks.
+ * queue of the SDK's batch processor, apart from spans created on demand. The counts on the run span always cover all tasks.
  *
  * <h2>Parent spans</h2>
  *
