@@ -35,6 +35,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs real processes at a member in this JVM, which has one slot and cannot store large outputs. */
@@ -113,6 +114,20 @@ class RemoteProcessRunnerTest {
         assertThatThrownBy(job.start().end::get).cause().isInstanceOf(IOException.class)
                 .hasMessageStartingWith("the job was not run")
                 .hasMessageContaining("is out of order");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            the result of cluster/0 cannot be read here | the result of the job cannot be read here
+            a member could not read cluster/0: no room  | a member could not read the job: no room
+            cluster/0 was not run: see /etc/cluster/0   | the job was not run: see /etc/cluster/0
+            the cluster has no members                  | the cluster has no members
+            """)
+    void only_the_task_name_is_replaced_in_an_engine_failure(String message, String expected) {
+        Job job = new Job(Optional.empty(), "true");
+        cluster.failure = Optional.of(new EngineException(message));
+
+        assertThatThrownBy(job.start().end::get).cause().isInstanceOf(IOException.class).hasMessage(expected);
     }
 
     @Test void the_timeout_does_not_run_while_a_job_waits_for_a_slot() throws Exception {
@@ -218,6 +233,9 @@ class RemoteProcessRunnerTest {
         /** Set by the test; sees each response before the caller does. */
         volatile Consumer<byte[]> onResponse = _ -> {};
 
+        /** A test may set it before it starts a job, to make the job's call fail. */
+        Optional<EngineException> failure = Optional.empty();
+
         private final TaskServer server = new TaskServer(1, OneMember.class.getClassLoader(), null);
 
         /** A test may replace it before it starts a job. */
@@ -240,6 +258,9 @@ class RemoteProcessRunnerTest {
 
         @Override
         public Engine engine() {
+            if (failure.isPresent()) {
+                throw failure.get();
+            }
             return engine;
         }
 
