@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Runs processes at the members of a cluster. The output of a process arrives when it has ended. */
@@ -42,6 +43,11 @@ public final class RemoteProcessRunner implements ProcessRunner {
 
     /** Short, because another member may be idle. It doubles with each busy member, so that a full cluster is not flooded. */
     private static final long FIRST_SLOT_WAIT_MILLIS = 10;
+
+    private static final String RUN_NAME = "cluster";
+
+    /** Matches the library's name for the only task of a call, which means nothing to the user. */
+    private static final Pattern TASK_NAME = Pattern.compile("(?<!\\S)" + RUN_NAME + "/0\\b");
 
     private static final RemoteProcess PROCESS = new RemoteProcess();
 
@@ -166,7 +172,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
 
     /** Returns the reply of the member that has run the process, also if the current context was cancelled meanwhile. */
     private ProcessReply call(byte[] request, CallObserver observer) throws InterruptedException, IOException {
-        FanOut policy = FanOut.limit(1).withName("cluster").withGrace(NO_WARNING).withObserver(observer);
+        FanOut policy = FanOut.limit(1).withName(RUN_NAME).withGrace(NO_WARNING).withObserver(observer);
         policy = timeout.map(TIMEOUT_MARGIN::plus).map(policy::withTaskTimeout).orElse(policy);
         try {
             return ProcessCodec.readReply(onCluster(policy).map(List.of(request), PROCESS).getFirst());
@@ -177,8 +183,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
         } catch (TaskTimeoutException e) {
             return observer.reply().orElseGet(ProcessReply.Busy::new); // without a reply, the process has not started
         } catch (EngineException e) {
-            // The message starts with the name of the internal task, which means nothing to the user.
-            throw new IOException("the job " + String.valueOf(e.getMessage()).replaceFirst("^\\S+ ", ""), e);
+            throw new IOException(TASK_NAME.matcher(String.valueOf(e.getMessage())).replaceAll("the job"), e);
         } catch (CancelledException | DeadlineExceededException e) {
             return observer.reply().orElseThrow(InterruptedException::new);
         } catch (InterruptedException e) {
