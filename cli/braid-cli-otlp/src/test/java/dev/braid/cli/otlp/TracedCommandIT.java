@@ -397,7 +397,7 @@ class TracedCommandIT {
             assertThat(result.err()).startsWith("""
                     braid run: OTEL_CONFIG_FILE is ignored, because configuration files are not supported; set the other OTEL_ variables instead
                     braid run: OTEL_TRACES_SAMPLER=parentbased_jaeger_remote: not supported; parentbased_always_on is used instead
-                    """).doesNotContain("not traced", "delivered");
+                    """).doesNotContain("tracing is disabled", "delivered");
             assertThat(hex(run(receiver).getParentSpanId())).isEqualTo(CALLER);
             assertThat(line.getEventsList()).hasSize(1);
         }

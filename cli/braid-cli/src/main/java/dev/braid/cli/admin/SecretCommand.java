@@ -46,7 +46,7 @@ public final class SecretCommand {
         }
         return console.print("Created a cluster secret in " + file + ", readable only by you.\n"
                 + "Copy it to every machine that runs a member or a caller" + (named.isEmpty() ? "" : ", and pass it with --secret-file")
-                + ".\nRunning members must be restarted to adopt it.\n");
+                + ".\nRunning members must be restarted to use it.\n");
     }
 
     private static Bytes parent(Bytes path) {

@@ -43,7 +43,7 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             literal, as are most that follow $, {, ] or ), such as ${1} and [0-9]{2}."""),
                     new Paragraph("""
                             After @, a named column is replaced, and so is a numbered column that follows another column, as in
-                            {user}@{host}, {1}@{2} and scp {1} root@{2}:/tmp. Git's HEAD@{1} and {}@{1} keep their {1}."""),
+                            {user}@{host}, {1}@{2} and scp {1} root@{2}:/tmp. In Git's HEAD@{1} and in {}@{1}, {1} is literal."""),
                     new Paragraph("""
                             In a script, a placeholder yields exactly the input, whether it is bare or quoted, and the shell never parses
                             the input as code. Code that you pass on to eval, sh -c, ssh or awk is not protected: a placeholder in it
@@ -86,7 +86,7 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             reads the log. If the file system does not support locks, braid warns and continues. GNU parallel ignores
                             the lock."""),
                     new Paragraph("""
-                            When you resume blocks, GNU parallel's --pipe logs are verified by block size. Its --pipe-part logs and
+                            When a run is resumed, GNU parallel's --pipe logs are verified by block size. Its --pipe-part logs and
                             the logs of earlier Braid versions record no sizes, so they resume with a warning. Such a log is rejected
                             if you use -L, if it has more blocks than the input, or if --block is negative, in which case the message
                             gives the size to use."""),

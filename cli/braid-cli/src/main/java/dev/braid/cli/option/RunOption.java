@@ -84,8 +84,8 @@ public enum RunOption {
             .withDetails("if free memory drops below half of SIZE while several jobs are running, the newest is terminated and requeued, "
                     + "which does not count as an attempt")),
     LOAD(Section.EXECUTION, option("--load", text("N", "100%"), "start jobs only while the load is below N")
-            .withDetails("the load is the number of running threads on this machine, and N may be relative, as for -j. At most 50 jobs "
-                    + "start per second")),
+            .withDetails("the load is the number of threads on this machine that are runnable or blocked on I/O. N may be relative, "
+                    + "as for -j. At most 50 jobs start per second")),
     DRY_RUN(Section.EXECUTION, flag("-n --dry-run", "print the commands instead of running them")
             .withDetails("followed by a number, -n means --max-args, as in xargs")
             .withAliases("--dryrun", "--dry", "--dr")),
@@ -118,9 +118,9 @@ public enum RunOption {
     VERBOSE(Section.OUTPUT, flag("-t --verbose", "print each command to standard error before it runs")),
 
     JOBLOG(Section.FILES, option("--joblog", file("runs.log"), "log each job and its exit status in GNU parallel's format")
-            .withDetails("+FILE appends without a header line, and requires resuming if FILE.waiting/ still holds unprinted output. A "
-                    + "FILE of - prints each entry to standard output after the job's output, and cannot be resumed. For files with "
-                    + "such names, write ./+FILE or ./-")
+            .withDetails("+FILE appends without a header line. If FILE.waiting/ still holds unprinted output, appending requires "
+                    + "--resume or --resume-failed. If FILE is -, each entry is printed to standard output after the job's output, "
+                    + "and the run cannot be resumed. For files with such names, write ./+FILE or ./-")
             .withAliases("--jl")),
     RESUME(Section.FILES, flag("--resume", "run only the jobs that are not in the job log")
             .withDetails("if a job has several entries, the last one counts")),
@@ -140,7 +140,7 @@ public enum RunOption {
             .withAliases("--tempdir")),
 
     ENV(Section.OTHER, option("--env", text("NAME", "PATH"), "ignored, because jobs inherit all exported variables and functions")
-            .withDetails("rejected with --cluster, where they do not")),
+            .withDetails("it is rejected with --cluster, because jobs then inherit the member's environment")),
     IGNORED(Section.OTHER, flag("--gnu --keep-order --will-cite", "ignored, for compatibility with GNU parallel")
             .withAliases("-r", "--no-run-if-empty", "--norunifempty", "--bar", "--eta", "--group", "--keeporder", "--silent", "--willcite",
                     "--no-notice", "--nonotice", "--nn", "--plain", "--cleanup")),

@@ -83,8 +83,8 @@ public final class OptionParser {
         for (GivenOption given : args.options()) {
             boolean isCount = given.option() == RunOption.MAX_ARGS || given.option() == RunOption.MAX_LINES;
             if (isCount && !isPiped && !List.of("0", "1").contains(given.value())) {
-                throw given.invalid("Braid runs one job per line; to pass several lines to one job, use xargs -P, "
-                        + "or join them into columns {1} {2} with paste - - FILE | braid run -C '\\t' …");
+                throw given.invalid("Braid runs one job per line; to pass several lines to one process, use xargs -P, "
+                        + "or join them into columns {1} {2} with paste - - < FILE | braid run -C '\\t' …");
             }
         }
     }
@@ -192,7 +192,7 @@ public final class OptionParser {
         Optional<Duration> backoff = duration(RunOption.BACKOFF);
         if (retries.isEmpty()) {
             if (backoff.isPresent()) {
-                throw new UsageException("--backoff has no effect without --retries; add it, as in --retries 3");
+                throw new UsageException("--backoff has no effect without --retries; set the number of attempts, as in --retries 3");
             }
             return new Retries(1, backoff);
         }

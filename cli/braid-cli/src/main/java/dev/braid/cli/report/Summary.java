@@ -78,7 +78,7 @@ public final class Summary {
     private String skippedLines() {
         long empty = input.emptyLineCount();
         return countIfAny(input.doneLineCount(), "done by an earlier run")
-                + countIfAny(empty, empty == 1 ? "empty line left out" : "empty lines left out");
+                + countIfAny(empty, empty == 1 ? "empty line skipped" : "empty lines skipped");
     }
 
     private String notStarted(Tally.Counts counts) {
@@ -86,6 +86,6 @@ public final class Summary {
         if (input.isCountFinal()) {
             return remaining == 0 ? "" : ", " + remaining + " not started";
         }
-        return remaining == 0 ? ", the rest not read" : ", at least " + remaining + " not started";
+        return remaining == 0 ? ", remaining input not read" : ", at least " + remaining + " not started";
     }
 }

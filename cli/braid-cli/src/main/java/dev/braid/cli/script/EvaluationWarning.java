@@ -37,12 +37,12 @@ final class EvaluationWarning {
         return commands.stream()
                 .flatMap(command -> evaluator(command).stream())
                 .findFirst()
-                .map(program -> "the script passes the input to " + program + " as code, so a hostile input can run commands; "
+                .map(program -> "the script passes the input to " + program + " as code, so malicious input can run commands; "
                         + remedy(program))
                 .or(() -> arithmetic.stream()
                         .filter(text -> text.contains(SimpleCommand.DERIVED_VALUE) || usesTainted(IDENTIFIER, text))
                         .findFirst()
-                        .map(_ -> "the input reaches arithmetic through a variable or a command, so a hostile input can run commands; "
+                        .map(_ -> "the input reaches arithmetic through a variable or a command, so malicious input can run commands; "
                                 + "put the placeholder directly in arithmetic, as in n=$(({})), which accepts only numbers"));
     }
 

@@ -102,7 +102,7 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
                 default -> json.skipChildren();
             }
             if (json.currentToken().isStructStart()) {
-                throw new IllegalArgumentException("an array or object in place of a string");
+                throw new IllegalArgumentException("expected a string, but found an array or object");
             }
         }
         if (number < 0 || outcome.isEmpty() || queued.isEmpty() || start.isEmpty() != end.isEmpty()) {

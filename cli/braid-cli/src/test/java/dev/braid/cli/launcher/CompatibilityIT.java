@@ -150,7 +150,7 @@ class CompatibilityIT {
 
         assertThat(result.status()).as(result.err()).isEqualTo(2);
         assertThat(result.out()).isEmpty();
-        assertThat(result.err()).startsWith("braid run: ").containsPattern("\\b(say|use) ").hasLineCount(1);
+        assertThat(result.err()).startsWith("braid run: ").containsPattern("\\buse ").hasLineCount(1);
         assertThat(files(here)).isEqualTo(before);
     }
 

@@ -209,7 +209,7 @@ class QuotedCommandTest {
         "echo $(( $(basename {}) ))", "read n <<< {}; let n++", "sh -c \"ls `dirname {}`\"", "bash -s x <<< {}", "python3 - <<< {}"
     })
     void input_that_is_visibly_evaluated_causes_one_warning(String script) throws Exception {
-        assertThat(run("--dry-run", script, ":::", "a", "b").err()).hasLineCount(1).contains("a hostile input can run commands");
+        assertThat(run("--dry-run", script, ":::", "a", "b").err()).hasLineCount(1).contains("malicious input can run commands");
     }
 
     @ParameterizedTest

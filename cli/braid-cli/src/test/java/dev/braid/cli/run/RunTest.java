@@ -406,7 +406,7 @@ class RunTest {
             Result result = new Command().in(never).run("false");
 
             assertThat(result.status()).isEqualTo(1);
-            assertThat(result.err()).contains("0 done, 1 failed, the rest not read");
+            assertThat(result.err()).contains("0 done, 1 failed, remaining input not read");
         }
     }
 

@@ -43,7 +43,7 @@ class UsageTest {
             --grace x echo                | --grace x: not a duration
             --retries 0 echo              | --retries 0: must be a positive number of attempts; with 3, a failing job runs up to 3 times in total
             --retries many echo           | --retries many: must be a positive number of attempts
-            --backoff 1s echo             | --backoff has no effect without --retries; add it, as in --retries 3
+            --backoff 1s echo             | --backoff has no effect without --retries; set the number of attempts, as in --retries 3
             --rate 0 echo                 | --rate 0: not a rate; use a value such as 10/s, 100/m or 1/500ms
             --rate 5/week echo            | --rate 5/week: not a rate
             --rate 5/s --delay 1 echo     | --delay and --rate: both limit how often jobs start; omit one of them
@@ -77,7 +77,7 @@ class UsageTest {
             -0ny                          | -0ny: unknown option -y; braid run --help lists all options
             -y echo                       | -y: unknown option -y; braid run --help lists all options
             --keep-going=yes echo         | --keep-going=yes: --keep-going takes no value
-            -n 2 echo                     | -n 2: Braid runs one job per line; to pass several lines to one job, use xargs -P, or join them into columns {1} {2} with paste
+            -n 2 echo                     | -n 2: Braid runs one job per line; to pass several lines to one process, use xargs -P, or join them into columns {1} {2} with paste - - < FILE
             -n3 echo                      | -n 3: Braid runs one job per line
             --pipe -N0 wc                 | -N 0: must be the number of records in a block
             --pipe-part -a /tmp -N9 wc    | -N 9: must be the number of records in a block, and requires --pipe
