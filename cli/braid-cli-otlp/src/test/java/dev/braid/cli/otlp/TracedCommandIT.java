@@ -210,7 +210,7 @@ class TracedCommandIT {
                     + " chmod +x $d/false; LC_ALL=C braid run -k ./$d/false ::: 1 2; status=$?; rm -r \"$PWD\"; exit $status");
 
             assertThat(result.status()).isEqualTo(1);
-            assertThat(result.err()).doesNotContain("trace");
+            assertThat(result.err()).doesNotContain("trace", "tracing");
             assertThat(Lines.of(receiver).all().values()).hasSize(2).allSatisfy(line -> {
                 assertThat(line.getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_ERROR);
                 assertThat(attributes(line)).containsEntry("error.type", "1");
@@ -368,7 +368,7 @@ class TracedCommandIT {
                 variables.put(name, name.length() % 2 == 0 ? "" : " ");
             }
 
-            assertThat(SHELL.run(variables, "braid run -k --progress none false ::: a").err()).doesNotContain("trace", "delivered");
+            assertThat(SHELL.run(variables, "braid run -k --progress none false ::: a").err()).doesNotContain("trace", "tracing", "delivered");
 
             assertThat(receiver.spans()).hasSize(2);
             assertThat(receiver.logs()).isEmpty();
