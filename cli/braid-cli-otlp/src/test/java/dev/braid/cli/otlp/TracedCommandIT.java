@@ -368,7 +368,8 @@ class TracedCommandIT {
                 variables.put(name, name.length() % 2 == 0 ? "" : " ");
             }
 
-            assertThat(SHELL.run(variables, "braid run -k --progress none false ::: a").err()).doesNotContain("trace", "tracing", "delivered");
+            assertThat(SHELL.run(variables, "braid run -k --progress none false ::: a").err())
+                    .doesNotContain("trace", "tracing", "delivered");
 
             assertThat(receiver.spans()).hasSize(2);
             assertThat(receiver.logs()).isEmpty();
