@@ -310,8 +310,8 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     }
 
     /**
-     * Passes the elements sequentially through a stream gatherer. Its finisher runs when the input ends or no more elements are needed;
-     * after a failure, the finisher's output is discarded. Failed elements bypass the gatherer.
+     * Passes the elements sequentially through a stream gatherer. Its finisher runs when the input is exhausted or no more elements are
+     * needed; after a failure, the finisher's output is discarded. Failed elements bypass the gatherer.
      */
     public final <R> Pipeline<R> gather(Gatherer<? super T, ?, R> gatherer) {
         return then(GatherPull.of(last(), Objects.requireNonNull(gatherer, "gatherer")));
@@ -493,8 +493,9 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * <li>before {@link #merge} for one input, or after it for all inputs,
      * <li>before {@link #stream}, {@link #debounce}, {@link #idleTimeout} and a timed {@code batch},
      * <li>after {@code generate} or the input of a {@code gatherer},
-     * <li>at the start or end of a branch or group,
-     * <li>after a stage with branches or groups, for the results of each one.
+     * <li>at the start of a group or of a {@code broadcast} or {@code partition} branch,
+     * <li>at the end of a group, or of a branch whose results are merged,
+     * <li>after a stage that merges its branches or groups, such as {@link #balance} or {@link #groupBy}, for the results of each one.
      * </ul>
      *
      * <p>After {@code from(publisher)} or the input of a {@code processor}, it adds a buffer and also limits the demand on the publisher
