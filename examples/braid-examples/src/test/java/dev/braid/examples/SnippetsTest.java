@@ -86,7 +86,7 @@ class SnippetsTest {
     void the_call_at_the_top_of_the_readme_returns_the_pages_in_order() throws Throwable {
         Snippet call = Snippet.of(Path.of("../../README.md")).getFirst();
         String program = """
-                import dev.braid.*;
+                import dev.braid.FanOut;
 
                 void main() throws IOException, InterruptedException {
                     List<String> urls = List.of("/a", "/b");
