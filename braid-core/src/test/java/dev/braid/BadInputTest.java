@@ -149,10 +149,10 @@ class BadInputTest {
     void a_source_that_ends_with_too_few_tasks_for_a_quorum_fails_the_call() {
         assertThatThrownBy(() -> FanOut.limit(2).firstSuccess(List.<Integer>of().iterator(), this::run))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("0 tasks");
+                .hasMessageContaining("the number of tasks is 0");
         assertThatThrownBy(() -> FanOut.limit(2).quorum(3, List.of(1, 2).stream(), this::run))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("2 tasks");
+                .hasMessageContaining("the number of tasks is 2");
     }
 
     @Test

@@ -90,8 +90,10 @@ class RecordingTest {
 
         assertThatThrownBy(() -> assertRecorded(observer).atMostAtOnce(3))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageStartingWith("expected at most 3 tasks running concurrently, not 4; recorded events:\n"
-                        + "    0 s  outer started, limit 2, 3 tasks\n");
+                .hasMessageStartingWith("""
+                        expected at most 3 tasks running concurrently, not 4; recorded events:
+                            0 s  outer started, limit 2, 3 tasks
+                        """);
         assertThatThrownBy(() -> assertRecorded(observer).started(1)).hasMessageStartingWith("expected 1 task to have started, not 7");
         assertThatThrownBy(() -> assertRecorded(observer).runs(1)).hasMessageStartingWith("expected 1 run, not 3");
         assertThatThrownBy(() -> assertRecorded(observer.recording().of("outer")).endedInOrder(1, 0, 2))
