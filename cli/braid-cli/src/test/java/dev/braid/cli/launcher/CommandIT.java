@@ -210,7 +210,7 @@ class CommandIT {
         try (Stream<Path> files = Files.list(logs)) {
             Path log = assertThat(files.filter(file -> file.toString().endsWith(".log"))).singleElement().actual();
             assertThat(log).content(StandardCharsets.ISO_8859_1).contains("SIGSEGV");
-            assertThat(result.err()).contains("braid: the JVM crashed; see the log in " + log + "\n");
+            assertThat(result.err()).contains("braid: the JVM crashed and wrote a log to " + log + "\n");
         }
     }
 
