@@ -28,7 +28,17 @@ import org.jspecify.annotations.Nullable;
  *   <li>A statement is cancelled only if Braid would have interrupted its thread: never in a {@linkplain Context#shielded() shield} or
  *       {@linkplain dev.braid.FanOut#withoutInterrupts() without interrupts}. Statements that start after the interrupt, as in a
  *       {@code finally} block, get the {@linkplain dev.braid.FanOut#withCleanUpTime cleanup time}.
- *   <li>Commit and rollback are never cancelled, and the wrapper never rolls back. If one outlasts both the cleanup time and the
+ *   <li>A transaction that was open when the interrupt arrived is not cleanup. While the interrupt is pending, its statements are rejected
+ *       with SQLState HY008.
+ *   <li>Once a statement of a transaction has been rejected or cancelled, a commit by a cancelled task rolls back and throws SQLState
+ *       40000, even in a shield. Calls that may commit implicitly, such as DDL, are rejected. Only a full rollback clears this state. An
+ *       owner that was not cancelled may still commit, unless the database has failed or rolled back the transaction.
+ *   <li>If a statement or savepoint call succeeded despite the interrupt, {@code commit()} succeeds unless the task has since cleared its
+ *       interrupt status. {@code setAutoCommit(true)} is refused, because {@code finally} blocks call it on incomplete work too. Neither is
+ *       refused in a transaction that the task starts by rolling back after the interrupt.
+ *   <li>Closing a connection evicts it from its pool if a statement that started after the interrupt failed, or if a cancelled statement
+ *       was anything but a single query or DML statement. In-memory databases keep their connections.
+ *   <li>Commit and rollback are never cancelled. If one outlasts both the cleanup time and the
  *       {@linkplain dev.braid.FanOut#withGrace grace period}, the interrupt is delivered.
  *   <li>If a statement has not stopped within the cleanup time, or one second if that is longer, its connection is
  *       {@linkplain Connection#abort aborted}.
@@ -61,7 +71,7 @@ public final class CancellableJdbc {
     }
 
     /**
-     * Returns whether the calling code is in a task or in a scope's block. Elsewhere, wrapped objects only forward their calls, so a
+     * Returns whether the calling code is in a task or in a scope's block. Elsewhere, no statement is cancelled, so a
      * framework may hand out the originals.
      */
     public static boolean appliesToCaller() {
@@ -70,7 +80,8 @@ public final class CancellableJdbc {
 
     /**
      * Calls {@code function}, and repeatedly cancels {@code statement} if the {@linkplain Context#current() current context} is cancelled
-     * during the call. Use this method in code that Braid does not interrupt, such as a request thread. It does not defer interrupts.
+     * during the call. Use this method in code that Braid does not interrupt, such as a request thread. It does not defer interrupts
+     * or protect the transaction, so roll back if it throws.
      *
      * <p>This method waits for a cancel request in flight, which could otherwise hit the next statement. If the requests fail or hang for
      * one second, it aborts the connection.

@@ -28,6 +28,7 @@ final class FakeDatabase {
     /** Stands for a driver's own interface. */
     public interface VendorConnection extends Connection {}
 
+    boolean autoCommit = true;
     int cancelMillis;
     int cancelsToIgnore;
     boolean cancelFails;
@@ -52,16 +53,21 @@ final class FakeDatabase {
     }
 
     DataSource wrapped() {
-        return CancellableJdbc.wrap(fake(DataSource.class, (_, _) -> {
+        return CancellableJdbc.wrap(bare());
+    }
+
+    DataSource bare() {
+        return fake(DataSource.class, (_, _) -> {
             try {
                 pool.acquire();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new SQLException("interrupted while waiting for the pool", e);
             }
+            broken = false; // the pool has replaced the connection
             roundTrip("validation", validationMillis);
             return connection;
-        }));
+        });
     }
 
     int execute(String sql) throws SQLException {
@@ -88,6 +94,9 @@ final class FakeDatabase {
             }
             case "unwrap" -> {
                 return connection;
+            }
+            case "getAutoCommit" -> {
+                return autoCommit;
             }
             case "commit", "rollback", "setAutoCommit" -> run(method + " " + commitMillis);
             case "close" -> pool.release();
@@ -118,7 +127,7 @@ final class FakeDatabase {
             case "executeQuery", "getResultSet" -> rows;
             case "getConnection" -> connection;
             case "cancel" -> cancel();
-            case "close", "isClosed" -> false;
+            case "close", "isClosed", "clearBatch" -> false;
             default -> throw new AssertionError(method);
         });
         return self[0];

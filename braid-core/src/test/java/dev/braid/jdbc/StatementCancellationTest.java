@@ -14,12 +14,14 @@ import dev.braid.Permits;
 import dev.braid.Retry;
 import dev.braid.Scope;
 import dev.braid.Simulation;
+import dev.braid.TaskCallable;
 import dev.braid.TaskRunnable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -41,9 +43,9 @@ class StatementCancellationTest {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
 
-            run(simulation, CALLS, () -> database.execute("query 99000"));
+            run(simulation, CALLS, () -> database.execute("select 99000"));
 
-            assertThat(simulation.notes()).containsExactlyInAnyOrder("query cancelled at 2", "timed out at 2");
+            assertThat(simulation.notes()).containsExactlyInAnyOrder("select cancelled at 2", "timed out at 2");
         });
     }
 
@@ -51,11 +53,11 @@ class StatementCancellationTest {
     void a_statement_that_was_prepared_outside_the_task_is_cancelled_too() {
         inManySchedules(simulation -> {
             var database = new FakeDatabase(simulation);
-            PreparedStatement batch = database.wrapped().getConnection().prepareStatement("batch 99000");
+            PreparedStatement batch = database.wrapped().getConnection().prepareStatement("update 99000");
 
             run(simulation, CALLS, () -> batch.executeBatch());
 
-            assertThat(simulation.notes()).containsExactlyInAnyOrder("batch cancelled at 2", "timed out at 2");
+            assertThat(simulation.notes()).containsExactlyInAnyOrder("update cancelled at 2", "timed out at 2");
         });
     }
 
@@ -65,9 +67,9 @@ class StatementCancellationTest {
             var database = new FakeDatabase(simulation);
             database.cancelsToIgnore = 5;
 
-            run(simulation, CALLS, () -> database.execute("query 99000"));
+            run(simulation, CALLS, () -> database.execute("select 99000"));
 
-            assertThat(simulation.notes()).containsExactlyInAnyOrder("query cancelled at 2", "timed out at 2");
+            assertThat(simulation.notes()).containsExactlyInAnyOrder("select cancelled at 2", "timed out at 2");
         });
     }
 
@@ -77,11 +79,11 @@ class StatementCancellationTest {
             var database = new FakeDatabase(simulation);
 
             run(simulation, CALLS, () -> {
-                assertThatThrownBy(() -> database.execute("query 99000")).isInstanceOf(SQLException.class);
+                assertThatThrownBy(() -> database.execute("select 99000")).isInstanceOf(SQLException.class);
                 new CountDownLatch(1).await();
             });
 
-            assertThat(simulation.notes()).containsExactlyInAnyOrder("query cancelled at 2", "timed out at 2");
+            assertThat(simulation.notes()).containsExactlyInAnyOrder("select cancelled at 2", "timed out at 2");
         });
     }
 
@@ -96,9 +98,9 @@ class StatementCancellationTest {
                 FanOut.unlimited().withPermits(permits).forEach(List.of("next task"), simulation::note);
             });
 
-            run(simulation, CALLS.withPermits(permits), () -> database.execute("query 99000"));
+            run(simulation, CALLS.withPermits(permits), () -> database.execute("select 99000"));
 
-            assertThat(simulation.notes()).containsExactlyInAnyOrder("query cancelled at 5", "timed out at 5", "next task at 5");
+            assertThat(simulation.notes()).containsExactlyInAnyOrder("select cancelled at 5", "timed out at 5", "next task at 5");
         });
     }
 
@@ -111,7 +113,7 @@ class StatementCancellationTest {
 
             run(simulation, retrying, () -> {
                 try {
-                    database.execute(attempts.incrementAndGet() < 3 ? "query 99000" : "query 0");
+                    database.execute(attempts.incrementAndGet() < 3 ? "select 99000" : "select 0");
                 } finally {
                     database.execute("audit 0");
                 }
@@ -119,8 +121,8 @@ class StatementCancellationTest {
 
             assertThat(simulation.notes())
                     .containsExactlyInAnyOrder(
-                            "query cancelled at 2", "audit done at 2", "query cancelled at 4", "audit done at 4",
-                            "query done at 4", "audit done at 4", "returned at 4");
+                            "select cancelled at 2", "audit done at 2", "select cancelled at 4", "audit done at 4",
+                            "select done at 4", "audit done at 4", "returned at 4");
         });
     }
 
@@ -131,12 +133,12 @@ class StatementCancellationTest {
 
             run(simulation, FanOut.unlimited(), () -> {
                 CALLS.interruptingBlock().scope((Scope<Exception> _) -> {
-                    assertThatThrownBy(() -> database.execute("query 99000")).isInstanceOf(SQLException.class);
+                    assertThatThrownBy(() -> database.execute("select 99000")).isInstanceOf(SQLException.class);
                     return database.execute("audit 1000");
                 });
             });
 
-            assertThat(simulation.notes()).containsExactlyInAnyOrder("query cancelled at 2", "audit done at 3", "timed out at 3");
+            assertThat(simulation.notes()).containsExactlyInAnyOrder("select cancelled at 2", "audit done at 3", "timed out at 3");
         });
     }
 
@@ -147,9 +149,9 @@ class StatementCancellationTest {
             FanOut plain = FanOut.unlimited();
 
             run(simulation, CALLS, () -> Context.detached()
-                    .call(() -> plain.scope((Scope<Exception> _) -> database.execute("query 99000"))));
+                    .call(() -> plain.scope((Scope<Exception> _) -> database.execute("select 99000"))));
 
-            assertThat(simulation.notes()).containsExactlyInAnyOrder("query cancelled at 2", "timed out at 2");
+            assertThat(simulation.notes()).containsExactlyInAnyOrder("select cancelled at 2", "timed out at 2");
         });
     }
 
@@ -201,13 +203,14 @@ class StatementCancellationTest {
                 } finally {
                     database.execute("audit 4000");
                     database.execute("unlock 4000");
-                    database.execute("slow 99000");
+                    database.execute("delete 99000");
                 }
             });
 
             int end = how == Noticed.BY_CONSUMING_THE_INTERRUPT ? 12 : 20; // the time counts from the interrupt, or else from the statement
             assertThat(simulation.notes())
-                    .endsWith("audit done at 6", "unlock done at 10", "slow cancelled at " + end, "timed out at " + end);
+                    .endsWith("audit done at 6", "unlock done at 10", "aborted at " + end, "delete cancelled at " + end,
+                            "pool evicts at " + end, "timed out at " + end);
         });
     }
 
@@ -219,13 +222,14 @@ class StatementCancellationTest {
             run(simulation, CALLS, () -> {
                 compute(simulation, 3);
                 try {
-                    database.execute("query 99000");
+                    database.execute("select 99000");
                 } finally {
                     database.execute("audit 4000");
                 }
             });
 
-            assertThat(simulation.notes()).containsExactlyInAnyOrder("query cancelled at 13", "audit done at 17", "timed out at 17");
+            assertThat(simulation.notes()).containsExactlyInAnyOrder(
+                    "select cancelled at 13", "aborted at 13", "pool evicts at 13", "audit done at 17", "timed out at 17");
         });
     }
 
@@ -236,12 +240,12 @@ class StatementCancellationTest {
             database.cancelMillis = 8000;
 
             run(simulation, CALLS, () -> {
-                assertThatThrownBy(() -> database.execute("query 99000")).isInstanceOf(SQLException.class);
+                assertThatThrownBy(() -> database.execute("select 99000")).isInstanceOf(SQLException.class);
                 assertThat(Thread.interrupted()).isTrue();
                 database.execute("audit 9000");
             });
 
-            assertThat(simulation.notes()).containsExactlyInAnyOrder("query cancelled at 10", "audit done at 19", "returned at 19");
+            assertThat(simulation.notes()).containsExactlyInAnyOrder("select cancelled at 10", "audit done at 19", "returned at 19");
         });
     }
 
@@ -311,14 +315,14 @@ class StatementCancellationTest {
             run(simulation, CALLS, () -> {
                 try {
                     compute(simulation, 3);
-                    database.execute("query 0");
+                    database.execute("select 0");
                     compute(simulation, 20);
                 } finally {
                     database.execute("audit 4000");
                 }
             });
 
-            assertThat(simulation.notes()).containsExactlyInAnyOrder("query done at 3", "audit done at 27", "returned at 27");
+            assertThat(simulation.notes()).containsExactlyInAnyOrder("select done at 3", "audit done at 27", "returned at 27");
         });
     }
 
@@ -393,7 +397,8 @@ class StatementCancellationTest {
             });
 
             assertThat(simulation.notes())
-                    .containsExactlyInAnyOrder("insert done at 1", "insert done at 3", "insert done at 4", "timed out at 4");
+                    .containsExactlyInAnyOrder(
+                            "insert done at 1", "insert done at 3", "aborted at 3", "pool evicts at 3", "insert done at 4", "timed out at 4");
         });
     }
 
@@ -410,6 +415,128 @@ class StatementCancellationTest {
             });
 
             assertThat(simulation.notes()).containsExactlyInAnyOrder("insert done at 6", "insert done at 12", "timed out at 18");
+        });
+    }
+
+    /** Only their call sites tell the two apart, so no rule that is based on time, counts or SQL passes this test. */
+    @Test
+    void a_loop_that_swallows_exceptions_stays_stopped_while_finally_runs_the_same_sql() {
+        inManySchedules(simulation -> {
+            Statement statement = new FakeDatabase(simulation).wrapped().getConnection().createStatement();
+
+            run(simulation, CALLS, () -> {
+                try {
+                    for (int i = 0; i < 30; i++) {
+                        assertThatThrownBy(() -> statement.executeUpdate("update 3000")).isInstanceOf(SQLException.class);
+                        compute(simulation, 1);
+                    }
+                } finally {
+                    statement.executeUpdate("update 3000");
+                }
+            });
+
+            assertThat(simulation.notes()).containsExactlyInAnyOrder("update cancelled at 2", "update done at 35", "returned at 35");
+        });
+    }
+
+    // Transactions
+
+    @Test
+    void P2_a_refused_commit_is_not_reported_as_a_failure() {
+        inManySchedules(simulation -> {
+            var database = new FakeDatabase(simulation);
+            database.autoCommit = false;
+
+            run(simulation, CALLS, () -> {
+                Connection connection = database.wrapped().getConnection();
+                compute(simulation, 3);
+                assertThatThrownBy(() -> connection.createStatement().executeUpdate("insert 0")).isInstanceOf(SQLException.class);
+                connection.commit();
+            });
+
+            assertThat(simulation.notes()).containsExactly("rollback done at 3", "timed out at 3");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"task", "block"})
+    void an_owner_that_is_cancelled_with_its_subtask_cannot_commit(String owner) {
+        inManySchedules(simulation -> {
+            var database = new FakeDatabase(simulation);
+            database.autoCommit = false;
+            Connection connection = database.wrapped().getConnection();
+            TaskCallable<Boolean, SQLException> work = () -> {
+                assertThatThrownBy(() -> FanOut.unlimited().call(() -> connection.createStatement().executeUpdate("insert 99000")))
+                        .isInstanceOfAny(DeadlineExceededException.class, InterruptedException.class);
+                assertThatThrownBy(connection::commit).isInstanceOf(SQLTransactionRollbackException.class);
+                return true;
+            };
+
+            if (owner.equals("task")) {
+                run(simulation, CALLS, work::call);
+            } else {
+                run(simulation, FanOut.unlimited(), () -> CALLS.interruptingBlock().scope((Scope<Exception> _) -> work.call()));
+            }
+
+            assertThat(simulation.notes()).contains("insert cancelled at 2", "rollback done at 2").doesNotContain("commit done at 2");
+        });
+    }
+
+    @Test
+    void a_transaction_whose_cursor_was_cut_short_cannot_commit() {
+        inManySchedules(simulation -> {
+            var database = new FakeDatabase(simulation);
+            database.autoCommit = false;
+            database.fetchMillis = 99_000;
+
+            run(simulation, CALLS, () -> {
+                ResultSet rows = select(database);
+                assertThatThrownBy(rows::next).isInstanceOf(SQLException.class);
+                rows.getStatement().getConnection().commit();
+            });
+
+            assertThat(simulation.notes()).containsExactly("fetch cancelled at 2", "rollback done at 2", "timed out at 2");
+        });
+    }
+
+    @Test
+    void a_transaction_runs_to_its_commit_without_interrupts() {
+        inManySchedules(simulation -> {
+            var database = new FakeDatabase(simulation);
+            database.autoCommit = false;
+
+            run(simulation, CALLS.withoutInterrupts(), () -> {
+                Connection connection = database.wrapped().getConnection();
+                connection.createStatement().executeUpdate("insert 3000");
+                connection.createStatement().executeUpdate("update 0");
+                connection.commit();
+            });
+
+            assertThat(simulation.notes())
+                    .containsExactlyInAnyOrder("insert done at 3", "update done at 3", "commit done at 3", "returned at 3");
+        });
+    }
+
+    @Test
+    void closing_a_handle_does_not_roll_back_a_transaction_that_it_only_joined() {
+        inManySchedules(simulation -> {
+            var database = new FakeDatabase(simulation);
+            database.autoCommit = false;
+
+            run(simulation, CALLS, () -> database.execute("select 99000"));
+
+            assertThat(simulation.notes()).containsExactly("select cancelled at 2", "timed out at 2");
+        });
+    }
+
+    @Test
+    void a_cancelled_unlock_costs_its_connection() {
+        inManySchedules(simulation -> {
+            var database = new FakeDatabase(simulation);
+
+            run(simulation, CALLS, () -> database.execute("select pg_advisory_unlock(7) 99000"));
+
+            assertThat(simulation.notes()).contains("aborted at 2", "pool evicts at 2", "timed out at 2");
         });
     }
 
@@ -506,7 +633,7 @@ class StatementCancellationTest {
             database.cancelMillis = fault.equals("hangs") ? 60_000 : 0;
             database.cancelsToIgnore = Integer.MAX_VALUE;
 
-            run(simulation, CALLS.withCleanUpTime(ofSeconds(4)), () -> database.execute("query 99000"));
+            run(simulation, CALLS.withCleanUpTime(ofSeconds(4)), () -> database.execute("select 99000"));
 
             assertThat(simulation.notes()).containsExactlyInAnyOrder("aborted at 6", "pool evicts at 6", "timed out at 6");
         });
@@ -532,7 +659,7 @@ class StatementCancellationTest {
             database.cancelMillis = 60_000;
             database.abortMillis = 60_000;
 
-            run(simulation, CALLS, () -> database.execute("query 99000"));
+            run(simulation, CALLS, () -> database.execute("select 99000"));
 
             assertThat(simulation.notes()).containsExactlyInAnyOrder("socket closed at 12", "timed out at 12", "aborted at 71");
         });
@@ -547,7 +674,7 @@ class StatementCancellationTest {
             database.cancelMillis = cancelMillis;
             Statement statement = database.connection.createStatement();
 
-            run(simulation, CALLS.withoutInterrupts(), () -> CancellableJdbc.call(statement, s -> s.executeUpdate("query 99000")));
+            run(simulation, CALLS.withoutInterrupts(), () -> CancellableJdbc.call(statement, s -> s.executeUpdate("select 99000")));
 
             assertThat(simulation.notes()).containsExactlyInAnyOrder("aborted at 3", "pool evicts at 3", "timed out at 3");
         });
@@ -562,11 +689,11 @@ class StatementCancellationTest {
             run(simulation, CALLS.withoutInterrupts(), () -> {
                 CancellableJdbc.call(statement, s -> {
                     simulation.sleepUninterruptibly(30);
-                    return s.executeUpdate("query 99000");
+                    return s.executeUpdate("select 99000");
                 });
             });
 
-            assertThat(simulation.notes()).containsExactlyInAnyOrder("query cancelled at 30", "timed out at 30");
+            assertThat(simulation.notes()).containsExactlyInAnyOrder("select cancelled at 30", "timed out at 30");
         });
     }
 
@@ -578,7 +705,7 @@ class StatementCancellationTest {
             var database = new FakeDatabase(simulation);
             database.pool.drainPermits();
 
-            run(simulation, CALLS, () -> database.execute("query 99000"));
+            run(simulation, CALLS, () -> database.execute("select 99000"));
 
             assertThat(simulation.notes()).containsExactlyInAnyOrder("timed out at 2");
         });
@@ -591,7 +718,7 @@ class StatementCancellationTest {
             database.validationMillis = 2100;
             simulation.noteAt(3, () -> database.pool.availablePermits() + " idle");
 
-            run(simulation, CALLS, () -> database.execute("query 99000"));
+            run(simulation, CALLS, () -> database.execute("select 99000"));
 
             assertThat(simulation.notes()).containsExactlyInAnyOrder("timed out at 2", "100 idle at 3");
         });
@@ -603,7 +730,7 @@ class StatementCancellationTest {
             var database = new FakeDatabase(simulation);
             database.validationMillis = 99_000;
 
-            run(simulation, CALLS, () -> database.execute("query 99000"));
+            run(simulation, CALLS, () -> database.execute("select 99000"));
 
             assertThat(simulation.notes()).containsExactlyInAnyOrder("socket closed at 2", "timed out at 2");
         });
@@ -622,6 +749,36 @@ class StatementCancellationTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void a_lazy_connection_waits_for_its_pool_only_as_long_as_an_eager_one(int startSecond) {
+        inManySchedules(simulation -> {
+            var database = new FakeDatabase(simulation);
+            database.pool.drainPermits();
+            Connection lazy = FakeDatabase.fake(Connection.class, (_, _) -> database.bare().getConnection().createStatement());
+
+            run(simulation, CALLS, () -> {
+                compute(simulation, startSecond);
+                CancellableJdbc.wrap(lazy).createStatement();
+            });
+
+            assertThat(simulation.notes()).containsExactly(startSecond == 0 ? "timed out at 2" : "timed out at 13");
+        });
+    }
+
+    @Test
+    void a_first_call_that_waits_for_the_server_is_not_mistaken_for_a_wait_for_the_pool() {
+        inManySchedules(simulation -> {
+            var database = new FakeDatabase(simulation);
+            database.validationMillis = 5000;
+            Connection lazy = FakeDatabase.fake(Connection.class, (_, _) -> database.bare().getConnection().createStatement());
+
+            run(simulation, CALLS, () -> CancellableJdbc.wrap(lazy).createStatement());
+
+            assertThat(simulation.notes()).containsExactly("returned at 5");
+        });
+    }
+
     /** How a task learns that it was cancelled. */
     enum Noticed {
         BY_A_STATEMENT, BY_CONSUMING_THE_INTERRUPT, AND_RESTORED_THE_INTERRUPT;
@@ -629,7 +786,7 @@ class StatementCancellationTest {
         void awaitCancellation(FakeDatabase database) throws SQLException {
             try {
                 if (this == BY_A_STATEMENT) {
-                    database.execute("query 99000");
+                    database.execute("select 99000");
                 }
                 new CountDownLatch(1).await();
             } catch (InterruptedException e) {

@@ -273,6 +273,12 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
     }
 
     @Override
+    public boolean isBeingStopped() {
+        InterruptTarget enclosing = enclosing();
+        return (interruption.interruptsBlock() && context.isCancelled()) || (enclosing != null && enclosing.isBeingStopped());
+    }
+
+    @Override
     public Interruption interruption() {
         InterruptTarget enclosing = enclosing();
         return enclosing == null || interruption.interruptsBlock() ? interruption : enclosing.interruption();

@@ -6,6 +6,9 @@ enum CallKind {
     /** Takes a connection. A wait for the pool is interrupted; the pool's validation of a connection gets time to finish. */
     CONNECT,
 
+    /** Like {@link #CONTROL}, but a wait for the pool is interrupted: a lazy connection is borrowed only when it is first used. */
+    FIRST_USE,
+
     /** Executes a statement or fetches rows. It is cancelled at the server, or rejected if the task's cleanup time is over. */
     EXECUTE,
 

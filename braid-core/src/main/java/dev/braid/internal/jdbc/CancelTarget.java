@@ -14,6 +14,9 @@ interface CancelTarget {
     /** Called by the statement's own thread when the last request has returned, unless the connection was aborted. */
     default void afterCancelling() throws SQLException {}
 
+    /** Called by the statement's own thread instead of {@link #afterCancelling}, even if the abort has failed. */
+    default void afterAborting() {}
+
     Connection connection() throws SQLException;
 
     /** Returns a target that uses standard JDBC only. */

@@ -1,29 +1,42 @@
 package dev.braid.internal.jdbc;
 
+import dev.braid.internal.jdbc.DriverAction.InterruptStatus;
 import dev.braid.internal.run.InterruptTarget;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Protects the calls on a connection from interrupts, and wraps its statements. */
+/** Protects the calls on a connection from interrupts, reports them to its {@link TransactionGuard}, and wraps its statements. */
 final class ConnectionProxy extends JdbcProxy<Connection> {
 
     private static final Set<String> STANDARD_METHODS =
             Stream.of(Connection.class.getDeclaredMethods()).map(Method::getName).collect(Collectors.toUnmodifiableSet());
 
+    final OpenStatements statements = new OpenStatements();
     final DriverQuirks quirks;
+    final TransactionGuard guard;
+    private final ConnectionEvictor evictor;
+
+    /** How to treat an ordinary call. Once a statement has been created, even a lazy connection no longer waits for its pool. */
+    private CallKind ordinaryCall = CallKind.FIRST_USE;
+
+    private boolean closed;
 
     /** The most recently opened result, which is the only one that can still be streaming. */
     private @Nullable ResultSetProxy lastResult;
 
     ConnectionProxy(Connection delegate) {
         super(delegate);
-        quirks = new DriverQuirks(delegate);
+        var types = new VendorTypes(delegate);
+        quirks = new DriverQuirks(delegate, types, statements);
+        guard = new TransactionGuard(delegate, quirks);
+        evictor = new ConnectionEvictor(delegate, types);
     }
 
     @Override
@@ -33,26 +46,79 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
             return forward(method, arguments);
         }
         InterruptTarget caller = InterruptTarget.ofCaller();
-        if (lastResult != null && arguments == null && (method.getName().equals("close") || method.getName().equals("rollback"))) {
+        if (lastResult != null && mayRollBack(method, arguments)) {
             lastResult.closeIfAbandoned(caller); // otherwise MariaDB's driver drains it inside this call, which cannot be cancelled
         }
-        Object result = call(caller, CallKind.CONTROL, method, arguments);
-        return switch (result) {
-            case Statement statement -> new StatementProxy(statement, this, StatementProxy.sqlIn(arguments, "")).proxy;
-            case DatabaseMetaData metadata -> new MetaDataProxy(metadata, proxy).proxy;
-            case null, default -> result;
+        DriverAction forward = _ -> forward(method, arguments);
+        return switch (method.getName()) {
+            case "commit" -> call(caller, CallKind.CONTROL, interrupt -> guard.commit(interrupt, forward));
+            case "rollback" -> call(caller, CallKind.CONTROL, interrupt -> arguments == null
+                    ? guard.rollback(interrupt, forward)
+                    : guard.rollbackToSavepoint(interrupt, forward));
+            case "setAutoCommit" -> call(caller, CallKind.CONTROL, interrupt -> arguments != null && arguments[0].equals(true)
+                    ? guard.enableAutoCommit(interrupt, forward)
+                    : guard.disableAutoCommit(interrupt, forward));
+            case "setSavepoint", "releaseSavepoint" -> call(caller, ordinaryCall, interrupt -> guard.useSavepoint(interrupt, forward));
+            case "setTransactionIsolation" -> use(caller, interrupt -> guard.changeIsolation(interrupt, forward));
+            case "close" -> call(caller, CallKind.CONTROL, interrupt -> close(interrupt, forward));
+            case "prepareStatement" -> wrapResult(use(caller, interrupt -> guard.prepare(interrupt, forward)), arguments);
+            default -> wrapResult(use(caller, forward), arguments);
         };
-    }
-
-    @Override
-    @Nullable Object forward(Method method, Object @Nullable [] arguments) throws Throwable {
-        if (method.getName().equals("commit")) {
-            quirks.beforeCommit();
-        }
-        return super.forward(method, arguments);
     }
 
     void onResultOpened(ResultSetProxy result) {
         lastResult = result;
+    }
+
+    void onAborted() {
+        guard.taint();
+        evictor.onAborted();
+    }
+
+    private boolean mayRollBack(Method method, Object @Nullable [] arguments) {
+        return switch (method.getName()) {
+            case "rollback", "close" -> arguments == null;
+            case "commit", "setAutoCommit" -> guard.isIncomplete();
+            default -> false;
+        };
+    }
+
+    private @Nullable Object use(@Nullable InterruptTarget caller, DriverAction action) throws Throwable {
+        try {
+            return call(caller, ordinaryCall, action);
+        } catch (SQLException e) {
+            guard.afterFailure();
+            if (guard.isIncomplete()) {
+                guard.taint(); // this may have been cleanup, such as restoring the schema
+            }
+            throw e;
+        }
+    }
+
+    private @Nullable Object close(InterruptStatus interrupt, DriverAction close) throws Throwable {
+        if (closed) {
+            return close.run(interrupt); // the session may belong to the next borrower by now
+        }
+        closed = true;
+        guard.beforeClose(interrupt);
+        if (!guard.isTainted()) {
+            return close.run(interrupt);
+        }
+        evictor.evict();
+        try {
+            return close.run(interrupt);
+        } catch (SQLException expected) {
+            return null; // the pool has tried to reset the evicted connection
+        }
+    }
+
+    private @Nullable Object wrapResult(@Nullable Object result, Object @Nullable [] arguments) {
+        if (result instanceof Statement statement) {
+            ordinaryCall = CallKind.CONTROL;
+            var wrapped = new StatementProxy(statement, this, arguments != null && arguments[0] instanceof String sql ? sql : "");
+            statements.add(wrapped);
+            return wrapped.proxy;
+        }
+        return result instanceof DatabaseMetaData metadata ? new MetaDataProxy(metadata, proxy).proxy : result;
     }
 }

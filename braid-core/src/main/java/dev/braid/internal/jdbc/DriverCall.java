@@ -5,10 +5,10 @@ import dev.braid.internal.context.Durations;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.InterruptHandler;
 import dev.braid.internal.host.Timer;
+import dev.braid.internal.jdbc.DriverAction.InterruptStatus;
 import dev.braid.internal.plan.Interruption;
 import dev.braid.internal.run.InterruptTarget;
 import dev.braid.internal.run.TaskWorker;
-import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.locks.LockSupport;
@@ -31,8 +31,8 @@ final class DriverCall implements InterruptHandler {
     /** How long a call may take before it counts as blocked. */
     private static final long BLOCKED_NANOS = 10_000_000;
 
-    /** How many times {@link #BLOCKED_NANOS} a pool may spend on validating a connection. */
-    private static final int VALIDATION_CHECKS = 25;
+    /** How long a pool may spend on validating a connection. */
+    private static final long VALIDATION_NANOS = 250_000_000;
 
     private static final long BATCH_PAUSE_NANOS = 1_000_000;
 
@@ -45,6 +45,9 @@ final class DriverCall implements InterruptHandler {
 
     /** Whether the call has state to undo; set by any thread that gives it some, read by the calling thread when it leaves. */
     private volatile boolean affected;
+
+    /** Used by the calling thread only. */
+    private boolean rejected;
 
     @GuardedBy("this")
     private boolean held;
@@ -69,14 +72,20 @@ final class DriverCall implements InterruptHandler {
         this.options = target.interruption();
     }
 
-    @Nullable Object invoke(Method method, Object @Nullable [] arguments) throws Throwable {
+    @Nullable Object invoke(DriverAction action) throws Throwable {
         target.dismissInterruptHandler(); // if data sources are nested, the innermost call knows best what the thread is waiting for
+        // This is read first, because an interrupt that the handler defers would look like a consumed one.
+        InterruptStatus interrupt = target.isInterrupted() ? InterruptStatus.CONSUMED : InterruptStatus.NONE;
         target.setInterruptHandler(this);
         try {
             if (target.isInterrupted()) {
-                enterAfterInterrupt();
+                interrupt = holdPendingInterrupt() ? InterruptStatus.PENDING : interrupt;
+                // After a consumed interrupt, the enforcer sends the next one when the cleanup time is over.
+                if (interrupt == InterruptStatus.PENDING || kind == CallKind.READ_ABANDONED) {
+                    limitCleanup();
+                }
             }
-            Object result = proxy.forward(method, arguments);
+            Object result = action.run(interrupt);
             if (kind == CallKind.CONNECT && isDue() && result instanceof Connection unwanted) {
                 unwanted.close(); // otherwise the task's first statement would count as cleanup
                 throw rejection();
@@ -87,18 +96,22 @@ final class DriverCall implements InterruptHandler {
         }
     }
 
-    private void enterAfterInterrupt() throws SQLException {
-        if (!holdPendingInterrupt() && kind != CallKind.READ_ABANDONED) {
-            return; // the interrupt was consumed, so the enforcer sends the next one after the cleanup time
-        }
+    /** Returns whether Braid has rejected this call or tried to stop it. */
+    boolean wasStopped() {
+        return affected && (rejected || isDue());
+    }
+
+    private void limitCleanup() throws SQLException {
         long cleanupNanos = Durations.nanos(options.cleanupTime());
         long remaining = switch (kind) {
             case CONNECT, EXECUTE, BATCH -> target.cleanupBudget().remaining(host.nanoTime(), cleanupNanos);
+            case FIRST_USE -> Math.max(BLOCKED_NANOS, target.cleanupBudget().remaining(host.nanoTime(), cleanupNanos));
             case READ -> cleanupNanos;
             case READ_ABANDONED, CONTROL -> BLOCKED_NANOS;
             case FETCH_ABANDONED -> 0;
         };
         if (remaining <= 0) {
+            rejected = true;
             throw rejection();
         }
         schedule(remaining, this::stop);
@@ -136,9 +149,11 @@ final class DriverCall implements InterruptHandler {
         }
         due = true;
         long timeout = Math.max(Durations.nanos(options.cleanupTime()), StatementCanceller.DEFAULT_TIMEOUT_NANOS);
+        long controlTimeout = Math.max(timeout, Durations.nanos(options.grace()));
         switch (kind) {
-            case CONNECT -> schedule(0, () -> releaseUnlessValidating(VALIDATION_CHECKS));
-            case CONTROL -> schedule(Math.max(timeout, Durations.nanos(options.grace())), this::release);
+            case CONNECT -> schedule(0, () -> releaseIfWaitingForPool(VALIDATION_NANOS));
+            case FIRST_USE -> schedule(BLOCKED_NANOS, () -> releaseIfWaitingForPool(controlTimeout - BLOCKED_NANOS));
+            case CONTROL -> schedule(controlTimeout, this::release);
             case EXECUTE, BATCH, READ, READ_ABANDONED, FETCH_ABANDONED -> {
                 var started = new StatementCanceller(host, proxy.cancelTarget(), timeout, this::release);
                 canceller = started;
@@ -148,12 +163,16 @@ final class DriverCall implements InterruptHandler {
         }
     }
 
-    /** A thread that waits for a pool's queue or lock has a blocker. A thread that reads from a socket does not. */
-    private void releaseUnlessValidating(int checksLeft) {
-        if (checksLeft == 0 || LockSupport.getBlocker(thread) != null) {
+    /**
+     * Delivers the interrupt once the thread waits for a pool, or after {@code remainingNanos}. A thread that waits for a pool's queue or
+     * lock has a blocker. A thread that reads from a socket does not.
+     */
+    private synchronized void releaseIfWaitingForPool(long remainingNanos) {
+        if (remainingNanos <= 0 || LockSupport.getBlocker(thread) != null) {
             release();
         } else {
-            schedule(BLOCKED_NANOS, () -> releaseUnlessValidating(checksLeft - 1));
+            cancelTimers();
+            schedule(BLOCKED_NANOS, () -> releaseIfWaitingForPool(remainingNanos - BLOCKED_NANOS));
         }
     }
 
@@ -171,12 +190,17 @@ final class DriverCall implements InterruptHandler {
     /** Stops deferring, and delivers the held interrupt. The lock keeps that interrupt from arriving after the call has returned. */
     private synchronized void release() {
         released = true;
-        if (timer != null) {
-            timer.cancel();
-        }
+        cancelTimers();
         if (held) {
             held = false;
             thread.interrupt();
+        }
+    }
+
+    private synchronized void cancelTimers() {
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
         }
     }
 

@@ -1,29 +1,35 @@
 package dev.braid.internal.jdbc;
 
+import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
-/** What the drivers of PostgreSQL, MariaDB and H2 need beyond standard JDBC. Only used after a cancellation, so lookups may be slow. */
+/** What the drivers of PostgreSQL, MariaDB, SQLite and H2 need beyond standard JDBC. */
 final class DriverQuirks {
 
     private static final String POSTGRESQL = "org.postgresql.PGConnection";
     private static final String MARIADB = "org.mariadb.jdbc.Connection";
     private static final String H2 = "org.h2.jdbc.JdbcConnection";
+    private static final String SQLITE = "org.sqlite.SQLiteConnection";
+
+    private static final String IN_FAILED_TRANSACTION = "25P02";
+    private static final int SERVER_STATUS_IN_TRANS = 1;
+    private static final int SQLITE_INTERRUPT = 9;
 
     private final Connection connection;
+    private final VendorTypes types;
+    private final OpenStatements statements;
 
-    /** Finds the driver's classes if a pool from another class loader hides them. */
-    private final @Nullable ClassLoader contextLoader = Thread.currentThread().getContextClassLoader();
+    /** Whether SQLite has received a cancel request whose effect is not known yet; used by the thread that is using the connection. */
+    private boolean needsResynchronization;
 
-    /** Whether a cancel request was sent since the last commit; used by the thread that is using the connection. */
-    private boolean mayHaveFailedTransaction;
-
-    DriverQuirks(Connection connection) {
+    DriverQuirks(Connection connection, VendorTypes types, OpenStatements statements) {
         this.connection = connection;
+        this.types = types;
+        this.statements = statements;
     }
 
     /**
@@ -38,37 +44,93 @@ final class DriverQuirks {
 
     /** H2 leaves a late request as a flag in its cached command, where it fails the next execution. Setting the schema clears the cache. */
     void afterCancelling() throws SQLException {
-        mayHaveFailedTransaction = true;
-        if (driverType(H2) != null) {
+        needsResynchronization = types.wrapped(SQLITE) != null;
+        if (types.wrapped(H2) != null) {
             Connection physical = connection.unwrap(Connection.class);
             physical.setSchema(physical.getSchema());
         }
     }
 
     /**
-     * Throws if a cancellation has failed the transaction. PostgreSQL would turn the commit into a silent rollback, and the transaction's
-     * owner may never have seen the exception of the cancelled task.
+     * Returns whether a cancellation has failed the transaction. PostgreSQL would turn the commit into a silent rollback, and the
+     * transaction's owner may never have seen the exception of the cancelled task.
      */
-    void beforeCommit() throws SQLException {
-        if (mayHaveFailedTransaction && driverType(POSTGRESQL) != null) {
-            try (Statement probe = connection.createStatement()) {
-                probe.execute("SELECT 1");
-            }
+    boolean hasFailedTransaction() throws SQLException {
+        if (types.wrapped(POSTGRESQL) == null) {
+            return false;
         }
-        mayHaveFailedTransaction = false;
+        try (Statement probe = connection.createStatement()) {
+            probe.execute("SELECT 1");
+            return false;
+        } catch (SQLException e) {
+            if (IN_FAILED_TRANSACTION.equals(e.getSQLState())) {
+                return true;
+            }
+            throw e;
+        }
+    }
+
+    boolean needsResynchronization() {
+        return needsResynchronization;
+    }
+
+    /**
+     * Brings SQLite back in step with its driver after a cancel request, and returns whether it had rolled back the transaction. It does
+     * so when a write is cancelled. The driver does not notice, so every later statement would commit by itself.
+     */
+    boolean resynchronizeTransaction() {
+        return resynchronizeWith("BEGIN");
+    }
+
+    /** SQLite's driver follows each auto-commit statement with BEGIN and COMMIT, and a cancel request may have hit that COMMIT. */
+    void resynchronizeAutoCommit() {
+        resynchronizeWith("ROLLBACK");
+    }
+
+    /** Returns whether the last statement left a transaction open, if the driver can tell. Needs no round trip. */
+    Optional<Boolean> isInTransaction() {
+        try {
+            // This follows every procedure call, so the name spares other drivers the slow lookup.
+            Class<?> mariadb = connection.getMetaData().getDriverName().startsWith("MariaDB") ? types.wrapped(MARIADB) : null;
+            if (mariadb == null) {
+                return Optional.empty();
+            }
+            Method getContext = mariadb.getMethod("getContext");
+            Object status = getContext.getReturnType().getMethod("getServerStatus").invoke(getContext.invoke(connection.unwrap(mariadb)));
+            return Optional.of(((int) status & SERVER_STATUS_IN_TRANS) != 0);
+        } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
+            return Optional.empty(); // the statement has succeeded, and must not appear to have failed
+        }
     }
 
     /** Returns how many rows of a result arrived with the execution. H2 and PostgreSQL report a fetch size even if they do not stream. */
     long rowsOfFirstFetch(ResultSet rows) throws SQLException {
         boolean streams = rows.getFetchSize() != 0
                 && rows.getType() == ResultSet.TYPE_FORWARD_ONLY
-                && driverType(H2) == null
-                && !(driverType(POSTGRESQL) != null && connection.getAutoCommit());
+                && types.wrapped(H2) == null
+                && !(types.wrapped(POSTGRESQL) != null && connection.getAutoCommit());
         return streams ? Math.max(1, rows.getFetchSize()) : Long.MAX_VALUE;
     }
 
+    /** Returns whether {@code sql} succeeded. It fails harmlessly if the database was in step already. */
+    private boolean resynchronizeWith(String sql) {
+        Class<?> sqlite = types.wrapped(SQLITE);
+        needsResynchronization = false;
+        if (sqlite == null) {
+            return false;
+        }
+        statements.closeCursors();
+        try (Statement statement = ((Connection) connection.unwrap(sqlite)).createStatement()) {
+            statement.execute(sql);
+            return true;
+        } catch (SQLException e) {
+            needsResynchronization = e.getErrorCode() == SQLITE_INTERRUPT; // a cursor that the wrapper does not know is still open
+            return false;
+        }
+    }
+
     private boolean tryInvoke(String typeName, String methodName) throws ReflectiveOperationException, SQLException {
-        Class<?> type = driverType(typeName);
+        Class<?> type = types.wrapped(typeName);
         try {
             if (type != null) {
                 type.getMethod(methodName).invoke(connection.unwrap(type));
@@ -77,20 +139,5 @@ final class DriverQuirks {
         } catch (NoSuchMethodException otherVersion) {
             return false;
         }
-    }
-
-    /** Returns the named type if the connection wraps an instance of it; otherwise null. */
-    private @Nullable Class<?> driverType(String name) {
-        for (ClassLoader loader : Arrays.asList(connection.getClass().getClassLoader(), contextLoader)) {
-            try {
-                Class<?> type = Class.forName(name, false, loader);
-                if (connection.isWrapperFor(type)) {
-                    return type;
-                }
-            } catch (ClassNotFoundException | SQLException | LinkageError e) {
-                // not this driver, or not this loader
-            }
-        }
-        return null;
     }
 }

@@ -1,5 +1,6 @@
 package dev.braid.internal.jdbc;
 
+import dev.braid.internal.jdbc.DriverAction.InterruptStatus;
 import dev.braid.internal.run.InterruptTarget;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -46,7 +47,7 @@ public abstract class JdbcProxy<T> implements InvocationHandler {
 
     abstract @Nullable Object handle(Method method, Object @Nullable [] arguments) throws Throwable;
 
-    /** Returns what to cancel in order to stop a call on this object, which must be a statement or its result. Does not block. */
+    /** Returns what to cancel in order to stop a call on this object, which must be a statement. Does not block. */
     CancelTarget cancelTarget() {
         throw new IllegalStateException("no statement to cancel");
     }
@@ -54,10 +55,14 @@ public abstract class JdbcProxy<T> implements InvocationHandler {
     /** Calls the delegate, and defers Braid's interrupt meanwhile if the calling code can get one. */
     final @Nullable Object call(@Nullable InterruptTarget caller, CallKind kind, Method method, Object @Nullable [] arguments)
             throws Throwable {
-        return caller == null ? forward(method, arguments) : new DriverCall(caller, this, kind).invoke(method, arguments);
+        return call(caller, kind, _ -> forward(method, arguments));
     }
 
-    @Nullable Object forward(Method method, Object @Nullable [] arguments) throws Throwable {
+    final @Nullable Object call(@Nullable InterruptTarget caller, CallKind kind, DriverAction action) throws Throwable {
+        return caller == null ? action.run(InterruptStatus.NONE) : new DriverCall(caller, this, kind).invoke(action);
+    }
+
+    final @Nullable Object forward(Method method, Object @Nullable [] arguments) throws Throwable {
         try {
             return method.invoke(delegate, arguments);
         } catch (InvocationTargetException e) {

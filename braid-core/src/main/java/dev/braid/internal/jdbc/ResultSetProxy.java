@@ -28,22 +28,23 @@ final class ResultSetProxy extends JdbcProxy<ResultSet> {
             case "next", "previous", "first", "last", "absolute", "relative", "beforeFirst", "afterLast" -> move(method, arguments);
             case "isLast", "isAfterLast", "refreshRow", "close" -> {
                 InterruptTarget caller = InterruptTarget.ofCaller();
-                yield call(caller, owner.readKind(caller, method), method, arguments);
+                yield owner.callAndReport(caller, owner.readKind(caller, method), _ -> forward(method, arguments));
             }
-            case "insertRow", "updateRow", "deleteRow" -> call(InterruptTarget.ofCaller(), CallKind.EXECUTE, method, arguments);
+            case "insertRow", "updateRow", "deleteRow" -> owner.execute(CallKind.EXECUTE, _ -> forward(method, arguments));
             case "getStatement" -> forward(method, arguments) == null ? null : owner.proxy;
             default -> forward(method, arguments);
         };
     }
 
     private @Nullable Object move(Method method, Object @Nullable [] arguments) throws Throwable {
+        owner.checkCursorsOpen();
         InterruptTarget caller = InterruptTarget.ofCaller();
         CallKind kind = owner.readKind(caller, method);
         if (caller != null && caller.isInterrupted() && isPastFirstFetch()) {
             kind = kind == CallKind.READ ? CallKind.EXECUTE : CallKind.FETCH_ABANDONED;
         }
         moves++;
-        return call(caller, kind, method, arguments);
+        return owner.callAndReport(caller, kind, _ -> forward(method, arguments));
     }
 
     /**
@@ -65,10 +66,5 @@ final class ResultSetProxy extends JdbcProxy<ResultSet> {
                 // the query was cancelled; if the connection is broken, the caller's next call reports that
             }
         }
-    }
-
-    @Override
-    CancelTarget cancelTarget() {
-        return owner;
     }
 }

@@ -1,49 +1,122 @@
 package dev.braid.internal.jdbc;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
-/** Classifies SQL by its first keyword. */
+/**
+ * The SQL of one execution, classified by the first keywords of each statement. Whatever is not understood counts as
+ * {@link SqlKind#OTHER}, for which a cancellation costs the connection.
+ */
 final class SqlText {
 
-    private static final List<String> TRANSACTION_ENDS = List.of("commit", "rollback", "end", "abort", "prepare transaction", "xa");
-    private static final List<String> QUERIES = List.of("select", "with", "values", "table");
+    private static final Pattern BEGINS = Pattern.compile(
+            "begin( (work|tran|transaction|deferred|immediate|exclusive|isolation|read|(not )?deferrable)\\b.*)?"
+                    + "|(start transaction|xa (start|begin)|savepoint|set (session )?autocommit (0|off|false))\\b.*");
+    private static final Pattern COMMITS = Pattern.compile("(commit|prepare transaction|xa (commit|prepare)|end)\\b.*");
+    private static final Pattern ROLLS_BACK =
+            Pattern.compile("(rollback|abort)( (work|tran|transaction|and|no|chain|release))*|xa rollback\\b.*");
 
-    private SqlText() {}
+    /** A cancel request can hit these functions after they have taken their lock, or before they have released it. */
+    private static final Pattern SESSION_LOCKS = Pattern.compile("(?i)advisory_(un)?lock|\\b(get_lock|release_lock|release_all_locks)\\b");
 
-    static boolean endsTransaction(String sql) {
-        return startsWithAny(sql, TRANSACTION_ENDS);
+    /** For a batch, the first entry. */
+    private final String text;
+
+    /** The statements in order; never empty. */
+    private final List<SqlKind> kinds = new ArrayList<>(1);
+
+    SqlText(String text) {
+        this.text = text;
+        append(text);
     }
 
-    static boolean isQuery(String sql) {
-        return startsWithAny(sql, QUERIES);
-    }
-
-    private static boolean startsWithAny(String sql, List<String> keywords) {
-        int start = firstKeywordAt(sql);
-        for (String keyword : keywords) {
-            int end = start + keyword.length();
-            if (sql.regionMatches(true, start, keyword, 0, keyword.length())
-                    && (end == sql.length() || !Character.isJavaIdentifierPart(sql.charAt(end)))) {
-                return true;
-            }
+    /** Adds an entry to this batch, and returns the batch. */
+    SqlText append(String entry) {
+        int first = kinds.size();
+        var scanner = new SqlScanner(entry);
+        do {
+            classify(scanner, first);
+        } while (scanner.nextStatement());
+        if (scanner.isAmbiguous() || (kinds.size() > first + 1 && isQueryOrDml(kinds.getLast()))) {
+            kinds.add(SqlKind.OTHER); // a script is never ordinary, even if each of its statements is
         }
-        return false;
+        return this;
     }
 
-    /** Skips whitespace, opening parentheses and comments. */
-    private static int firstKeywordAt(String sql) {
-        int at = 0;
-        while (at < sql.length()) {
-            if (Character.isWhitespace(sql.charAt(at)) || sql.charAt(at) == '(') {
-                at++;
-            } else if (sql.startsWith("--", at) || sql.startsWith("/*", at)) {
-                String terminator = sql.charAt(at) == '-' ? "\n" : "*/";
-                int end = sql.indexOf(terminator, at + 2);
-                at = end < 0 ? sql.length() : end + terminator.length();
-            } else {
-                break;
+    List<SqlKind> kinds() {
+        return kinds;
+    }
+
+    boolean startsWith(SqlKind kind) {
+        return kinds.getFirst() == kind;
+    }
+
+    boolean contains(SqlKind kind) {
+        return kinds.contains(kind);
+    }
+
+    /** Returns whether this commits or rolls back, and so must not be cancelled. */
+    boolean endsTransaction() {
+        return switch (kinds.getFirst()) {
+            case COMMIT, ROLLBACK, ROLLBACK_TO_SAVEPOINT, XA -> true;
+            case QUERY, DML, BEGIN, CALL, OTHER -> false;
+        };
+    }
+
+    boolean leavesTransactionOpen() {
+        int begin = kinds.lastIndexOf(SqlKind.BEGIN);
+        return begin >= 0 && begin > kinds.lastIndexOf(SqlKind.COMMIT) && begin > kinds.lastIndexOf(SqlKind.ROLLBACK);
+    }
+
+    /** Returns whether this is a single query or DML statement, or a batch of them. */
+    boolean isOrdinary() {
+        return kinds.stream().allMatch(SqlText::isQueryOrDml);
+    }
+
+    boolean usesSessionLock() {
+        return SESSION_LOCKS.matcher(text).find();
+    }
+
+    private void classify(SqlScanner scanner, int first) {
+        String keyword = scanner.firstWord().toLowerCase(Locale.ROOT);
+        switch (keyword) {
+            case "select", "with", "values", "table" -> kinds.add(SqlKind.QUERY);
+            case "insert", "update", "delete", "merge", "replace", "upsert", "show", "explain", "describe" -> kinds.add(SqlKind.DML);
+            case "call", "execute" -> kinds.add(SqlKind.CALL);
+            case "begin", "start", "savepoint", "set", "commit", "end", "prepare", "rollback", "abort", "xa" -> {
+                String words = keyword + scanner.followingWords().toLowerCase(Locale.ROOT);
+                // In a script, END closes the body of a trigger or a procedure, unless the script started a transaction.
+                boolean closesBlock = keyword.equals("end") && kinds.size() > first && kinds.get(first) != SqlKind.BEGIN;
+                kinds.add(closesBlock ? SqlKind.OTHER : controlKind(keyword, words));
+                if (words.endsWith(" and chain")) {
+                    kinds.add(SqlKind.BEGIN);
+                }
             }
+            default -> kinds.add(SqlKind.OTHER);
         }
-        return at;
+    }
+
+    private static SqlKind controlKind(String keyword, String words) {
+        if (BEGINS.matcher(words).matches()) {
+            return SqlKind.BEGIN;
+        }
+        if (COMMITS.matcher(words).matches()) {
+            return SqlKind.COMMIT;
+        }
+        if (ROLLS_BACK.matcher(words).matches()) {
+            return SqlKind.ROLLBACK;
+        }
+        return switch (keyword) {
+            case "rollback" -> SqlKind.ROLLBACK_TO_SAVEPOINT;
+            case "xa" -> SqlKind.XA;
+            case "begin" -> SqlKind.CALL; // an anonymous block
+            default -> SqlKind.OTHER;
+        };
+    }
+
+    private static boolean isQueryOrDml(SqlKind kind) {
+        return kind == SqlKind.QUERY || kind == SqlKind.DML;
     }
 }

@@ -171,8 +171,12 @@ public final class StatementCanceller implements AutoCloseable {
             closed = true;
             settleIfIdle();
         }
+        Settlement settlement = settled.join();
+        if (settlement != Settlement.CANCELLED) {
+            target.afterAborting();
+        }
         try {
-            switch (settled.join()) {
+            switch (settlement) {
                 case CANCELLED -> target.afterCancelling();
                 // A pool evicts a connection when it sees a call fail, and none has failed if the statement finished before the abort.
                 case ABORTED -> target.connection().prepareStatement("SELECT 1").close();

@@ -1,52 +1,69 @@
 package dev.braid.internal.jdbc;
 
+import dev.braid.internal.jdbc.DriverAction.InterruptStatus;
 import dev.braid.internal.run.InterruptTarget;
 import java.lang.reflect.Method;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the executions of a statement cancellable, and wraps its results. Like the statement, it serves one thread at a time. */
 final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget {
 
     private final ConnectionProxy connection;
+    private final SqlText prepared;
 
-    /** The SQL that was prepared, or last executed. */
-    private String sql;
+    /** The SQL that was last executed. */
+    private SqlText sql;
+
+    /** The entries that were added as SQL since the last batch; null if there are none. */
+    private @Nullable SqlText batch;
 
     /** Whether the last execution started after its task had been interrupted. */
     private boolean cleanup;
 
+    /** Whether Braid has closed the results of the last execution. */
+    private boolean cursorsClosed;
+
     /** The last wrapped result, because drivers return the same object until the next one. */
     private @Nullable ResultSetProxy lastResult;
 
-    StatementProxy(Statement delegate, ConnectionProxy connection, String sql) {
+    StatementProxy(Statement delegate, ConnectionProxy connection, String prepared) {
         super(delegate);
         this.connection = connection;
-        this.sql = sql;
-    }
-
-    static String sqlIn(Object @Nullable [] arguments, String otherwise) {
-        return arguments != null && arguments[0] instanceof String text ? text : otherwise;
+        this.prepared = new SqlText(prepared);
+        this.sql = this.prepared;
     }
 
     @Override
     @Nullable Object handle(Method method, Object @Nullable [] arguments) throws Throwable {
         return switch (method.getName()) {
             case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" -> {
-                sql = sqlIn(arguments, sql);
-                yield wrapResult(execute(SqlText.endsTransaction(sql) ? CallKind.CONTROL : CallKind.EXECUTE, method, arguments));
+                sql = arguments != null && arguments[0] instanceof String text ? new SqlText(text) : prepared;
+                cleanup = InterruptTarget.isCallerInterrupted();
+                yield wrapResult(execute(sql.endsTransaction() ? CallKind.CONTROL : CallKind.EXECUTE, _ -> forward(method, arguments)));
             }
-            case "executeBatch", "executeLargeBatch" -> {
-                sql = delegate instanceof PreparedStatement ? sql : "";
-                yield execute(CallKind.BATCH, method, arguments);
+            case "addBatch" -> {
+                Object result = forward(method, arguments);
+                if (arguments != null && arguments[0] instanceof String entry) {
+                    batch = batch == null ? new SqlText(entry) : batch.append(entry);
+                }
+                yield result;
             }
+            case "clearBatch" -> {
+                batch = null;
+                yield forward(method, arguments);
+            }
+            case "executeBatch", "executeLargeBatch" -> executeBatch(method, arguments);
             case "getResultSet", "getGeneratedKeys", "getMoreResults", "close" -> {
+                if (method.getName().equals("close")) {
+                    connection.statements.remove(this);
+                }
                 InterruptTarget caller = InterruptTarget.ofCaller();
-                yield wrapResult(call(caller, readKind(caller, method), method, arguments));
+                yield wrapResult(callAndReport(caller, readKind(caller, method), _ -> forward(method, arguments)));
             }
             case "getMetaData", "getParameterMetaData" -> call(InterruptTarget.ofCaller(), CallKind.CONTROL, method, arguments);
             case "getConnection" -> forward(method, arguments) == null ? null : connection.proxy;
@@ -54,10 +71,72 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         };
     }
 
-    private @Nullable Object execute(CallKind kind, Method method, Object @Nullable [] arguments) throws Throwable {
+    private @Nullable Object executeBatch(Method method, Object @Nullable [] arguments) throws Throwable {
+        sql = batch != null ? batch : prepared;
+        batch = null;
+        cleanup = InterruptTarget.isCallerInterrupted();
+        try {
+            return execute(CallKind.BATCH, _ -> forward(method, arguments));
+        } catch (SQLException e) {
+            if (connection.guard.isTainted()) {
+                clearRejectedBatch();
+            }
+            throw e;
+        }
+    }
+
+    /** An execution empties the batch. If a rejection did not, cleanup code that reuses the statement would store its entries. */
+    private void clearRejectedBatch() {
+        try {
+            delegate.clearBatch();
+        } catch (SQLException closed) {
+            // the statement cannot be reused
+        }
+    }
+
+    /** Executes this statement, or updates a row of its result, if the transaction allows it. */
+    @Nullable Object execute(CallKind kind, DriverAction execution) throws Throwable {
         InterruptTarget caller = InterruptTarget.ofCaller();
-        cleanup = caller != null && caller.isInterrupted();
-        return call(caller, kind, method, arguments);
+        TransactionGuard guard = connection.guard;
+        boolean followsCancellation = guard.isIncomplete() || (caller != null && caller.isInterrupted());
+        try {
+            Object result = callAndReport(caller, kind, interrupt -> guard.execute(sql, interrupt, execution));
+            cursorsClosed = false;
+            return result;
+        } catch (SQLException | RuntimeException e) {
+            if (followsCancellation) {
+                guard.taint(); // the statement may have been meant to release a lock
+            }
+            throw e;
+        }
+    }
+
+    /** Makes a call on this statement or its result, and tells the guard what a cancellation did to it. */
+    @Nullable Object callAndReport(@Nullable InterruptTarget caller, CallKind kind, DriverAction action) throws Throwable {
+        DriverCall call = caller == null ? null : new DriverCall(caller, this, kind);
+        Object result;
+        try {
+            result = call == null ? action.run(InterruptStatus.NONE) : call.invoke(action);
+        } catch (SQLException | RuntimeException e) {
+            connection.guard.afterFailure();
+            if (cleanup) {
+                connection.guard.taint();
+            }
+            if (call != null && call.wasStopped() && kind != CallKind.CONTROL) {
+                call(caller, CallKind.CONTROL, _ -> {
+                    connection.guard.afterStopped(sql);
+                    return null;
+                });
+            }
+            throw e;
+        }
+        if (call != null && call.wasStopped()) {
+            call(caller, CallKind.CONTROL, _ -> {
+                connection.guard.afterSpared();
+                return null;
+            });
+        }
+        return result;
     }
 
     private @Nullable Object wrapResult(@Nullable Object result) {
@@ -80,7 +159,32 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
 
     /** Returns whether the last execution is a query, and the caller has been interrupted since it started. */
     boolean isAbandoned(@Nullable InterruptTarget caller) {
-        return caller != null && !cleanup && caller.isInterrupted() && SqlText.isQuery(sql);
+        return caller != null && !cleanup && caller.isInterrupted() && sql.startsWith(SqlKind.QUERY);
+    }
+
+    void closeCursors() {
+        cursorsClosed = true;
+        closeCursor(() -> lastResult == null ? null : lastResult.delegate);
+        closeCursor(delegate::getResultSet);
+        closeCursor(delegate::getGeneratedKeys);
+    }
+
+    private static void closeCursor(Callable<@Nullable ResultSet> cursor) {
+        try {
+            ResultSet open = cursor.call();
+            if (open != null) {
+                open.close();
+            }
+        } catch (Exception expected) {
+            // the statement has no such cursor
+        }
+    }
+
+    /** SQLite's driver would report that a closed result has no more rows. */
+    void checkCursorsOpen() throws SQLException {
+        if (cursorsClosed) {
+            throw new SQLException("this result was closed because a statement on its connection was cancelled", "HY008");
+        }
     }
 
     DriverQuirks quirks() {
@@ -100,6 +204,11 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
     @Override
     public void afterCancelling() throws SQLException {
         quirks().afterCancelling();
+    }
+
+    @Override
+    public void afterAborting() {
+        connection.onAborted();
     }
 
     @Override

@@ -16,6 +16,9 @@ import java.util.Set;
  *
  * <p>The site that received the interrupt gets no time. A task that returns to it is in a loop, whose statements may be too short for a
  * cancel request to ever hit one.
+ *
+ * <p>No rule that looks only at the calls can replace the stack. A loop that swallows exceptions makes the same calls as a {@code finally}
+ * block that shares its SQL, such as a status update. The loop must stay rejected, and the {@code finally} block must get through.
  */
 public final class CleanupBudget {
 

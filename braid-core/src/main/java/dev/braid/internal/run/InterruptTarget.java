@@ -18,6 +18,11 @@ public interface InterruptTarget {
         return binding.block() instanceof InterruptTarget block ? block : (InterruptTarget) binding.runningTask();
     }
 
+    static boolean isCallerInterrupted() {
+        InterruptTarget caller = ofCaller();
+        return caller != null && caller.isInterrupted();
+    }
+
     @Nullable InterruptHandler interruptHandler();
 
     /**
@@ -36,6 +41,9 @@ public interface InterruptTarget {
 
     /** Returns whether Braid has interrupted this code, even if the interrupt was consumed or deferred. False in a shield. */
     boolean isInterrupted();
+
+    /** Like {@link #isInterrupted()}, but also true if the interrupt is still on its way, or if a shield is holding it back. */
+    boolean isBeingStopped();
 
     Interruption interruption();
 

@@ -183,6 +183,11 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
     }
 
     @Override
+    public boolean isBeingStopped() {
+        return isInterruptible() && (isCancelled() || context().isCancelled());
+    }
+
+    @Override
     public boolean shield() {
         dismissInterruptHandler();
         return shield(isInterruptible());

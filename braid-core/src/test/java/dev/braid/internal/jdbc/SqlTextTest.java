@@ -2,7 +2,9 @@ package dev.braid.internal.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SqlTextTest {
@@ -10,13 +12,57 @@ class SqlTextTest {
     @ParameterizedTest
     @ValueSource(strings = {"select", "SELECT*FROM t", "\n (select 1) union (select 2)", "-- a\r\n/* b */ With t as (select 1) table t"})
     void a_query_is_recognized_after_comments_and_parentheses(String sql) {
-        assertThat(SqlText.isQuery(sql)).isTrue();
+        assertThat(new SqlText(sql).startsWith(SqlKind.QUERY)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/* commit", "-- select", "commit_order 7", "selection", "insert into t select 1", "/* end */ call f()"})
     void only_a_whole_first_keyword_counts(String sql) {
-        assertThat(SqlText.isQuery(sql)).isFalse();
-        assertThat(SqlText.endsTransaction(sql)).isFalse();
+        assertThat(new SqlText(sql).startsWith(SqlKind.QUERY)).isFalse();
+        assertThat(new SqlText(sql).endsTransaction()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "select 1;", "select 1; ; -- done", "/* insert Order; */ INSERT INTO t VALUES (?)", "# a; b\ndelete from t", "\uFEFFselect 1",
+        "select 'a;b', 'it''s; commit', \"c;d\", `e;f`", "select $$a;b$$, $x$ $$; $x$, $1", "select 1 -- a; b\r\nfrom t",
+        "select a from t where a like ? escape '\\';", "merge into t using u on 1 = 1"
+    })
+    void a_single_query_or_dml_statement_is_ordinary(String sql) {
+        assertThat(new SqlText(sql).isOrdinary()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "", "select 1; select 2", "call f()", "{? = call f()}", "do $$ begin end $$", "create table t (a int)", "set role admin",
+        "select 'it\\'s'; begin; select 'it\\'s'", "select 1 # it's\n; begin", "select a$b$; begin; select a$b$", "/*! do */ (select 1)"
+    })
+    void scripts_and_ambiguous_or_unknown_statements_are_not_ordinary(String sql) {
+        assertThat(new SqlText(sql).isOrdinary()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            BEGIN IMMEDIATE                                       | BEGIN
+            start /* now */ transaction read only                 | BEGIN
+            SET @@session.autocommit=0                            | BEGIN
+            begin transfer(); end;                                | CALL, OTHER
+            begin; update t set a = 1; end                        | BEGIN, DML, COMMIT
+            create trigger r insert on t begin select 1; end      | OTHER, OTHER
+            commit work and chain                                 | COMMIT, BEGIN
+            rollback work and no chain                            | ROLLBACK
+            ROLLBACK WORK TO SAVEPOINT a                          | ROLLBACK_TO_SAVEPOINT
+            rollback tran a                                       | ROLLBACK_TO_SAVEPOINT
+            xa start 'a'; xa end 'a'; xa prepare 'a'              | BEGIN, XA, COMMIT
+            prepare q as select 1                                 | OTHER
+            """)
+    void transaction_boundaries_are_recognized(String sql, String kinds) {
+        assertThat(new SqlText(sql).kinds()).hasToString("[" + kinds + "]");
+    }
+
+    @Test
+    void a_batch_is_ordinary_if_all_its_entries_are() {
+        assertThat(new SqlText("insert").append("update").isOrdinary()).isTrue();
+        assertThat(new SqlText("insert").append("commit").append("update").isOrdinary()).isFalse();
     }
 }

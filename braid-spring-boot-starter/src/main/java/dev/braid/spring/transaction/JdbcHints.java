@@ -1,5 +1,6 @@
 package dev.braid.spring.transaction;
 
+import static org.springframework.aot.hint.MemberCategory.INVOKE_DECLARED_METHODS;
 import static org.springframework.aot.hint.MemberCategory.INVOKE_PUBLIC_METHODS;
 
 import java.sql.CallableStatement;
@@ -25,9 +26,14 @@ final class JdbcHints implements RuntimeHintsRegistrar {
             hints.proxies().registerJdkProxy(type);
             hints.reflection().registerType(type, INVOKE_PUBLIC_METHODS);
         }
+        for (String type : List.of("org.postgresql.PGConnection", "org.mariadb.jdbc.Connection", "org.mariadb.jdbc.client.Context",
+                "org.sqlite.SQLiteConnection", "org.apache.commons.dbcp2.PoolableConnection",
+                "org.apache.tomcat.jdbc.pool.PooledConnection")) {
+            hints.reflection().registerTypeIfPresent(loader, type, INVOKE_PUBLIC_METHODS);
+        }
         hints.reflection()
-                .registerTypeIfPresent(loader, "org.postgresql.PGConnection", INVOKE_PUBLIC_METHODS)
-                .registerTypeIfPresent(loader, "org.mariadb.jdbc.Connection", INVOKE_PUBLIC_METHODS)
+                .registerTypeIfPresent(loader, "com.zaxxer.hikari.pool.ProxyConnection", INVOKE_DECLARED_METHODS)
+                .registerTypeIfPresent(loader, "com.zaxxer.hikari.pool.PoolEntry", INVOKE_DECLARED_METHODS)
                 .registerTypeIfPresent(loader, HikariPoolMirror.DATA_SOURCE, type -> type.withField(HikariPoolMirror.FIELD));
     }
 }

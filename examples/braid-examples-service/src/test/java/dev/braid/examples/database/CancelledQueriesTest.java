@@ -48,6 +48,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
 /**
  * {@link CancellableJdbc} around HikariCP, against real servers. Braid's clock is manual, so a deadline passes only after the server has
@@ -164,6 +165,35 @@ class CancelledQueriesTest {
 
         assertThat(items()).containsExactly("1");
         assertNothingLeaked();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"retry", "hedge"})
+    void an_attempt_that_is_cancelled_between_statements_does_not_store_its_transaction_too(String next) throws Exception {
+        FanOut policy = next.equals("hedge")
+                ? QUERIES.withHedge(TIMEOUT)
+                : QUERIES.withTaskTimeout(TIMEOUT).withRetry(Retry.times(1).onTimeout());
+        var attempts = new AtomicInteger();
+        var inserted = new CountDownLatch(1);
+        Future<?> call = start(() -> policy.run(() -> {
+            int attempt = attempts.incrementAndGet();
+            try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
+                connection.setAutoCommit(false);
+                statement.execute("insert into item (id) values (" + attempt + ")");
+                inserted.countDown();
+                while (attempt == 1 && !Thread.currentThread().isInterrupted()) {
+                    LockSupport.park();
+                }
+                statement.execute(PASS_GATE_1);
+                connection.commit();
+            }
+        }));
+        inserted.await();
+
+        clock.advance(TIMEOUT);
+        finish(call);
+
+        assertThat(items()).containsExactly("2");
     }
 
     @Test
@@ -343,7 +373,7 @@ class CancelledQueriesTest {
         clock.advance(CLEANUP_TIME);
 
         assertTimesOut(call);
-        assertNothingLeaked();
+        assertOneConnectionWasReplaced();
     }
 
     @ParameterizedTest
@@ -393,7 +423,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void the_wrapper_never_rolls_back_so_the_owner_can_commit_earlier_writes() throws Exception {
+    void an_owner_that_was_not_cancelled_can_commit_earlier_writes() throws Exception {
         try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             statement.execute(INSERT_ITEM);
@@ -440,7 +470,7 @@ class CancelledQueriesTest {
     }
 
     @Test
-    void a_task_that_is_cancelled_between_statements_keeps_its_connection() throws Exception {
+    void a_task_that_is_cancelled_between_statements_loses_its_connection() throws Exception {
         var inserted = new CountDownLatch(1);
         Future<?> call = startStatement(statement -> {
             statement.getConnection().setAutoCommit(false);
@@ -454,15 +484,18 @@ class CancelledQueriesTest {
         inserted.await();
 
         clock.advance(TIMEOUT);
-        awaitRunning("sleep"); // it might be cleanup
-        clock.advance(CLEANUP_TIME);
 
         assertTimesOut(call);
-        assertNothingLeaked();
+        assertOneConnectionWasReplaced();
     }
 
-    @Test
-    void waiting_for_a_connection_stops_at_the_deadline() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"eager", "lazy"})
+    void waiting_for_a_connection_stops_at_the_deadline(String borrowing) throws Exception {
+        if (borrowing.equals("lazy")) {
+            source = CancellableJdbc.wrap(new LazyConnectionDataSourceProxy(pool));
+            source.getConnection().close(); // the proxy borrows one connection eagerly, to learn the defaults
+        }
         for (int i = 0; i < POOL_SIZE; i++) {
             resources.add(pool.getConnection());
         }
@@ -472,6 +505,7 @@ class CancelledQueriesTest {
         clock.advance(TIMEOUT);
 
         assertTimesOut(call);
+        assertThat(Duration.ofNanos(clock.nanoTime())).isLessThan(TIMEOUT.plus(CLEANUP_TIME));
     }
 
     @Test
@@ -767,6 +801,11 @@ class CancelledQueriesTest {
         Set<String> sessions = sessions();
         assertThat(server.runningQueries()).as("running queries").isEmpty();
         assertThat(sessions).as("the pool's sessions").isEqualTo(initialSessions);
+    }
+
+    private void assertOneConnectionWasReplaced() throws Exception {
+        assertThat(sessions()).filteredOn(initialSessions::contains).hasSize(POOL_SIZE - 1);
+        await(() -> server.runningQueries().isEmpty());
     }
 
     private void finish(Future<?> call) throws Exception {

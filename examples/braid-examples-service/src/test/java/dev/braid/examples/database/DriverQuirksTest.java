@@ -10,6 +10,7 @@ import dev.braid.FanOut;
 import dev.braid.TaskRunnable;
 import dev.braid.fixtures.database.Database;
 import dev.braid.jdbc.CancellableJdbc;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -20,6 +21,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Cases that only one driver has. */
 public class DriverQuirksTest { // public, because H2 calls runHook
@@ -72,6 +78,61 @@ public class DriverQuirksTest { // public, because H2 calls runHook
         }
 
         assertThat(claimed).hasSize(100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jdbc:h2:mem:", "jdbc:h2:mem:evicted", "jdbc:sqlite::memory:", "jdbc:sqlite:file:evicted?mode=memory"})
+    void an_in_memory_database_is_rolled_back_instead_of_being_lost_with_its_connection(String url) throws Exception {
+        try (Pool.Open pool = Pool.HIKARI.open(new DriverManagerDataSource(url))) {
+            var sql = new JdbcTemplate(pool.source());
+            sql.execute("create table note as select 1 as id");
+
+            runCancelled(() -> {
+                try (Connection connection = CancellableJdbc.wrap(pool.source()).getConnection();
+                        Statement statement = connection.createStatement()) {
+                    connection.setAutoCommit(false);
+                    statement.execute("insert into note values (2)");
+                    context.cancel();
+                    statement.execute("insert into note values (3)");
+                    connection.commit();
+                }
+            });
+
+            assertThat(sql.queryForList("select id from note", Integer.class)).containsExactly(1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"begin not atomic start transaction; do 1; end", "set autocommit = 0"})
+    void a_transaction_that_mariadb_started_without_the_pool_knowing_is_rolled_back(String begin, @TempDir Path unused) throws Exception {
+        try (var ledger = new Ledger(Ledger.Product.MARIADB, unused); Pool.Open pool = Pool.HIKARI.open(ledger.driver())) {
+            ledger.run(() -> {
+                try (Connection connection = CancellableJdbc.wrap(pool.source()).getConnection();
+                        Statement statement = connection.createStatement()) {
+                    statement.execute(begin);
+                    statement.execute(ledger.insert(1));
+                    statement.execute(ledger.insert(ledger.gate()));
+                }
+            });
+
+            assertThat(ledger.defectOfNextConnection(pool.source())).isNull();
+            assertThat(ledger.rows()).isEmpty();
+        }
+    }
+
+    @Test
+    void an_unlock_that_postgresql_fails_costs_the_connection_even_if_its_owner_was_not_cancelled(@TempDir Path unused) throws Exception {
+        try (var ledger = new Ledger(Ledger.Product.POSTGRESQL, unused); Pool.Open pool = Pool.HIKARI.open(ledger.driver())) {
+            try (Connection connection = CancellableJdbc.wrap(pool.source()).getConnection();
+                    Statement statement = connection.createStatement()) {
+                connection.setAutoCommit(false);
+                statement.execute(ledger.lock());
+                ledger.run(() -> statement.execute("select " + ledger.gate()));
+                assertThatThrownBy(() -> statement.execute(ledger.unlock())).isInstanceOf(SQLException.class);
+            }
+
+            assertThat(ledger.defectOfNextConnection(pool.source())).isNull();
+        }
     }
 
     private void runCancelled(TaskRunnable<SQLException> task) {

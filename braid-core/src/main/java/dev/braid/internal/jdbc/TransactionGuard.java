@@ -1,0 +1,407 @@
+package dev.braid.internal.jdbc;
+
+import dev.braid.internal.jdbc.DriverAction.InterruptStatus;
+import dev.braid.internal.run.InterruptTarget;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
+import java.sql.Statement;
+import javax.sql.PooledConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a cancellation from committing part of a transaction, or from leaving anything behind for the pool's next borrower. Without the
+ * wrapper, the closed socket does both. Like its connection, a guard serves one thread at a time. Most of its methods may
+ * reach the database, so they run inside a {@link DriverCall}.
+ *
+ * <p>A transaction starts {@linkplain Integrity#INTACT intact}, and its {@link Integrity} decides who may commit it. The guard rolls back
+ * only when it refuses a commit, or when the connection is closed. Rolling back at the cancellation would take the decision from an owner
+ * that was not cancelled, and would turn the remaining statements into a new transaction that looks complete.
+ *
+ * <p>Separately, the session becomes <em>tainted</em> if cleanup code has failed, or if a statement with unknown effects was stopped. It
+ * may then hold locks or settings that no rollback undoes, so it stays tainted until it is evicted.
+ */
+final class TransactionGuard {
+
+    private enum Integrity {
+        INTACT,
+
+        /**
+         * A call succeeded only because the interrupt was deferred. The work may be complete, so an explicit commit succeeds, unless the
+         * task has consumed the interrupt since and may have skipped statements. {@code setAutoCommit(true)} is refused, because a
+         * {@code finally} block calls it whether or not the work is complete.
+         */
+        DOUBTFUL,
+
+        /** Braid has rejected or cancelled a statement. Only an owner that was not cancelled may commit. */
+        INCOMPLETE,
+
+        /** The database has rolled back. Nobody may commit. */
+        LOST
+    }
+
+    /** When the transaction started, relative to the interrupt of the code that started it. */
+    private enum Origin { NOT_STARTED, BEFORE_INTERRUPT, AFTER_INTERRUPT }
+
+    private final Connection connection;
+    private final DriverQuirks quirks;
+
+    private Integrity integrity = Integrity.INTACT;
+
+    /** Meaningless outside a transaction. If the pool disables auto-commit, borrowing the connection starts the first one. */
+    private Origin origin = InterruptTarget.isCallerInterrupted() ? Origin.AFTER_INTERRUPT : Origin.BEFORE_INTERRUPT;
+
+    /** Whether the previous transaction was rolled back, which shows that an interrupted task has started to clean up. */
+    private boolean followsRollback;
+
+    /** Whether SQL has started a transaction in auto-commit mode, which neither the driver nor the pool would roll back. */
+    private boolean begunInSql;
+
+    /** The mode in which the connection was borrowed; null until the borrower changes it, or starts a transaction in SQL. */
+    private @Nullable Boolean initialAutoCommit;
+
+    /** Whether a cancellation has affected any call since the connection was borrowed. */
+    private boolean disturbed;
+
+    private boolean tainted;
+
+    TransactionGuard(Connection connection, DriverQuirks quirks) {
+        this.connection = connection;
+        this.quirks = quirks;
+    }
+
+    boolean isIncomplete() {
+        return integrity == Integrity.INCOMPLETE || integrity == Integrity.LOST;
+    }
+
+    boolean isTainted() {
+        return tainted;
+    }
+
+    void taint() {
+        disturbed = tainted = true;
+    }
+
+    // Statements
+
+    /** Executes {@code sql}, unless it would continue a cancelled transaction or commit an incomplete one. */
+    @Nullable Object execute(SqlText sql, InterruptStatus interrupt, DriverAction execution) throws Throwable {
+        if (interrupt != InterruptStatus.NONE || disturbed) {
+            admit(sql, interrupt);
+        }
+        if (sql.leavesTransactionOpen()) {
+            beginInSql(interrupt);
+        }
+        noteStart(interrupt);
+        Object result = execution.run(interrupt);
+        for (SqlKind kind : sql.kinds()) {
+            switch (kind) {
+                case COMMIT -> reset();
+                case ROLLBACK -> afterRollback();
+                case ROLLBACK_TO_SAVEPOINT -> afterRollbackToSavepoint();
+                case BEGIN -> beginInSql(interrupt);
+                case QUERY, DML, XA, CALL, OTHER -> noteStart(interrupt);
+            }
+        }
+        if (interrupt == InterruptStatus.PENDING && !sql.usesSessionLock()) { // an unlock after the commit leaves nothing to doubt
+            afterSpared();
+        }
+        if (sql.contains(SqlKind.CALL) && isAutoCommit()) {
+            quirks.isInTransaction().ifPresent(open -> {
+                if (open) {
+                    beginInSql(interrupt);
+                } else {
+                    reset();
+                }
+            });
+        }
+        return result;
+    }
+
+    private void admit(SqlText sql, InterruptStatus interrupt) throws SQLException {
+        resynchronize();
+        if (sql.startsWith(SqlKind.ROLLBACK) || !isInTransaction()) {
+            return;
+        }
+        if (sql.contains(SqlKind.COMMIT) && !sql.startsWith(SqlKind.ROLLBACK_TO_SAVEPOINT)) {
+            beforeCommit(interrupt);
+        }
+        if (sql.startsWith(SqlKind.COMMIT) || (sql.endsTransaction() && sql.kinds().size() == 1)) {
+            return;
+        }
+        // Unknown SQL may commit implicitly. After a BEGIN that did not take effect, every statement would.
+        boolean mayCommit = !sql.isOrdinary() || begunInSql;
+        if ((interrupt == InterruptStatus.PENDING && origin == Origin.BEFORE_INTERRUPT) || (mayCommit && forbidsCommit(interrupt))) {
+            throw reject();
+        }
+    }
+
+    /** Called when a statement, or a call on its result, has failed because Braid cancelled or rejected it. */
+    void afterStopped(SqlText sql) {
+        disturbed = true;
+        tainted |= !sql.isOrdinary() || sql.usesSessionLock();
+        resynchronize();
+        if (sql.leavesTransactionOpen()) {
+            beginInSql(InterruptStatus.PENDING); // even if it was rejected, the caller may continue as if it had started
+        }
+        if (isInTransaction()) {
+            degradeTo(Integrity.INCOMPLETE);
+        } else if (!sql.isOrdinary()) {
+            try {
+                discardTransaction(); // otherwise cleanup code would join, or even commit, a transaction that the statement left open
+            } catch (SQLException expected) {
+                // some databases complain if there is no transaction
+            }
+        }
+    }
+
+    /** Called when a call has succeeded that the interrupt would have failed, had it not been deferred. */
+    void afterSpared() {
+        disturbed = true;
+        boolean mayBeWork = origin == Origin.BEFORE_INTERRUPT || (origin == Origin.AFTER_INTERRUPT && !followsRollback);
+        if (mayBeWork && isInTransaction()) {
+            degradeTo(Integrity.DOUBTFUL);
+        }
+    }
+
+    /** Called when a call has failed for any reason. In SQLite, a request that was meant for an earlier call may be the cause. */
+    void afterFailure() {
+        if (quirks.needsResynchronization() && isInTransaction()) {
+            degradeTo(Integrity.INCOMPLETE);
+        }
+    }
+
+    // Methods of the connection
+
+    @Nullable Object prepare(InterruptStatus interrupt, DriverAction prepare) throws Throwable {
+        resynchronize();
+        return prepare.run(interrupt);
+    }
+
+    @Nullable Object commit(InterruptStatus interrupt, DriverAction commit) throws Throwable {
+        resynchronize();
+        beforeCommit(interrupt);
+        return finish(interrupt, commit);
+    }
+
+    @Nullable Object rollback(InterruptStatus interrupt, DriverAction rollback) throws Throwable {
+        resynchronize();
+        Object result = rollback.run(interrupt);
+        afterRollback();
+        return result;
+    }
+
+    @Nullable Object useSavepoint(InterruptStatus interrupt, DriverAction action) throws Throwable {
+        resynchronize();
+        noteStart(interrupt);
+        Object result = action.run(interrupt);
+        if (interrupt != InterruptStatus.CONSUMED && InterruptTarget.isCallerInterrupted()) {
+            afterSpared();
+        }
+        return result;
+    }
+
+    @Nullable Object rollbackToSavepoint(InterruptStatus interrupt, DriverAction rollback) throws Throwable {
+        Object result = useSavepoint(interrupt, rollback);
+        afterRollbackToSavepoint();
+        return result;
+    }
+
+    @Nullable Object disableAutoCommit(InterruptStatus interrupt, DriverAction disable) throws Throwable {
+        resynchronize();
+        if (!isInTransaction()) {
+            begin();
+        }
+        noteStart(interrupt);
+        return disable.run(interrupt);
+    }
+
+    @Nullable Object enableAutoCommit(InterruptStatus interrupt, DriverAction enable) throws Throwable {
+        if (isAutoCommit()) {
+            return enable.run(interrupt);
+        }
+        rememberMode();
+        resynchronize();
+        if (forbidsImplicitCommit() || hasFailedOnServer()) {
+            discardTransaction();
+            enable.run(interrupt); // the caller will not try again, and not every pool restores the mode
+            throw refusal();
+        }
+        return finish(interrupt, enable);
+    }
+
+    /** H2 and Derby commit when the isolation level changes. */
+    @Nullable Object changeIsolation(InterruptStatus interrupt, DriverAction change) throws Throwable {
+        if (forbidsImplicitCommit()) {
+            throw reject();
+        }
+        return change.run(interrupt);
+    }
+
+    /**
+     * Rolls back what a cancellation has left open and restores the mode, which Tomcat's pool does not do. A transaction that was open when
+     * the connection was borrowed is left alone, except in that pool: it may belong to a transaction manager that hands out a handle for
+     * each statement.
+     */
+    void beforeClose(InterruptStatus interrupt) {
+        if (!disturbed && interrupt == InterruptStatus.NONE) {
+            return;
+        }
+        try {
+            resynchronize();
+            boolean owned = initialAutoCommit != null || (integrity != Integrity.INTACT && connection instanceof PooledConnection);
+            if (owned && isInTransaction()) {
+                discardTransaction();
+            }
+            if (initialAutoCommit != null && initialAutoCommit != isAutoCommit()) {
+                connection.setAutoCommit(initialAutoCommit);
+            }
+            tainted |= quirks.needsResynchronization();
+        } catch (SQLException | RuntimeException e) {
+            taint();
+        }
+    }
+
+    // The state
+
+    /**
+     * Finds out whether the database has rolled back by itself. This closes cursors, so after a statement that outran its cancel request it
+     * is put off until the next call that needs it.
+     */
+    private void resynchronize() {
+        if (!quirks.needsResynchronization()) {
+            return;
+        }
+        if (!isInTransaction()) {
+            quirks.resynchronizeAutoCommit();
+        } else if (quirks.resynchronizeTransaction()) {
+            integrity = Integrity.LOST;
+        }
+    }
+
+    private void beforeCommit(InterruptStatus interrupt) throws SQLException {
+        if (forbidsCommit(interrupt) || hasFailedOnServer()) {
+            discardTransaction();
+            throw refusal();
+        }
+    }
+
+    private @Nullable Object finish(InterruptStatus interrupt, DriverAction action) throws Throwable {
+        Object result = action.run(interrupt);
+        reset();
+        return result;
+    }
+
+    private void afterRollbackToSavepoint() {
+        if (integrity != Integrity.LOST && !isCallerCancelled()) {
+            integrity = Integrity.INTACT;
+        }
+    }
+
+    private boolean isInTransaction() {
+        return begunInSql || !isAutoCommit();
+    }
+
+    private boolean isAutoCommit() {
+        try {
+            return connection.getAutoCommit();
+        } catch (SQLException broken) {
+            return false; // the caller's own call reports that
+        }
+    }
+
+    private void beginInSql(InterruptStatus interrupt) {
+        if (!isInTransaction()) {
+            begin();
+            begunInSql = true;
+        }
+        noteStart(interrupt);
+    }
+
+    private void begin() {
+        rememberMode();
+        reset();
+    }
+
+    private void noteStart(InterruptStatus interrupt) {
+        if (origin == Origin.NOT_STARTED) {
+            origin = interrupt == InterruptStatus.NONE ? Origin.BEFORE_INTERRUPT : Origin.AFTER_INTERRUPT;
+        }
+    }
+
+    private void rememberMode() {
+        if (initialAutoCommit == null) {
+            initialAutoCommit = isAutoCommit();
+        }
+    }
+
+    private boolean forbidsCommit(InterruptStatus interrupt) {
+        return integrity == Integrity.DOUBTFUL ? interrupt == InterruptStatus.CONSUMED : forbidsImplicitCommit();
+    }
+
+    private boolean forbidsImplicitCommit() {
+        return integrity == Integrity.LOST || (integrity != Integrity.INTACT && isCallerCancelled());
+    }
+
+    private boolean hasFailedOnServer() throws SQLException {
+        return isIncomplete() && quirks.hasFailedTransaction();
+    }
+
+    private void degradeTo(Integrity worse) {
+        if (worse.compareTo(integrity) > 0) {
+            integrity = worse;
+        }
+    }
+
+    private void discardTransaction() throws SQLException {
+        if (isAutoCommit()) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute("ROLLBACK");
+            }
+        } else {
+            connection.rollback();
+        }
+        afterRollback();
+    }
+
+    private void afterRollback() {
+        reset();
+        followsRollback = true;
+    }
+
+    private void reset() {
+        integrity = Integrity.INTACT;
+        origin = Origin.NOT_STARTED;
+        followsRollback = begunInSql = false;
+    }
+
+    private SQLException reject() {
+        degradeTo(Integrity.INCOMPLETE);
+        taint();
+        InterruptTarget caller = InterruptTarget.ofCaller();
+        if (caller != null && caller.isInterrupted()) {
+            caller.cleanupBudget().onCallInterrupted(); // otherwise a loop that rolls back and continues would commit its remaining rows
+        }
+        return new SQLException(
+                "the transaction's task was cancelled, so this call was not sent to the database; roll back before cleaning up",
+                "HY008",
+                cancellationCause());
+    }
+
+    private static SQLException refusal() {
+        return new SQLTransactionRollbackException(
+                "the transaction was rolled back instead of committed, because a cancellation interrupted its statements",
+                "40000",
+                cancellationCause());
+    }
+
+    /** This cause identifies an exception as a mere report of the cancellation. For any other owner, the exception is a real failure. */
+    private static @Nullable Throwable cancellationCause() {
+        return isCallerCancelled() ? new InterruptedException() : null;
+    }
+
+    private static boolean isCallerCancelled() {
+        InterruptTarget caller = InterruptTarget.ofCaller();
+        return caller != null && caller.isBeingStopped();
+    }
+}

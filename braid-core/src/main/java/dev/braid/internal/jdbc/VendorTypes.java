@@ -1,0 +1,52 @@
+package dev.braid.internal.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the classes of the driver and the pool behind a connection, without depending on them. A lookup that fails is slow. */
+final class VendorTypes {
+
+    private final Connection connection;
+
+    /** Finds the driver's classes if a pool from another class loader hides them. */
+    private final @Nullable ClassLoader contextLoader = Thread.currentThread().getContextClassLoader();
+
+    VendorTypes(Connection connection) {
+        this.connection = connection;
+    }
+
+    /** Returns the named type if the connection wraps an instance of it; otherwise null. */
+    @Nullable Class<?> wrapped(String name) {
+        return find(name, this::isWrapperFor);
+    }
+
+    /** Returns the named type if the application has it; otherwise null. */
+    @Nullable Class<?> present(String name) {
+        return find(name, _ -> true);
+    }
+
+    private @Nullable Class<?> find(String name, Predicate<Class<?>> matches) {
+        for (ClassLoader loader : Arrays.asList(connection.getClass().getClassLoader(), contextLoader)) {
+            try {
+                Class<?> type = Class.forName(name, false, loader);
+                if (matches.test(type)) {
+                    return type;
+                }
+            } catch (ClassNotFoundException | LinkageError e) {
+                // not this loader
+            }
+        }
+        return null;
+    }
+
+    private boolean isWrapperFor(Class<?> type) {
+        try {
+            return connection.isWrapperFor(type);
+        } catch (SQLException closed) {
+            return false;
+        }
+    }
+}

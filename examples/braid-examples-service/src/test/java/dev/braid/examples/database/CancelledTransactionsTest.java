@@ -1,0 +1,407 @@
+package dev.braid.examples.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.braid.Context;
+import dev.braid.examples.database.Ledger.AtGate;
+import dev.braid.examples.database.Ledger.Product;
+import dev.braid.jdbc.CancellableJdbc;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.sql.Statement;
+import java.util.List;
+import javax.sql.DataSource;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+
+/** What a cancelled task can still store, and which connections return to the pool. After each test, the next borrower's must be clean. */
+@ParameterizedClass
+@EnumSource(Product.class)
+class CancelledTransactionsTest {
+
+    private static final String REJECTED = "HY008";
+    private static final String ROLLED_BACK = "40000";
+
+    private interface Task {
+        void run(Connection connection, Statement statement) throws Exception;
+    }
+
+    enum Commit {
+        METHOD, AUTO_COMMIT, SQL;
+
+        void on(Statement statement) throws SQLException {
+            switch (this) {
+                case METHOD -> statement.getConnection().commit();
+                case AUTO_COMMIT -> statement.getConnection().setAutoCommit(true);
+                case SQL -> statement.execute("/* done */ COMMIT");
+            }
+        }
+    }
+
+    private final Product product;
+    private Ledger ledger;
+    private Pool.Open pool;
+    private DataSource source;
+    private int initialConnections;
+
+    CancelledTransactionsTest(Product product) {
+        this.product = product;
+    }
+
+    @BeforeEach
+    void openLedger(@TempDir Path directory) throws Exception {
+        ledger = new Ledger(product, directory);
+        open(Pool.TOMCAT); // it repairs the least
+    }
+
+    @AfterEach
+    void checkNextBorrower() throws SQLException {
+        if (ledger != null) { // otherwise the server is not installed
+            try (Ledger _ = ledger; Pool.Open _ = pool) {
+                List<Integer> stored = ledger.rows();
+                assertThat(ledger.defectOfNextConnection(pool.source())).isNull();
+                assertThat(ledger.rows()).isEqualTo(stored);
+            }
+        }
+    }
+
+    // An open transaction is not cleanup
+
+    @ParameterizedTest
+    @ValueSource(strings = {"setAutoCommit", "BEGIN", "a statement after a commit"})
+    void the_next_statement_of_an_open_transaction_is_rejected(String openedBy) throws Exception {
+        run((connection, statement) -> {
+            switch (openedBy) {
+                case "setAutoCommit" -> connection.setAutoCommit(false);
+                case "BEGIN" -> statement.execute("BEGIN");
+                default -> {
+                    connection.setAutoCommit(false);
+                    connection.commit();
+                    statement.execute(ledger.insert(1));
+                }
+            }
+            ledger.cancel();
+            assertFailsWith(REJECTED, () -> statement.execute(ledger.insert(2)));
+        });
+
+        assertThat(ledger.rows()).isEmpty();
+    }
+
+    @Test
+    void a_loop_that_rolls_back_and_continues_stores_none_of_its_remaining_rows() throws Exception {
+        runInTransaction((connection, statement) -> {
+            ledger.cancel();
+            for (int row = 2; row < 10; row++) {
+                try {
+                    statement.execute(ledger.insert(row));
+                } catch (SQLException _) {
+                    connection.rollback();
+                }
+            }
+            connection.commit();
+        });
+
+        assertThat(ledger.rows()).isEmpty();
+    }
+
+    @Test
+    void the_entries_of_a_rejected_batch_are_not_stored_with_the_next_batch() throws Exception {
+        runInTransaction((connection, statement) -> {
+            ledger.cancel();
+            statement.addBatch(ledger.insert(2));
+            assertFailsWith(REJECTED, statement::executeBatch);
+            connection.rollback();
+            statement.addBatch(ledger.insert(99));
+            statement.executeBatch();
+            connection.commit();
+        });
+
+        assertThat(ledger.rows()).containsExactly(99);
+    }
+
+    // An incomplete transaction cannot commit
+
+    @ParameterizedTest
+    @EnumSource
+    void a_commit_after_a_rejected_statement_rolls_back(Commit commit) throws Exception {
+        runInTransaction((connection, statement) -> {
+            ledger.cancel();
+            assertFailsWith(REJECTED, () -> statement.execute(ledger.insert(2)));
+            assertFailsWith(ROLLED_BACK, () -> commit.on(statement));
+            assertThat(connection.getAutoCommit()).isEqualTo(commit == Commit.AUTO_COMMIT);
+            connection.setAutoCommit(true);
+        });
+
+        assertThat(ledger.rows()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void neither_a_savepoint_nor_a_shield_lets_a_cancelled_task_commit_an_incomplete_transaction(Commit commit) throws Exception {
+        runInTransaction((connection, statement) -> {
+            Savepoint savepoint = connection.setSavepoint();
+            cancelDuring(statement, "select " + ledger.gate());
+            Context.shielded().run(() -> {
+                connection.rollback(savepoint);
+                statement.execute(ledger.insert(3));
+                assertFailsWith(ROLLED_BACK, () -> commit.on(statement));
+            });
+        });
+
+        assertThat(ledger.rows()).isEmpty();
+    }
+
+    @Test
+    void an_incomplete_transaction_rejects_calls_that_may_commit_implicitly() throws Exception {
+        runInTransaction((connection, statement) -> {
+            cancelDuring(statement, "select " + ledger.gate());
+            assertThat(Thread.interrupted()).isTrue();
+            assertFailsWith(REJECTED, () -> statement.execute("drop table if exists scratch"));
+            assertFailsWith(REJECTED, () -> connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE));
+        });
+
+        assertThat(ledger.rows()).isEmpty();
+    }
+
+    @Test
+    void restoring_auto_commit_does_not_commit_a_chunk_that_started_with_the_interrupt_pending() throws Exception {
+        runInTransaction((connection, statement) -> {
+            ledger.cancel();
+            connection.commit();
+            statement.execute(ledger.insert(2));
+            assertFailsWith(ROLLED_BACK, () -> connection.setAutoCommit(true));
+        });
+
+        assertThat(ledger.rows()).containsExactly(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_owner_that_was_not_cancelled_can_commit_unless_the_database_has_rolled_back(Commit commit) throws Exception {
+        try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            statement.execute(ledger.insert(1));
+
+            assertThat(ledger.run(() -> statement.execute(ledger.insert(ledger.gate())))).isInstanceOf(SQLException.class);
+
+            if (product == Product.MARIADB) {
+                commit.on(statement);
+            } else {
+                Throwable _ = catchThrowable(() -> statement.execute(ledger.insert(2))); // SQLite accepts it
+                assertFailsWith(ROLLED_BACK, () -> commit.on(statement));
+            }
+        }
+
+        assertThat(ledger.rows()).isEqualTo(product == Product.MARIADB ? List.of(1) : List.of());
+    }
+
+    /** While a cursor is open, SQLite fails every statement after a cancel request, even a rollback. */
+    @Test
+    void a_write_that_is_cancelled_while_a_cursor_is_open_leaves_the_next_transaction_atomic() throws Exception {
+        runInTransaction((connection, statement) -> {
+            try (Statement query = connection.createStatement(); ResultSet rows = query.executeQuery("select 1 union select 2")) {
+                assertThat(rows.next()).isTrue();
+                cancelDuring(statement, ledger.insert(ledger.gate()));
+                connection.rollback();
+                if (product == Product.SQLITE) {
+                    assertFailsWith(REJECTED, rows::next); // rather than pretend that there are no more rows
+                }
+            }
+            statement.execute(ledger.insert(2));
+            connection.rollback();
+        });
+
+        assertThat(ledger.rows()).isEmpty();
+    }
+
+    // What a cancelled task can still store
+
+    @ParameterizedTest
+    @EnumSource(names = {"METHOD", "AUTO_COMMIT"})
+    void complete_work_commits(Commit commit) throws Exception {
+        runInTransaction((_, statement) -> {
+            ledger.cancel();
+            commit.on(statement);
+        });
+
+        assertThat(ledger.rows()).containsExactly(1);
+        assertThat(connectionsLost()).isZero();
+    }
+
+    @Test
+    void complete_work_commits_if_its_last_statement_outruns_the_cancel_request() throws Exception {
+        Throwable thrown = ledger.run(AtGate.FINISHES, () -> {
+            try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
+                connection.setAutoCommit(false);
+                statement.execute(ledger.insert(ledger.gate()));
+                connection.commit();
+                connection.setAutoCommit(true);
+            }
+        });
+
+        assertThat(thrown).isNull();
+        assertThat(ledger.rows()).containsExactly(0);
+    }
+
+    @Test
+    void a_shield_can_complete_an_open_transaction() throws Exception {
+        runInTransaction((connection, statement) -> {
+            ledger.cancel();
+            Context.shielded().run(() -> statement.execute(ledger.insert(2)));
+            connection.setAutoCommit(true);
+        });
+
+        assertThat(ledger.rows()).containsExactly(1, 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"METHOD", "AUTO_COMMIT"})
+    void a_new_transaction_after_a_rollback_commits(Commit commit) throws Exception {
+        runInTransaction((connection, statement) -> {
+            cancelDuring(statement, ledger.insert(ledger.gate()));
+            connection.rollback();
+            statement.execute(ledger.insert(97));
+            Context.shielded().run(() -> statement.execute(ledger.insert(98)));
+            statement.execute(ledger.insert(99));
+            commit.on(statement);
+        });
+
+        assertThat(ledger.rows()).containsExactly(97, 98, 99);
+        assertThat(connectionsLost()).isZero();
+    }
+
+    @Test
+    void a_new_transaction_may_recover_from_its_own_errors() throws Exception {
+        run((connection, statement) -> {
+            cancelDuring(statement, "select " + ledger.gate());
+            connection.setAutoCommit(false);
+            statement.execute(ledger.insert(99));
+            Savepoint savepoint = connection.setSavepoint();
+            assertThatThrownBy(() -> statement.execute("select * from missing")).isInstanceOf(SQLException.class);
+            connection.rollback(savepoint);
+            connection.commit();
+        });
+
+        assertThat(ledger.rows()).containsExactly(99);
+    }
+
+    // Eviction
+
+    @ParameterizedTest
+    @EnumSource
+    void a_cancelled_script_costs_its_connection_but_not_the_audit_record_written_on_it(Pool kind) throws Exception {
+        use(kind);
+
+        run((_, statement) -> {
+            String script = ledger.script(List.of(ledger.insert(1), ledger.insert(ledger.gate())));
+            assertThatThrownBy(() -> statement.executeUpdate(script)).isInstanceOf(SQLException.class);
+            statement.execute(ledger.insert(99));
+        });
+
+        assertThat(ledger.rows()).containsExactly(99);
+        assertThat(connectionsLost()).isOne();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_rejected_unlock_costs_its_connection_even_behind_a_lazy_proxy(Pool kind) throws Exception {
+        use(kind);
+        source = CancellableJdbc.wrap(new LazyConnectionDataSourceProxy(kind == Pool.HIKARI ? source : pool.source()));
+
+        runInTransaction((_, statement) -> {
+            statement.execute(ledger.lock());
+            ledger.cancel();
+            assertFailsWith(REJECTED, () -> statement.execute(ledger.unlock()));
+        });
+
+        assertThat(connectionsLost()).isOne();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_statement_that_fails_after_the_interrupt_costs_its_connection(Pool kind) throws Exception {
+        use(kind);
+
+        run((_, statement) -> {
+            ledger.cancel();
+            assertThatThrownBy(() -> statement.execute("select * from missing")).isInstanceOf(SQLException.class);
+        });
+
+        assertThat(connectionsLost()).isOne();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_ordinary_statement_keeps_its_connection_in_a_transaction_or_not(Pool kind) throws Exception {
+        use(kind);
+
+        for (String sql : List.of("/* load Order; */ select ';', " + ledger.gate() + ";", "-- it's new\n" + ledger.insert(ledger.gate()))) {
+            run((_, statement) -> cancelDuring(statement, sql));
+            runInTransaction((_, statement) -> cancelDuring(statement, sql));
+            run((_, statement) -> {
+                statement.execute("BEGIN");
+                statement.execute(ledger.insert(1));
+                cancelDuring(statement, sql);
+            });
+        }
+
+        assertThat(ledger.rows()).isEmpty();
+        assertThat(connectionsLost()).isZero();
+    }
+
+    private void use(Pool kind) throws SQLException {
+        pool.close();
+        open(kind);
+    }
+
+    private void open(Pool kind) throws SQLException {
+        pool = kind.open(ledger.driver());
+        source = CancellableJdbc.wrap(pool.source());
+        source.getConnection().close();
+        initialConnections = ledger.connectionsOpened();
+    }
+
+    /** Runs a task in a transaction that has inserted row 1. */
+    private void runInTransaction(Task task) throws Exception {
+        run((connection, statement) -> {
+            connection.setAutoCommit(false);
+            statement.execute(ledger.insert(1));
+            task.run(connection, statement);
+        });
+    }
+
+    private void run(Task task) throws Exception {
+        Throwable thrown = ledger.run(() -> {
+            try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
+                task.run(connection, statement);
+            }
+        });
+        assertThat(thrown).doesNotThrowAnyException();
+    }
+
+    private int connectionsLost() throws SQLException {
+        pool.source().getConnection().close();
+        return ledger.connectionsOpened() - initialConnections;
+    }
+
+    private static void cancelDuring(Statement statement, String sql) {
+        assertThatThrownBy(() -> statement.execute(sql)).isInstanceOf(SQLException.class);
+    }
+
+    private static void assertFailsWith(String state, ThrowingCallable call) {
+        assertThatThrownBy(call).isInstanceOfSatisfying(SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo(state));
+    }
+}

@@ -1,0 +1,94 @@
+package dev.braid.examples.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.examples.database.Ledger.AtGate;
+import dev.braid.examples.database.Ledger.Product;
+import dev.braid.examples.database.Program.Style;
+import dev.braid.examples.database.ProgramRun.Moment;
+import dev.braid.examples.database.ProgramRun.Point;
+import dev.braid.jdbc.CancellableJdbc;
+import dev.braid.test.internal.Seeds;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Cancels generated programs before, inside and after each of their statements, and compares a wrapped pool with a bare one. */
+@ParameterizedClass
+@EnumSource(Product.class)
+class DifferentialTransactionTest {
+
+    /** The number of programs for each database and style. They take turns on the pools. */
+    private static final int PROGRAMS = Integer.getInteger("braid.jdbc.programs", 3);
+
+    private record Result(List<Integer> rows, boolean sawCommit, boolean audited, @Nullable String defect) {
+        boolean isPartOf(Program program) {
+            return !rows.isEmpty() && !rows.equals(program.rows());
+        }
+    }
+
+    private final Product product;
+
+    DifferentialTransactionTest(Product product) {
+        this.product = product;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void the_wrapper_adds_no_partial_transaction_and_leaves_a_clean_connection(Style style, @TempDir Path directory) throws Exception {
+        var random = new Random(Seeds.derive("transactions " + product + " " + style));
+        List<String> violations = new ArrayList<>();
+
+        try (var ledger = new Ledger(product, directory)) {
+            for (int number = 0; number < PROGRAMS; number++) {
+                Program program = Program.generate(style, random);
+                Pool pool = Pool.values()[number % Pool.values().length];
+                for (Point point : Point.allOf(program)) {
+                    Result bare = run(ledger, pool, program, point, source -> source);
+                    Result wrapped = run(ledger, pool, program, point, CancellableJdbc::wrap);
+                    String violation = compare(program, bare, wrapped);
+                    if (violation != null) {
+                        violations.add("%s%n  %s on %s at %s%n  bare: %s%n  wrapped: %s"
+                                .formatted(violation, program, pool, point, bare, wrapped));
+                    }
+                }
+            }
+        }
+
+        assertThat(violations).as("violations with braid.seed.base=%s", System.getProperty("braid.seed.base")).isEmpty();
+    }
+
+    private static Result run(Ledger ledger, Pool pool, Program program, Point point, UnaryOperator<DataSource> wrap) throws Exception {
+        ledger.startScenario();
+        try (Pool.Open open = pool.open(ledger.driver())) {
+            open.source().getConnection().close(); // starts the pool
+            var run = new ProgramRun(program, point, ledger, wrap.apply(open.source()));
+            ledger.run(point.moment() == Moment.INSIDE_BUT_TOO_LATE ? AtGate.FINISHES : AtGate.STAYS_BLOCKED, run::execute);
+            String defect = ledger.defectOfNextConnection(open.source()); // first, because the next borrower may commit what was left
+            List<Integer> stored = ledger.rows();
+            List<Integer> rows = stored.stream().filter(program.rows()::contains).toList();
+            return new Result(rows, run.sawCommit(), stored.contains(ProgramRun.AUDIT_ROW), defect);
+        }
+    }
+
+    private static @Nullable String compare(Program program, Result bare, Result wrapped) {
+        if (wrapped.isPartOf(program) && !wrapped.rows().equals(bare.rows())) {
+            return "the wrapper added a partial transaction";
+        }
+        if (wrapped.defect() != null) {
+            return "the next borrower's connection is not clean";
+        }
+        if (wrapped.sawCommit() && !wrapped.rows().equals(program.rows())) {
+            return "an acknowledged commit lost rows";
+        }
+        return wrapped.audited() ? null : "the audit record is missing";
+    }
+}

@@ -1,0 +1,251 @@
+package dev.braid.examples.database;
+
+import dev.braid.CancellableContext;
+import dev.braid.CancelledException;
+import dev.braid.Context;
+import dev.braid.FanOut;
+import dev.braid.TaskRunnable;
+import dev.braid.fixtures.database.Database;
+import dev.braid.fixtures.database.DatabaseServer;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.sqlite.Function;
+
+/**
+ * A table of numbered rows in a real database, and a way to cancel a task at an exact point while it writes there. Between statements, the
+ * task calls {@link #cancel()}. To be cancelled inside a statement, it includes the {@link #gate()}, at which the statement blocks.
+ */
+final class Ledger implements AutoCloseable {
+
+    enum Product { POSTGRESQL, MARIADB, SQLITE }
+
+    /** What becomes of the statement at the gate once its task has been cancelled. */
+    enum AtGate { STAYS_BLOCKED, FINISHES }
+
+    private static final FanOut PATIENT = FanOut.unlimited().withCleanUpTime(Duration.ofDays(1)).withGrace(Duration.ofDays(1));
+
+    private final Product product;
+    private final @Nullable DatabaseServer server;
+    private final DataSource driver;
+    private final Connection adminConnection;
+    private final JdbcTemplate admin;
+
+    /** Incremented by the pools' threads for each physical connection. */
+    private final AtomicInteger connections = new AtomicInteger();
+
+    /** Separates the rows and locks of successive scenarios, because an abandoned session may outlive its scenario. */
+    private int scenario;
+
+    private CancellableContext context = Context.detached().withCancel();
+    private AtGate atGate = AtGate.STAYS_BLOCKED;
+
+    Ledger(Product product, Path directory) throws Exception {
+        this.product = product;
+        String url;
+        if (product == Product.SQLITE) {
+            server = null;
+            url = "jdbc:sqlite:" + directory.resolve("ledger.db") + "?synchronous=off&busy_timeout=600000";
+        } else {
+            Database database = Database.valueOf(product.name());
+            server = Servers.get(database);
+            url = server.url() + Dialect.of(database).urlOptions();
+        }
+        driver = new DriverManagerDataSource(url) {
+            @Override
+            protected Connection getConnectionFromDriverManager(String address, Properties properties) throws SQLException {
+                return register(super.getConnectionFromDriverManager(address, properties));
+            }
+        };
+        adminConnection = DriverManager.getConnection(url);
+        admin = new JdbcTemplate(new SingleConnectionDataSource(adminConnection, true));
+        admin.execute("create table ledger (scenario int, id int)");
+        admin.execute("create table ledger_gate (zero int)");
+        admin.execute("insert into ledger_gate values (0)");
+    }
+
+    DataSource driver() {
+        return driver;
+    }
+
+    int connectionsOpened() {
+        return connections.get();
+    }
+
+    void startScenario() {
+        scenario++;
+    }
+
+    /** Returns the committed rows of the current scenario. */
+    List<Integer> rows() {
+        return admin.query("select id from ledger where scenario = " + scenario + " order by id", (row, _) -> row.getInt(1));
+    }
+
+    String insert(Object id) {
+        return "insert into ledger values (" + scenario + ", " + id + ")";
+    }
+
+    /** Returns an SQL expression with the value 0, during whose evaluation the task is cancelled. */
+    String gate() {
+        return product == Product.SQLITE
+                ? "(with recursive n(i) as (select 0 union all select i + 1 from n where gate_is_closed(i)) select min(i) from n)"
+                : "(select zero from ledger_gate for update)";
+    }
+
+    /** Returns a single JDBC statement that runs {@code statements} in a transaction of its own, like a stored procedure. */
+    String script(List<String> statements) {
+        String body = String.join("; ", statements) + "; commit";
+        return product == Product.MARIADB ? "begin not atomic start transaction; " + body + "; end" : "begin; " + body;
+    }
+
+    /** Returns SQL that takes a session-level lock. SQLite has none, so a session setting stands in for it. */
+    String lock() {
+        return choose("select pg_advisory_lock(#)", "select get_lock('#', 86400)", "pragma recursive_triggers = 1");
+    }
+
+    String unlock() {
+        return choose("select pg_advisory_unlock(#)", "select release_lock('#')", "pragma recursive_triggers = 0");
+    }
+
+    /** Borrows the pool's connection, and returns what is wrong with it; null if it is clean. Leaves no row behind. */
+    @Nullable String defectOfNextConnection(DataSource pool) {
+        try (Connection connection = pool.getConnection(); Statement statement = connection.createStatement()) {
+            try (var locks = statement.executeQuery(choose(
+                    "select count(*) from pg_locks where locktype = 'advisory' and pid = pg_backend_pid()",
+                    "select is_used_lock('#') = connection_id()",
+                    "pragma recursive_triggers"))) {
+                if (locks.next() && locks.getInt(1) != 0) {
+                    return "it still holds the lock";
+                }
+            }
+            statement.execute(insert(-1));
+            if (!rows().contains(-1)) {
+                return "it loses acknowledged writes";
+            }
+            connection.setAutoCommit(false);
+            statement.execute(insert(-2));
+            connection.rollback();
+            connection.setAutoCommit(true);
+            int stored = statement.executeUpdate("delete from ledger where id < 0 and scenario = " + scenario);
+            return stored == 1 ? null : "it keeps rows that were rolled back";
+        } catch (SQLException e) {
+            return "it fails: " + e.getMessage();
+        }
+    }
+
+    /** Cancels the running task. */
+    void cancel() {
+        context.cancel();
+    }
+
+    @Nullable Throwable run(TaskRunnable<Exception> task) throws Exception {
+        return run(AtGate.STAYS_BLOCKED, task);
+    }
+
+    /** Runs a task that is cancelled on its way, and returns what it threw; null if it returned. */
+    @Nullable Throwable run(AtGate fate, TaskRunnable<Exception> task) throws Exception {
+        var clock = new SteppedClock();
+        var thrown = new AtomicReference<@Nullable Throwable>();
+        atGate = fate;
+        context = clock.call(() -> Context.current().withCancel());
+        var call = new FutureTask<>(() -> runAsTask(task, thrown));
+        closeGate();
+        try {
+            Thread.startVirtualThread(call);
+            await(() -> call.isDone() || context.isCancelled() || isStatementAtGate());
+            if (call.isDone() && !context.isCancelled()) {
+                throw new AssertionError("the task finished before it was cancelled", thrown.get());
+            }
+            context.cancel();
+            if (fate == AtGate.STAYS_BLOCKED) { // Braid sends cancel requests only while the clock moves
+                await(() -> {
+                    clock.step();
+                    return call.isDone();
+                });
+            }
+        } finally {
+            adminConnection.setAutoCommit(true);
+        }
+        call.get();
+        await(() -> !isStatementAtGate());
+        return thrown.get();
+    }
+
+    @Override
+    public void close() throws SQLException {
+        try (adminConnection) {
+            admin.execute("drop table ledger");
+            admin.execute("drop table ledger_gate");
+        }
+    }
+
+    private Connection register(Connection connection) throws SQLException {
+        connections.incrementAndGet();
+        if (product == Product.SQLITE) {
+            Function.create(connection, "gate_is_closed", new Function() {
+                @Override
+                protected void xFunc() throws SQLException {
+                    cancel();
+                    // Without the wrapper, the interrupt is delivered and nothing would ever stop the statement.
+                    result(atGate == AtGate.STAYS_BLOCKED && !Thread.currentThread().isInterrupted() ? 1 : 0);
+                }
+            });
+        }
+        return connection;
+    }
+
+    private String choose(String postgresql, String mariadb, String sqlite) {
+        String sql = switch (product) {
+            case POSTGRESQL -> postgresql;
+            case MARIADB -> mariadb;
+            case SQLITE -> sqlite;
+        };
+        return sql.replace("#", String.valueOf(scenario));
+    }
+
+    private boolean runAsTask(TaskRunnable<Exception> task, AtomicReference<@Nullable Throwable> thrown) throws InterruptedException {
+        try {
+            context.run(() -> PATIENT.run(() -> {
+                try {
+                    task.run();
+                } catch (Throwable t) {
+                    thrown.set(t);
+                }
+            }));
+        } catch (CancelledException _) {
+            // The tests look at what the task itself saw.
+        }
+        return true;
+    }
+
+    private void closeGate() throws SQLException {
+        if (server != null) {
+            adminConnection.setAutoCommit(false);
+            admin.execute("update ledger_gate set zero = 0");
+        }
+    }
+
+    private boolean isStatementAtGate() throws SQLException {
+        return server != null && server.runningQueries().stream().anyMatch(sql -> sql.contains(gate()));
+    }
+
+    private static void await(Callable<Boolean> condition) throws Exception {
+        while (!condition.call()) {
+            Thread.sleep(1); // the test's timeout interrupts this
+        }
+    }
+}

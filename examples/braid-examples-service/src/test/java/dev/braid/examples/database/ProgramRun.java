@@ -1,0 +1,251 @@
+package dev.braid.examples.database;
+
+import dev.braid.TaskRunnable;
+import dev.braid.examples.database.Program.Action;
+import dev.braid.examples.database.Program.Audit;
+import dev.braid.examples.database.Program.Interrupts;
+import dev.braid.examples.database.Program.Lock;
+import dev.braid.examples.database.Program.OnFailure;
+import dev.braid.examples.database.Program.Style;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.sql.Statement;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** One execution of a {@link Program}, which is cancelled at a given moment of one of its steps. */
+final class ProgramRun {
+
+    static final int AUDIT_ROW = 99;
+
+    enum Moment { BEFORE, INSIDE, INSIDE_BUT_TOO_LATE, AFTER }
+
+    record Point(int step, Moment moment) {
+
+        /** The task has not borrowed its connection yet. */
+        static final Point START = new Point(-1, Moment.BEFORE);
+
+        static List<Point> allOf(Program program) {
+            Stream<Point> inSteps = IntStream.range(0, program.steps().size())
+                    .boxed()
+                    .flatMap(step -> Stream.of(Moment.values()).map(moment -> new Point(step, moment)));
+            return Stream.concat(Stream.of(START), inSteps).toList();
+        }
+    }
+
+    private final Program program;
+    private final Point point;
+    private final Ledger ledger;
+    private final DataSource source;
+    private boolean committed;
+
+    ProgramRun(Program program, Point point, Ledger ledger, DataSource source) {
+        this.program = program;
+        this.point = point;
+        this.ledger = ledger;
+        this.source = source;
+    }
+
+    /** Returns whether the program was told that its transaction had committed. */
+    boolean sawCommit() {
+        return committed;
+    }
+
+    void execute() throws Exception {
+        cancelAt(Point.START.step(), Point.START.moment());
+        try {
+            if (program.style() == Style.SPRING) {
+                inSpringTransaction(() -> runSteps(DataSourceUtils.getConnection(source)));
+                committed = true;
+            } else {
+                try (Connection connection = source.getConnection()) {
+                    holding(Lock.AROUND_THE_TRANSACTION, connection, () -> runTransaction(connection));
+                }
+            }
+        } finally {
+            writeAuditRecord();
+        }
+    }
+
+    private void runTransaction(Connection connection) throws Exception {
+        switch (program.style()) {
+            case ROLLBACK_ON_FAILURE -> {
+                try {
+                    runAndCommit(connection);
+                } catch (Exception e) {
+                    connection.rollback();
+                    throw e;
+                } finally {
+                    connection.setAutoCommit(true);
+                }
+            }
+            case AUTO_COMMIT_IN_FINALLY -> {
+                try {
+                    runAndCommit(connection);
+                } finally {
+                    connection.setAutoCommit(true);
+                }
+            }
+            case LEFT_TO_THE_POOL -> {
+                runAndCommit(connection);
+                connection.setAutoCommit(true);
+            }
+            case SQL -> {
+                send(connection, "begin");
+                runSteps(connection);
+                send(connection, "commit");
+                committed = true;
+            }
+            case SCRIPT -> {
+                cancelAt(point.step(), Moment.BEFORE);
+                try (Statement statement = connection.createStatement()) {
+                    statement.executeUpdate(ledger.script(
+                            IntStream.range(0, program.steps().size()).mapToObj(this::sqlOf).flatMap(List::stream).toList()));
+                }
+                committed = true;
+                cancelAt(point.step(), Moment.AFTER);
+            }
+            case SPRING -> throw new AssertionError("Spring borrows the connection itself");
+        }
+    }
+
+    private void runAndCommit(Connection connection) throws Exception {
+        connection.setAutoCommit(false);
+        runSteps(connection);
+        connection.commit();
+        committed = true;
+    }
+
+    private void runSteps(Connection connection) throws Exception {
+        holding(Lock.INSIDE_THE_TRANSACTION, connection, () -> {
+            for (int step = 0; step < program.steps().size(); step++) {
+                if (step > 0 && program.interrupts() == Interrupts.CHECKED_BETWEEN_STEPS && Thread.interrupted()) {
+                    throw new InterruptedException();
+                }
+                runGuarded(connection, step);
+            }
+        });
+    }
+
+    private void runGuarded(Connection connection, int step) throws Exception {
+        OnFailure onFailure = program.steps().get(step).onFailure();
+        try {
+            if (onFailure == OnFailure.ROLL_BACK_TO_SAVEPOINT) {
+                withSavepoint(connection, () -> runStep(connection, step));
+            } else {
+                runStep(connection, step);
+            }
+        } catch (SQLException | RuntimeException e) {
+            if (program.interrupts() == Interrupts.CLEARED_AFTER_A_FAILURE) {
+                Thread.interrupted();
+            }
+            if (onFailure == OnFailure.THROW) {
+                throw e;
+            }
+        }
+    }
+
+    private void withSavepoint(Connection connection, TaskRunnable<Exception> block) throws Exception {
+        if (program.style() == Style.SPRING) {
+            inSpringTransaction(block);
+        } else if (program.style() == Style.SQL) {
+            send(connection, "savepoint step");
+            try {
+                block.run();
+            } catch (SQLException e) {
+                send(connection, "rollback to savepoint step");
+                throw e;
+            }
+        } else {
+            Savepoint savepoint = connection.setSavepoint();
+            try {
+                block.run();
+                connection.releaseSavepoint(savepoint);
+            } catch (SQLException e) {
+                connection.rollback(savepoint);
+                throw e;
+            }
+        }
+    }
+
+    private void runStep(Connection connection, int step) throws SQLException {
+        cancelAt(step, Moment.BEFORE);
+        if (program.steps().get(step).action() == Action.BATCH) {
+            try (Statement batch = connection.createStatement()) {
+                for (String sql : sqlOf(step)) {
+                    batch.addBatch(sql);
+                }
+                batch.executeBatch();
+            }
+        } else {
+            send(connection, sqlOf(step).getFirst());
+        }
+        cancelAt(step, Moment.AFTER);
+    }
+
+    /** If the step is cancelled while it runs, its middle statement waits at the gate. */
+    private List<String> sqlOf(int step) {
+        boolean inside = point.step() == step && (point.moment() == Moment.INSIDE || point.moment() == Moment.INSIDE_BUT_TOO_LATE);
+        String zero = inside ? ledger.gate() : "0";
+        List<Integer> rows = program.rowsOf(step);
+        if (rows.isEmpty()) { // a script must not return rows
+            return List.of(program.style() == Style.SCRIPT ? "insert into ledger select 0, 0 where 1 = " + zero : "select " + zero);
+        }
+        return rows.stream().map(row -> ledger.insert(row.equals(rows.get(rows.size() / 2)) ? row + " + " + zero : row)).toList();
+    }
+
+    private void holding(Lock lock, Connection connection, TaskRunnable<Exception> block) throws Exception {
+        if (program.lock() != lock) {
+            block.run();
+            return;
+        }
+        send(connection, ledger.lock());
+        try {
+            block.run();
+        } finally {
+            send(connection, ledger.unlock());
+        }
+    }
+
+    private void writeAuditRecord() throws SQLException {
+        if (program.audit() == Audit.TRANSACTION) {
+            inSpringTransaction(() -> send(DataSourceUtils.getConnection(source), ledger.insert(AUDIT_ROW)));
+        } else {
+            try (Connection connection = source.getConnection()) {
+                send(connection, ledger.insert(AUDIT_ROW));
+            }
+        }
+    }
+
+    /** Starts a transaction, or sets a savepoint if there is one already. */
+    private void inSpringTransaction(TaskRunnable<Exception> block) {
+        var template = new TransactionTemplate(new JdbcTransactionManager(source));
+        template.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+        template.executeWithoutResult(_ -> {
+            try {
+                block.run();
+            } catch (Exception e) {
+                throw new IllegalStateException(e);
+            }
+        });
+    }
+
+    private void cancelAt(int step, Moment moment) {
+        if (point.equals(new Point(step, moment))) {
+            ledger.cancel();
+        }
+    }
+
+    private static void send(Connection connection, String sql) throws SQLException {
+        try (var statement = connection.prepareStatement(sql)) {
+            statement.execute();
+        }
+    }
+}
