@@ -24,8 +24,12 @@
  *
  * <h2>Error pages</h2>
  *
- * <p>If a request's deadline has already passed when its error page is rendered, the page gets a new deadline from
+ * <p>In Spring MVC, if a request's deadline has already passed when its error page is rendered, the page gets a new deadline from
  * {@code braid.web.timeout}.
+ *
+ * <p>In WebFlux, the error page receives a {@code ResponseStatusException} with a fixed message and no cause. If the application replaces
+ * or excludes Spring Boot's {@code ErrorWebExceptionHandler}, the starter answers only after all other handlers have passed the exception
+ * on, and sends Problem Details to browsers too.
  *
  * <h2>Shutdown and restart</h2>
  *

@@ -61,9 +61,14 @@ public final class TestServer implements AutoCloseable {
 
     /** Starts such an application with additional configuration classes. */
     public static TestServer startWith(List<Class<?>> configurations, Object controller, String... properties) {
-        return new TestServer(new SpringApplicationBuilder(Application.class)
-                .sources(configurations.toArray(Class<?>[]::new))
-                .web(WebApplicationType.SERVLET)
+        List<Class<?>> sources = Stream.<Class<?>>concat(Stream.of(Application.class), configurations.stream()).toList();
+        return startAs(WebApplicationType.SERVLET, sources, controller, properties);
+    }
+
+    /** Starts a servlet or WebFlux application that is configured only by {@code sources}. */
+    public static TestServer startAs(WebApplicationType type, List<Class<?>> sources, Object controller, String... properties) {
+        return new TestServer(new SpringApplicationBuilder(sources.toArray(Class<?>[]::new))
+                .web(type)
                 .initializers(context -> register((GenericApplicationContext) context, controller))
                 .run(Stream.concat(
                                 Stream.of(

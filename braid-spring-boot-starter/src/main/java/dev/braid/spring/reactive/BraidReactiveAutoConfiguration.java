@@ -1,6 +1,7 @@
 package dev.braid.spring.reactive;
 
 import dev.braid.spring.FanOutCustomizer;
+import java.util.List;
 import java.util.Map;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -36,10 +37,11 @@ class BraidReactiveAutoConfiguration {
                 Map<String, Object> given = Binder.get(environment)
                         .bind(WEB, Bindable.mapOf(String.class, Object.class))
                         .orElse(Map.of());
-                if (!given.isEmpty()) {
+                List<String> ignored = given.keySet().stream().filter(key -> !key.equalsIgnoreCase("errors")).toList();
+                if (!ignored.isEmpty()) {
                     LogFactory.getLog(BraidReactiveAutoConfiguration.class)
-                            .warn("The properties under " + WEB + " apply only to Spring MVC and have no effect in WebFlux: "
-                                    + given.keySet()
+                            .warn("These properties under " + WEB + " apply only to Spring MVC and have no effect in WebFlux: "
+                                    + ignored
                                     + ". Set a timeout on each policy instead (docs/spring.md)");
                 }
             };

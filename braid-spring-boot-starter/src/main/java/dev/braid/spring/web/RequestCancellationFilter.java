@@ -43,7 +43,7 @@ final class RequestCancellationFilter extends OncePerRequestFilter {
         try {
             contexts = contextsOf(request);
         } catch (TimeoutHeaderException e) {
-            ProblemWriter.write(request, response, HttpStatus.BAD_REQUEST.value(), String.valueOf(e.getMessage()));
+            ProblemWriter.write(request, response, new Problem(HttpStatus.BAD_REQUEST.value(), String.valueOf(e.getMessage())));
             return;
         }
         request.setAttribute(CONTEXT, contexts);

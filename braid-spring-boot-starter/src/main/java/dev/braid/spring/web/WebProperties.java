@@ -7,7 +7,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The configuration properties for Spring MVC requests.
+ * The configuration properties for web requests. Only {@code errors} applies to WebFlux as well as Spring MVC.
  *
  * @param enabled Whether each request runs in its own context, which is cancelled at its deadline or when a client disconnect is detected.
  * @param timeout Request timeout, measured from the request's arrival. Zero means no timeout.
@@ -39,8 +39,8 @@ record WebProperties(
      * The responses to requests that fail with one of Braid's exceptions.
      *
      * @param enabled Whether to map Braid's exceptions to HTTP statuses if the application does not handle them. Clients whose Accept
-     *     header prefers text/html to JSON get the application's error page, which receives a fixed message and no exception. If the
-     *     request's deadline has passed, the page gets a new one from braid.web.timeout.
+     *     header prefers text/html to JSON get the application's error page, which receives a fixed message instead of the exception.
+     *     In Spring MVC, if the request's deadline has passed, the page gets a new one from braid.web.timeout.
      * @param deadlineExceeded HTTP status for a DeadlineExceededException.
      * @param cancelled HTTP status for a CancelledException.
      * @param queueFull HTTP status for a QueueFullException.
