@@ -397,8 +397,8 @@ class StatementCancellationTest {
             });
 
             assertThat(simulation.notes())
-                    .containsExactlyInAnyOrder(
-                            "insert done at 1", "insert done at 3", "aborted at 3", "pool evicts at 3", "insert done at 4", "timed out at 4");
+                    .containsExactlyInAnyOrder("insert done at 1", "insert done at 3", "aborted at 3", "pool evicts at 3",
+                            "insert done at 4", "timed out at 4");
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.braid.internal.jdbc;
 
+import dev.braid.internal.host.Host;
 import dev.braid.internal.jdbc.DriverAction.InterruptStatus;
 import dev.braid.internal.run.InterruptTarget;
 import java.lang.reflect.Method;
@@ -21,12 +22,15 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
     final OpenStatements statements = new OpenStatements();
     final DriverQuirks quirks;
     final TransactionGuard guard;
-    private final ConnectionEvictor evictor;
+    private final PoolQuirks pool;
 
     /** How to treat an ordinary call. Once a statement has been created, even a lazy connection no longer waits for its pool. */
     private CallKind ordinaryCall = CallKind.FIRST_USE;
 
     private boolean closed;
+
+    /** Non-null once {@code setAutoCommit(true)} has been refused. */
+    private @Nullable LeakReclaimer reclaimer;
 
     /** The most recently opened result, which is the only one that can still be streaming. */
     private @Nullable ResultSetProxy lastResult;
@@ -35,12 +39,13 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
         super(delegate);
         var types = new VendorTypes(delegate);
         quirks = new DriverQuirks(delegate, types, statements);
-        guard = new TransactionGuard(delegate, quirks);
-        evictor = new ConnectionEvictor(delegate, types);
+        pool = new PoolQuirks(delegate, types);
+        guard = new TransactionGuard(delegate, quirks, pool);
     }
 
     @Override
     @Nullable Object handle(Method method, Object @Nullable [] arguments) throws Throwable {
+        onUse();
         // A driver's own methods may wait for a long time, for notifications for example, so they stay interruptible.
         if (!STANDARD_METHODS.contains(method.getName())) {
             return forward(method, arguments);
@@ -55,15 +60,23 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
             case "rollback" -> call(caller, CallKind.CONTROL, interrupt -> arguments == null
                     ? guard.rollback(interrupt, forward)
                     : guard.rollbackToSavepoint(interrupt, forward));
-            case "setAutoCommit" -> call(caller, CallKind.CONTROL, interrupt -> arguments != null && arguments[0].equals(true)
-                    ? guard.enableAutoCommit(interrupt, forward)
+            case "setAutoCommit" -> call(caller, ordinaryCall, interrupt -> arguments != null && arguments[0].equals(true)
+                    ? guard.enableAutoCommit(interrupt, forward, this::reclaimIfLeaked)
                     : guard.disableAutoCommit(interrupt, forward));
             case "setSavepoint", "releaseSavepoint" -> call(caller, ordinaryCall, interrupt -> guard.useSavepoint(interrupt, forward));
             case "setTransactionIsolation" -> use(caller, interrupt -> guard.changeIsolation(interrupt, forward));
             case "close" -> call(caller, CallKind.CONTROL, interrupt -> close(interrupt, forward));
             case "prepareStatement" -> wrapResult(use(caller, interrupt -> guard.prepare(interrupt, forward)), arguments);
+            case "setReadOnly", "setSchema", "setCatalog" -> use(caller, interrupt -> guard.changeSession(interrupt, forward));
             default -> wrapResult(use(caller, forward), arguments);
         };
+    }
+
+    void onUse() {
+        LeakReclaimer pending = reclaimer;
+        if (pending != null) {
+            pending.cancel();
+        }
     }
 
     void onResultOpened(ResultSetProxy result) {
@@ -72,7 +85,7 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
 
     void onAborted() {
         guard.taint();
-        evictor.onAborted();
+        pool.onAborted();
     }
 
     private boolean mayRollBack(Method method, Object @Nullable [] arguments) {
@@ -81,6 +94,12 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
             case "commit", "setAutoCommit" -> guard.isIncomplete();
             default -> false;
         };
+    }
+
+    private void reclaimIfLeaked() {
+        if (pool.isPoolHandle()) {
+            reclaimer = new LeakReclaimer(Host.ofCaller(), proxy);
+        }
     }
 
     private @Nullable Object use(@Nullable InterruptTarget caller, DriverAction action) throws Throwable {
@@ -104,7 +123,7 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
         if (!guard.isTainted()) {
             return close.run(interrupt);
         }
-        evictor.evict();
+        pool.evict();
         try {
             return close.run(interrupt);
         } catch (SQLException expected) {

@@ -18,8 +18,8 @@ final class SqlText {
     private static final Pattern ROLLS_BACK =
             Pattern.compile("(rollback|abort)( (work|tran|transaction|and|no|chain|release))*|xa rollback\\b.*");
 
-    /** A cancel request can hit these functions after they have taken their lock, or before they have released it. */
-    private static final Pattern SESSION_LOCKS = Pattern.compile("(?i)advisory_(un)?lock|\\b(get_lock|release_lock|release_all_locks)\\b");
+    private static final List<String> SESSION_LOCKS =
+            List.of("advisory_lock", "advisory_unlock", "get_lock", "release_lock", "release_all_locks");
 
     /** For a batch, the first entry. */
     private final String text;
@@ -72,11 +72,22 @@ final class SqlText {
 
     /** Returns whether this is a single query or DML statement, or a batch of them. */
     boolean isOrdinary() {
-        return kinds.stream().allMatch(SqlText::isQueryOrDml);
+        for (SqlKind kind : kinds) {
+            if (!isQueryOrDml(kind)) {
+                return false;
+            }
+        }
+        return true;
     }
 
-    boolean usesSessionLock() {
-        return SESSION_LOCKS.matcher(text).find();
+    /** Returns whether this may leave state that no rollback undoes. A lock function may have taken its lock even if it is cancelled. */
+    boolean mayChangeSession() {
+        return !isOrdinary() || usesSessionLock();
+    }
+
+    private boolean usesSessionLock() {
+        // Every statement is checked, so the common case must be fast.
+        return (text.contains("lock") || text.contains("LOCK")) && SESSION_LOCKS.stream().anyMatch(text.toLowerCase(Locale.ROOT)::contains);
     }
 
     private void classify(SqlScanner scanner, int first) {

@@ -97,6 +97,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
     /** Executes this statement, or updates a row of its result, if the transaction allows it. */
     @Nullable Object execute(CallKind kind, DriverAction execution) throws Throwable {
         InterruptTarget caller = InterruptTarget.ofCaller();
+        connection.onUse();
         TransactionGuard guard = connection.guard;
         boolean followsCancellation = guard.isIncomplete() || (caller != null && caller.isInterrupted());
         try {
@@ -120,7 +121,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         } catch (SQLException | RuntimeException e) {
             connection.guard.afterFailure();
             if (cleanup) {
-                connection.guard.taint();
+                connection.guard.taint(); // a statement may fail only when its result is read
             }
             if (call != null && call.wasStopped() && kind != CallKind.CONTROL) {
                 call(caller, CallKind.CONTROL, _ -> {

@@ -6,12 +6,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
-import javax.sql.PooledConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a cancellation from committing part of a transaction, or from leaving anything behind for the pool's next borrower. Without the
- * wrapper, the closed socket does both. Like its connection, a guard serves one thread at a time. Most of its methods may
+ * wrapper, the closed socket prevents both. Like its connection, a guard serves one thread at a time. Most of its methods may
  * reach the database, so they run inside a {@link DriverCall}.
  *
  * <p>A transaction starts {@linkplain Integrity#INTACT intact}, and its {@link Integrity} decides who may commit it. The guard rolls back
@@ -29,11 +28,12 @@ final class TransactionGuard {
         /**
          * A call succeeded only because the interrupt was deferred. The work may be complete, so an explicit commit succeeds, unless the
          * task has consumed the interrupt since and may have skipped statements. {@code setAutoCommit(true)} is refused, because a
-         * {@code finally} block calls it whether or not the work is complete.
+         * {@code finally} block calls it whether or not the work is complete. The exception is a transaction that started after
+         * the interrupt: cleanup code, and Spring's {@code afterCommit} callbacks, rely on that implicit commit.
          */
         DOUBTFUL,
 
-        /** Braid has rejected or cancelled a statement. Only an owner that was not cancelled may commit. */
+        /** Braid has rejected or cancelled a statement. Only an owner that was not cancelled may commit, and only explicitly. */
         INCOMPLETE,
 
         /** The database has rolled back. Nobody may commit. */
@@ -45,14 +45,15 @@ final class TransactionGuard {
 
     private final Connection connection;
     private final DriverQuirks quirks;
+    private final PoolQuirks pool;
 
     private Integrity integrity = Integrity.INTACT;
 
     /** Meaningless outside a transaction. If the pool disables auto-commit, borrowing the connection starts the first one. */
     private Origin origin = InterruptTarget.isCallerInterrupted() ? Origin.AFTER_INTERRUPT : Origin.BEFORE_INTERRUPT;
 
-    /** Whether the previous transaction was rolled back, which shows that an interrupted task has started to clean up. */
-    private boolean followsRollback;
+    /** Whether Braid has stopped a statement of the transaction that was not a query. */
+    private boolean missesWrite;
 
     /** Whether SQL has started a transaction in auto-commit mode, which neither the driver nor the pool would roll back. */
     private boolean begunInSql;
@@ -63,11 +64,15 @@ final class TransactionGuard {
     /** Whether a cancellation has affected any call since the connection was borrowed. */
     private boolean disturbed;
 
+    /** Whether the borrower may have taken a lock or changed a setting, which its cleanup code has to undo. */
+    private boolean sessionChanged;
+
     private boolean tainted;
 
-    TransactionGuard(Connection connection, DriverQuirks quirks) {
+    TransactionGuard(Connection connection, DriverQuirks quirks, PoolQuirks pool) {
         this.connection = connection;
         this.quirks = quirks;
+        this.pool = pool;
     }
 
     boolean isIncomplete() {
@@ -93,17 +98,17 @@ final class TransactionGuard {
             beginInSql(interrupt);
         }
         noteStart(interrupt);
+        sessionChanged = sessionChanged || sql.mayChangeSession();
         Object result = execution.run(interrupt);
         for (SqlKind kind : sql.kinds()) {
             switch (kind) {
-                case COMMIT -> reset();
-                case ROLLBACK -> afterRollback();
+                case COMMIT, ROLLBACK -> reset();
                 case ROLLBACK_TO_SAVEPOINT -> afterRollbackToSavepoint();
                 case BEGIN -> beginInSql(interrupt);
                 case QUERY, DML, XA, CALL, OTHER -> noteStart(interrupt);
             }
         }
-        if (interrupt == InterruptStatus.PENDING && !sql.usesSessionLock()) { // an unlock after the commit leaves nothing to doubt
+        if (interrupt == InterruptStatus.PENDING) {
             afterSpared();
         }
         if (sql.contains(SqlKind.CALL) && isAutoCommit()) {
@@ -139,13 +144,14 @@ final class TransactionGuard {
     /** Called when a statement, or a call on its result, has failed because Braid cancelled or rejected it. */
     void afterStopped(SqlText sql) {
         disturbed = true;
-        tainted |= !sql.isOrdinary() || sql.usesSessionLock();
+        tainted |= sql.mayChangeSession();
         resynchronize();
         if (sql.leavesTransactionOpen()) {
             beginInSql(InterruptStatus.PENDING); // even if it was rejected, the caller may continue as if it had started
         }
         if (isInTransaction()) {
             degradeTo(Integrity.INCOMPLETE);
+            missesWrite |= !sql.startsWith(SqlKind.QUERY);
         } else if (!sql.isOrdinary()) {
             try {
                 discardTransaction(); // otherwise cleanup code would join, or even commit, a transaction that the statement left open
@@ -158,8 +164,7 @@ final class TransactionGuard {
     /** Called when a call has succeeded that the interrupt would have failed, had it not been deferred. */
     void afterSpared() {
         disturbed = true;
-        boolean mayBeWork = origin == Origin.BEFORE_INTERRUPT || (origin == Origin.AFTER_INTERRUPT && !followsRollback);
-        if (mayBeWork && isInTransaction()) {
+        if (origin != Origin.NOT_STARTED && isInTransaction()) {
             degradeTo(Integrity.DOUBTFUL);
         }
     }
@@ -186,9 +191,7 @@ final class TransactionGuard {
 
     @Nullable Object rollback(InterruptStatus interrupt, DriverAction rollback) throws Throwable {
         resynchronize();
-        Object result = rollback.run(interrupt);
-        afterRollback();
-        return result;
+        return finish(interrupt, rollback);
     }
 
     @Nullable Object useSavepoint(InterruptStatus interrupt, DriverAction action) throws Throwable {
@@ -209,22 +212,24 @@ final class TransactionGuard {
 
     @Nullable Object disableAutoCommit(InterruptStatus interrupt, DriverAction disable) throws Throwable {
         resynchronize();
-        if (!isInTransaction()) {
+        if (!begunInSql && connection.getAutoCommit()) {
             begin();
         }
         noteStart(interrupt);
         return disable.run(interrupt);
     }
 
-    @Nullable Object enableAutoCommit(InterruptStatus interrupt, DriverAction enable) throws Throwable {
-        if (isAutoCommit()) {
+    @Nullable Object enableAutoCommit(InterruptStatus interrupt, DriverAction enable, Runnable onRefusal) throws Throwable {
+        if (connection.getAutoCommit()) {
             return enable.run(interrupt);
         }
         rememberMode();
         resynchronize();
-        if (forbidsImplicitCommit() || hasFailedOnServer()) {
+        if (forbidsImplicitCommit(interrupt)) {
             discardTransaction();
             enable.run(interrupt); // the caller will not try again, and not every pool restores the mode
+            tainted |= sessionChanged; // the exception skips the rest of a finally block
+            onRefusal.run();
             throw refusal();
         }
         return finish(interrupt, enable);
@@ -232,16 +237,21 @@ final class TransactionGuard {
 
     /** H2 and Derby commit when the isolation level changes. */
     @Nullable Object changeIsolation(InterruptStatus interrupt, DriverAction change) throws Throwable {
-        if (forbidsImplicitCommit()) {
+        if (forbidsImplicitCommit(interrupt)) {
             throw reject();
         }
+        return changeSession(interrupt, change);
+    }
+
+    @Nullable Object changeSession(InterruptStatus interrupt, DriverAction change) throws Throwable {
+        sessionChanged = true;
         return change.run(interrupt);
     }
 
     /**
-     * Rolls back what a cancellation has left open and restores the mode, which Tomcat's pool does not do. A transaction that was open when
-     * the connection was borrowed is left alone, except in that pool: it may belong to a transaction manager that hands out a handle for
-     * each statement.
+     * Rolls back what a cancellation has left open and restores the mode, which not every pool does. A transaction that the borrower has
+     * only joined may belong to a manager that hands out a handle for each statement. A rollback would let it commit the remaining
+     * statements, and its commit bypasses this guard, so only closing the session keeps it from losing a write silently.
      */
     void beforeClose(InterruptStatus interrupt) {
         if (!disturbed && interrupt == InterruptStatus.NONE) {
@@ -249,14 +259,14 @@ final class TransactionGuard {
         }
         try {
             resynchronize();
-            boolean owned = initialAutoCommit != null || (integrity != Integrity.INTACT && connection instanceof PooledConnection);
+            boolean owned = initialAutoCommit != null || (forbidsImplicitCommit(interrupt) && pool.isPoolHandle());
             if (owned && isInTransaction()) {
                 discardTransaction();
             }
             if (initialAutoCommit != null && initialAutoCommit != isAutoCommit()) {
                 connection.setAutoCommit(initialAutoCommit);
             }
-            tainted |= quirks.needsResynchronization();
+            tainted |= missesWrite || quirks.needsResynchronization();
         } catch (SQLException | RuntimeException e) {
             taint();
         }
@@ -280,7 +290,7 @@ final class TransactionGuard {
     }
 
     private void beforeCommit(InterruptStatus interrupt) throws SQLException {
-        if (forbidsCommit(interrupt) || hasFailedOnServer()) {
+        if (forbidsCommit(interrupt) || (isIncomplete() && quirks.hasFailedTransaction())) {
             discardTransaction();
             throw refusal();
         }
@@ -295,6 +305,7 @@ final class TransactionGuard {
     private void afterRollbackToSavepoint() {
         if (integrity != Integrity.LOST && !isCallerCancelled()) {
             integrity = Integrity.INTACT;
+            missesWrite = false;
         }
     }
 
@@ -336,15 +347,16 @@ final class TransactionGuard {
     }
 
     private boolean forbidsCommit(InterruptStatus interrupt) {
-        return integrity == Integrity.DOUBTFUL ? interrupt == InterruptStatus.CONSUMED : forbidsImplicitCommit();
+        return switch (integrity) {
+            case INTACT -> false;
+            case DOUBTFUL -> interrupt == InterruptStatus.CONSUMED;
+            case INCOMPLETE -> isCallerCancelled();
+            case LOST -> true;
+        };
     }
 
-    private boolean forbidsImplicitCommit() {
-        return integrity == Integrity.LOST || (integrity != Integrity.INTACT && isCallerCancelled());
-    }
-
-    private boolean hasFailedOnServer() throws SQLException {
-        return isIncomplete() && quirks.hasFailedTransaction();
+    private boolean forbidsImplicitCommit(InterruptStatus interrupt) {
+        return isIncomplete() || forbidsCommit(interrupt) || (integrity == Integrity.DOUBTFUL && origin == Origin.BEFORE_INTERRUPT);
     }
 
     private void degradeTo(Integrity worse) {
@@ -361,18 +373,13 @@ final class TransactionGuard {
         } else {
             connection.rollback();
         }
-        afterRollback();
-    }
-
-    private void afterRollback() {
         reset();
-        followsRollback = true;
     }
 
     private void reset() {
         integrity = Integrity.INTACT;
         origin = Origin.NOT_STARTED;
-        followsRollback = begunInSql = false;
+        missesWrite = begunInSql = false;
     }
 
     private SQLException reject() {

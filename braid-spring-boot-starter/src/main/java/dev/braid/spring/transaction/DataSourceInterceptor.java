@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.NativeDetector;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 
 /**
  * Makes the connections of a data source cancellable, and reports them to the transaction warning. As a record, it makes two proxies of
@@ -27,6 +31,9 @@ record DataSourceInterceptor(Set<Feature> features, HikariPoolMirror pool) imple
         CANCELLATION,
         TRANSACTION_WARNING
     }
+
+    private static final boolean SPRING_JDBC = ClassUtils.isPresent(
+            "org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy", DataSourceInterceptor.class.getClassLoader());
 
     private static final List<Method> CONNECTING = Stream.of(DataSource.class.getMethods())
             .filter(method -> method.getName().equals("getConnection") || method.getName().equals("createConnectionBuilder"))
@@ -71,6 +78,9 @@ record DataSourceInterceptor(Set<Feature> features, HikariPoolMirror pool) imple
     }
 
     private static @Nullable Object connect(DataSource source, Method connecting, MethodInvocation call) throws Throwable {
+        if (SPRING_JDBC && SpringJdbc.lendsWrappedConnection(source)) {
+            return call.proceed();
+        }
         if (CancellableJdbc.appliesToCaller()) {
             return AopUtils.invokeJoinpointUsingReflection(CancellableJdbc.wrap(source), connecting, call.getArguments());
         }
@@ -85,5 +95,20 @@ record DataSourceInterceptor(Set<Feature> features, HikariPoolMirror pool) imple
     private static boolean isOpaqueHandle(Connection connection) {
         return (connection instanceof Proxy || connection.getClass().getName().startsWith("com.zaxxer.hikari."))
                 && !NativeDetector.inNativeImage();
+    }
+
+    /** Loaded only if the application has spring-jdbc. */
+    private static final class SpringJdbc {
+
+        /** A transaction manager bypasses a transaction-aware proxy, so it would not learn what a second wrapper there had rejected. */
+        static boolean lendsWrappedConnection(DataSource source) {
+            DataSource target = source instanceof TransactionAwareDataSourceProxy aware ? aware.getTargetDataSource() : null;
+            if (target != null
+                    && TransactionSynchronizationManager.getResource(target) instanceof ConnectionHolder holder
+                    && holder.getConnectionHandle() != null) {
+                return CancellableJdbc.unwrap(holder.getConnection()) != holder.getConnection();
+            }
+            return false;
+        }
     }
 }

@@ -24,7 +24,8 @@ import reactor.core.publisher.Mono;
  *
  * <p>This handler must follow the application's handlers, but precede Spring Boot's default handler, which answers every exception. It
  * therefore has the same order as the default handler and is registered just before it. A lower order would overtake an application's
- * handler that has this order too. If the default handler is replaced or excluded, handlers of any order can be reached, so this one is last.
+ * handler that has this order too. If the default handler is replaced or excluded, handlers of any order can be reached, so this one is
+ * last.
  */
 final class CancellationWebExceptionHandler implements WebExceptionHandler, Ordered {
 

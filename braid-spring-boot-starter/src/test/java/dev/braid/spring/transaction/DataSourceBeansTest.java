@@ -2,6 +2,7 @@ package dev.braid.spring.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Named.named;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -143,6 +144,28 @@ class DataSourceBeansTest {
 
             assertThat(values).isEqualTo(List.of(7));
             assertThat(output).contains(SECOND_CONNECTION);
+        }));
+    }
+
+    @ParameterizedTest
+    @MethodSource("decorators")
+    void a_transaction_manager_cannot_commit_after_a_statement_on_a_decorator_was_rejected(UnaryOperator<DataSource> decorator) {
+        application.run(inner -> with(() -> decorator.apply(inner.getBean(DataSource.class))).run(context -> {
+            DataSource source = context.getBean(DataSource.class);
+            var database = new JdbcTemplate(source);
+            var transactions = new TransactionTemplate(new JdbcTransactionManager(source));
+            CancellableContext request = Context.current().withCancel();
+            database.execute("create table note (id int)");
+
+            assertThatThrownBy(() -> request.run(() -> TASKS.run(() -> transactions.executeWithoutResult(_ -> {
+                database.execute((Statement statement) -> {
+                    statement.execute("insert into note values (1)");
+                    request.cancel();
+                    return catchThrowable(() -> statement.execute("insert into note values (2)"));
+                });
+            })))).isInstanceOf(CancelledException.class);
+
+            assertThat(database.queryForList("select id from note")).isEmpty();
         }));
     }
 

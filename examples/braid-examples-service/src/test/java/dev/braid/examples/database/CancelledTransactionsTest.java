@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.Context;
+import dev.braid.ManualHost;
 import dev.braid.examples.database.Ledger.AtGate;
 import dev.braid.examples.database.Ledger.Product;
 import dev.braid.jdbc.CancellableJdbc;
@@ -14,7 +15,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -25,7 +28,12 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** What a cancelled task can still store, and which connections return to the pool. After each test, the next borrower's must be clean. */
 @ParameterizedClass
@@ -177,11 +185,12 @@ class CancelledTransactionsTest {
     }
 
     @Test
-    void restoring_auto_commit_does_not_commit_a_chunk_that_started_with_the_interrupt_pending() throws Exception {
+    void restoring_auto_commit_does_not_commit_a_new_transaction_that_the_interrupt_cut_short() throws Exception {
         runInTransaction((connection, statement) -> {
             ledger.cancel();
             connection.commit();
             statement.execute(ledger.insert(2));
+            assertThatThrownBy(new CountDownLatch(1)::await).isInstanceOf(InterruptedException.class);
             assertFailsWith(ROLLED_BACK, () -> connection.setAutoCommit(true));
         });
 
@@ -189,7 +198,7 @@ class CancelledTransactionsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"METHOD", "SQL"})
     void an_owner_that_was_not_cancelled_can_commit_unless_the_database_has_rolled_back(Commit commit) throws Exception {
         try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
@@ -206,6 +215,38 @@ class CancelledTransactionsTest {
         }
 
         assertThat(ledger.rows()).isEqualTo(product == Product.MARIADB ? List.of(1) : List.of());
+    }
+
+    @Test
+    void an_owner_that_only_restores_auto_commit_does_not_commit_half_of_its_tasks_work() throws Exception {
+        try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            ledger.run(() -> {
+                statement.execute(ledger.insert(1));
+                ledger.cancel();
+                statement.execute(ledger.insert(2));
+            });
+
+            assertFailsWith(ROLLED_BACK, () -> connection.setAutoCommit(true));
+        }
+
+        assertThat(ledger.rows()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_transaction_manager_that_bypasses_the_wrapper_cannot_commit_after_a_cancelled_write(Pool kind) throws Exception {
+        use(kind);
+        var sql = new JdbcTemplate(CancellableJdbc.wrap(new TransactionAwareDataSourceProxy(pool.source())));
+
+        Throwable thrown = ledger.run(() -> new TransactionTemplate(new JdbcTransactionManager(pool.source())).executeWithoutResult(_ -> {
+            sql.update(ledger.insert(1));
+            assertThatThrownBy(() -> sql.update(ledger.insert(ledger.gate()))).isInstanceOf(DataAccessException.class);
+            Thread.interrupted(); // otherwise the unwrapped commit might fail by itself
+        }));
+
+        assertThat(thrown).isInstanceOf(RuntimeException.class);
+        assertThat(ledger.rows()).isEmpty();
     }
 
     /** While a cursor is open, SQLite fails every statement after a cancel request, even a rollback. */
@@ -281,6 +322,19 @@ class CancelledTransactionsTest {
 
         assertThat(ledger.rows()).containsExactly(97, 98, 99);
         assertThat(connectionsLost()).isZero();
+    }
+
+    /** Spring's {@code afterCommit} callbacks work this way, and Spring would swallow a refusal. */
+    @Test
+    void restoring_auto_commit_stores_a_write_that_follows_the_commit() throws Exception {
+        runInTransaction((connection, statement) -> {
+            ledger.cancel();
+            connection.commit();
+            statement.execute(ledger.insert(99));
+            connection.setAutoCommit(true);
+        });
+
+        assertThat(ledger.rows()).containsExactly(1, 99);
     }
 
     @Test
@@ -360,6 +414,71 @@ class CancelledTransactionsTest {
 
         assertThat(ledger.rows()).isEmpty();
         assertThat(connectionsLost()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void a_refusal_to_restore_auto_commit_costs_the_connection_only_if_it_may_skip_an_unlock(int locks) throws Exception {
+        runInTransaction((connection, statement) -> {
+            statement.execute(locks == 0 ? "select 1" : ledger.lock());
+            cancelDuring(statement, "select " + ledger.gate());
+            assertFailsWith(ROLLED_BACK, () -> connection.setAutoCommit(true));
+        });
+
+        assertThat(connectionsLost()).isEqualTo(locks);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_connection_returns_to_its_pool_even_if_a_refusal_skips_its_close(Pool kind) throws Exception {
+        use(kind);
+        var clock = new ManualHost();
+        Connection connection = refuseAutoCommit(clock);
+
+        clock.advance(Duration.ofSeconds(1));
+
+        assertThat(connection.isClosed()).isTrue();
+        assertThat(connectionsLost()).isZero();
+    }
+
+    @Test
+    void a_connection_that_is_used_after_a_refusal_stays_open() throws Exception {
+        var clock = new ManualHost();
+        try (Connection connection = refuseAutoCommit(clock); Statement statement = connection.createStatement()) {
+            clock.advance(Duration.ofHours(1));
+            statement.execute(ledger.insert(99));
+        }
+
+        assertThat(ledger.rows()).containsExactly(99);
+    }
+
+    @Test
+    void closing_rolls_back_if_the_pool_disables_auto_commit() throws Exception {
+        try (Connection connection = pool.source().getConnection()) {
+            connection.setAutoCommit(false); // Tomcat's pool keeps the mode
+        }
+        source = CancellableJdbc.wrap(new LazyConnectionDataSourceProxy(pool.source()));
+
+        run((_, statement) -> {
+            statement.execute(ledger.insert(1));
+            cancelDuring(statement, "select " + ledger.gate());
+        });
+        try (Connection next = pool.source().getConnection()) {
+            next.setAutoCommit(true);
+        }
+
+        assertThat(ledger.rows()).isEmpty();
+        assertThat(connectionsLost()).isZero();
+    }
+
+    private Connection refuseAutoCommit(ManualHost clock) throws Exception {
+        Connection connection = source.getConnection();
+        connection.setAutoCommit(false);
+        try (Statement statement = connection.createStatement()) {
+            ledger.run(() -> statement.execute("select " + ledger.gate()));
+        }
+        clock.run(() -> assertFailsWith(ROLLED_BACK, () -> connection.setAutoCommit(true)));
+        return connection;
     }
 
     private void use(Pool kind) throws SQLException {

@@ -28,6 +28,7 @@ class DifferentialTransactionTest {
 
     /** The number of programs for each database and style. They take turns on the pools. */
     private static final int PROGRAMS = Integer.getInteger("braid.jdbc.programs", 3);
+    private static final List<Pool> POOLS = List.of(Pool.values());
 
     private record Result(List<Integer> rows, boolean sawCommit, boolean audited, @Nullable String defect) {
         boolean isPartOf(Program program) {
@@ -50,7 +51,7 @@ class DifferentialTransactionTest {
         try (var ledger = new Ledger(product, directory)) {
             for (int number = 0; number < PROGRAMS; number++) {
                 Program program = Program.generate(style, random);
-                Pool pool = Pool.values()[number % Pool.values().length];
+                Pool pool = POOLS.get(number % POOLS.size());
                 for (Point point : Point.allOf(program)) {
                     Result bare = run(ledger, pool, program, point, source -> source);
                     Result wrapped = run(ledger, pool, program, point, CancellableJdbc::wrap);

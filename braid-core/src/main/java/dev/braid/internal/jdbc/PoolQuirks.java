@@ -1,21 +1,22 @@
 package dev.braid.internal.jdbc;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 
-/**
- * Keeps a pool from reusing a connection that is about to be closed. JDBC has no method for that. {@link Connection#abort} is not enough:
- * SQLite and H2 ignore it, and Tomcat's pool hands out an aborted connection again unless it is configured to validate.
- */
-final class ConnectionEvictor {
+/** What HikariCP, DBCP and Tomcat's pool need beyond standard JDBC. Only used after a cancellation, so lookups may be slow. */
+final class PoolQuirks {
 
     /** These databases disappear with their last connection. */
     private static final Pattern IN_MEMORY =
             Pattern.compile("(?i)jdbc:(h2:(.*/)?mem:|(sqlite|duckdb):($|\\?|.*(:memory:|mode=memory|vfs=memdb)))");
+
+    private static final Pattern POOL_HANDLES =
+            Pattern.compile("\\.(hikari\\.pool|dbcp2\\.PoolingDataSource|tomcat\\.jdbc\\.pool|LazyConnectionDataSourceProxy)\\b");
 
     private final Connection connection;
     private final VendorTypes types;
@@ -23,16 +24,25 @@ final class ConnectionEvictor {
     /** Whether an abort has been tried. If it hung, a second one would block the thread that closes the connection. */
     private boolean aborted;
 
-    ConnectionEvictor(Connection connection, VendorTypes types) {
+    PoolQuirks(Connection connection, VendorTypes types) {
         this.connection = connection;
         this.types = types;
+    }
+
+    /** Returns whether closing the connection is known to return it to a pool, rather than to a transaction manager, for example. */
+    boolean isPoolHandle() {
+        Object implementation = connection instanceof Proxy ? Proxy.getInvocationHandler(connection) : connection;
+        return POOL_HANDLES.matcher(implementation.getClass().getName()).find();
     }
 
     void onAborted() {
         aborted = true;
     }
 
-    /** Closes the session and has the pool replace the connection, unless that would destroy the database. */
+    /**
+     * Closes the session and has the pool replace the connection, unless that would destroy the database. {@link Connection#abort} is not
+     * enough: SQLite and H2 ignore it, and Tomcat's pool hands out an aborted connection again unless it is configured to validate.
+     */
     void evict() {
         if (succeeds(() -> IN_MEMORY.matcher(connection.getMetaData().getURL()).lookingAt())) {
             return;
@@ -63,6 +73,9 @@ final class ConnectionEvictor {
         getEntry.setAccessible(true);
         markEvicted.setAccessible(true);
         markEvicted.invoke(getEntry.invoke(handle));
+        if (!aborted) {
+            ((Connection) handle).unwrap(Connection.class).close(); // a transaction manager may still hold the handle, and must not commit
+        }
         return true;
     }
 
