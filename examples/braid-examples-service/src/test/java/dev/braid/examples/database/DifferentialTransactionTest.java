@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.examples.database.Ledger.AtGate;
 import dev.braid.examples.database.Ledger.Product;
 import dev.braid.examples.database.Program.Style;
+import dev.braid.examples.database.ProgramRun.InStep;
 import dev.braid.examples.database.ProgramRun.Moment;
 import dev.braid.examples.database.ProgramRun.Point;
 import dev.braid.jdbc.CancellableJdbc;
@@ -72,7 +73,8 @@ class DifferentialTransactionTest {
         try (Pool.Open open = pool.open(ledger.driver())) {
             open.source().getConnection().close(); // starts the pool
             var run = new ProgramRun(program, point, ledger, wrap.apply(open.source()));
-            ledger.run(point.moment() == Moment.INSIDE_BUT_TOO_LATE ? AtGate.FINISHES : AtGate.STAYS_BLOCKED, run::execute);
+            boolean tooLate = point instanceof InStep inStep && inStep.moment() == Moment.INSIDE_BUT_TOO_LATE;
+            ledger.run(tooLate ? AtGate.FINISHES : AtGate.STAYS_BLOCKED, run::execute);
             String defect = ledger.defectOfNextConnection(open.source()); // first, because the next borrower may commit what was left
             List<Integer> stored = ledger.rows();
             List<Integer> rows = stored.stream().filter(program.rows()::contains).toList();

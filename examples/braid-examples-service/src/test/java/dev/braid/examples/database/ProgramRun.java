@@ -20,25 +20,27 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** One execution of a {@link Program}, which is cancelled at a given moment of one of its steps. */
+/** One execution of a {@link Program}, which is cancelled at a given point. */
 final class ProgramRun {
 
     static final int AUDIT_ROW = 99;
 
     enum Moment { BEFORE, INSIDE, INSIDE_BUT_TOO_LATE, AFTER }
 
-    record Point(int step, Moment moment) {
-
-        /** The task has not borrowed its connection yet. */
-        static final Point START = new Point(-1, Moment.BEFORE);
+    sealed interface Point {
 
         static List<Point> allOf(Program program) {
-            Stream<Point> inSteps = IntStream.range(0, program.steps().size())
+            Stream<InStep> inSteps = IntStream.range(0, program.steps().size())
                     .boxed()
-                    .flatMap(step -> Stream.of(Moment.values()).map(moment -> new Point(step, moment)));
-            return Stream.concat(Stream.of(START), inSteps).toList();
+                    .flatMap(step -> Stream.of(Moment.values()).map(moment -> new InStep(step, moment)));
+            return Stream.<Point>concat(Stream.of(Boundary.values()), inSteps).toList();
         }
     }
+
+    record InStep(int step, Moment moment) implements Point {}
+
+    /** The points between the statements that surround the steps. If a program has no such point, it is cancelled before its audit. */
+    enum Boundary implements Point { START, BORROWED, BEFORE_BEGIN, AFTER_BEGIN, BEFORE_COMMIT, AFTER_COMMIT }
 
     private final Program program;
     private final Point point;
@@ -59,22 +61,27 @@ final class ProgramRun {
     }
 
     void execute() throws Exception {
-        cancelAt(Point.START.step(), Point.START.moment());
+        cancelAt(Boundary.START);
         try {
             if (program.style() == Style.SPRING) {
                 inSpringTransaction(() -> runSteps(DataSourceUtils.getConnection(source)));
                 committed = true;
             } else {
                 try (Connection connection = source.getConnection()) {
+                    cancelAt(Boundary.BORROWED);
                     holding(Lock.AROUND_THE_TRANSACTION, connection, () -> runTransaction(connection));
                 }
             }
         } finally {
+            if (point instanceof Boundary) {
+                ledger.cancel();
+            }
             writeAuditRecord();
         }
     }
 
     private void runTransaction(Connection connection) throws Exception {
+        cancelAt(Boundary.BEFORE_BEGIN);
         switch (program.style()) {
             case ROLLBACK_ON_FAILURE -> {
                 try {
@@ -101,16 +108,16 @@ final class ProgramRun {
                 send(connection, "begin");
                 runSteps(connection);
                 send(connection, "commit");
-                committed = true;
+                afterCommit();
             }
             case SCRIPT -> {
-                cancelAt(point.step(), Moment.BEFORE);
+                cancelScriptAt(Moment.BEFORE);
                 try (Statement statement = connection.createStatement()) {
                     statement.executeUpdate(ledger.script(
                             IntStream.range(0, program.steps().size()).mapToObj(this::sqlOf).flatMap(List::stream).toList()));
                 }
-                committed = true;
-                cancelAt(point.step(), Moment.AFTER);
+                afterCommit();
+                cancelScriptAt(Moment.AFTER);
             }
             case SPRING -> throw new AssertionError("Spring borrows the connection itself");
         }
@@ -120,10 +127,16 @@ final class ProgramRun {
         connection.setAutoCommit(false);
         runSteps(connection);
         connection.commit();
+        afterCommit();
+    }
+
+    private void afterCommit() {
         committed = true;
+        cancelAt(Boundary.AFTER_COMMIT);
     }
 
     private void runSteps(Connection connection) throws Exception {
+        cancelAt(Boundary.AFTER_BEGIN);
         holding(Lock.INSIDE_THE_TRANSACTION, connection, () -> {
             for (int step = 0; step < program.steps().size(); step++) {
                 if (step > 0 && program.interrupts() == Interrupts.CHECKED_BETWEEN_STEPS && Thread.interrupted()) {
@@ -132,6 +145,7 @@ final class ProgramRun {
                 runGuarded(connection, step);
             }
         });
+        cancelAt(Boundary.BEFORE_COMMIT);
     }
 
     private void runGuarded(Connection connection, int step) throws Exception {
@@ -176,7 +190,7 @@ final class ProgramRun {
     }
 
     private void runStep(Connection connection, int step) throws SQLException {
-        cancelAt(step, Moment.BEFORE);
+        cancelAt(new InStep(step, Moment.BEFORE));
         if (program.steps().get(step).action() == Action.BATCH) {
             try (Statement batch = connection.createStatement()) {
                 for (String sql : sqlOf(step)) {
@@ -187,12 +201,12 @@ final class ProgramRun {
         } else {
             send(connection, sqlOf(step).getFirst());
         }
-        cancelAt(step, Moment.AFTER);
+        cancelAt(new InStep(step, Moment.AFTER));
     }
 
     /** If the step is cancelled while it runs, its middle statement waits at the gate. */
     private List<String> sqlOf(int step) {
-        boolean inside = point.step() == step && (point.moment() == Moment.INSIDE || point.moment() == Moment.INSIDE_BUT_TOO_LATE);
+        boolean inside = point.equals(new InStep(step, Moment.INSIDE)) || point.equals(new InStep(step, Moment.INSIDE_BUT_TOO_LATE));
         String zero = inside ? ledger.gate() : "0";
         List<Integer> rows = program.rowsOf(step);
         if (rows.isEmpty()) { // a script must not return rows
@@ -237,8 +251,15 @@ final class ProgramRun {
         });
     }
 
-    private void cancelAt(int step, Moment moment) {
-        if (point.equals(new Point(step, moment))) {
+    private void cancelAt(Point reached) {
+        if (point.equals(reached)) {
+            ledger.cancel();
+        }
+    }
+
+    /** A script sends all steps at once. */
+    private void cancelScriptAt(Moment moment) {
+        if (point instanceof InStep inStep && inStep.moment() == moment) {
             ledger.cancel();
         }
     }
