@@ -32,15 +32,18 @@ import org.jspecify.annotations.Nullable;
  *       with SQLState HY008.
  *   <li>Once a statement of a transaction has been rejected or cancelled, a commit by a cancelled task rolls back and throws SQLState
  *       40000, even in a shield. Calls that may commit implicitly, such as DDL, are rejected. Only a full rollback clears this state. An
- *       owner that was not cancelled may still commit explicitly, unless the database has failed or rolled back the transaction.
+ *       owner whose context is not cancelled may still commit explicitly, unless the database has failed or rolled back the transaction.
  *   <li>If a statement or savepoint call succeeded despite the interrupt, {@code commit()} succeeds unless the task has since cleared its
  *       interrupt status. {@code setAutoCommit(true)} is refused, because {@code finally} blocks call it on incomplete work too. In a
  *       transaction that started after the interrupt, it is treated like {@code commit()}.
  *   <li>A refused {@code setAutoCommit(true)} still restores auto-commit, but its exception may skip the rest of a {@code finally} block.
- *       So the connection is evicted if its borrower may have taken a session lock or changed a setting. A pooled connection that is not
- *       used or closed within the next second is closed, and a warning is logged.
- *   <li>Closing a connection evicts it from its pool if a statement that started after the interrupt failed, or if a cancelled statement
- *       was anything but a single query or DML statement. In-memory databases keep their connections.
+ *       So the connection is evicted if its borrower may have taken a session lock or changed a setting.
+ *   <li>Closing a connection evicts it from its pool if a statement that started after the interrupt failed, if a cancelled statement was
+ *       anything but a single query or DML statement, or if the cancellation skipped the release of a session lock or a temporary table.
+ *       In-memory databases keep their connections.
+ *   <li>If a cancellation fails a call, and the task that borrowed the pooled connection finishes without closing it, the connection is
+ *       closed unless it is used within a second. The same applies to a borrower outside tasks whose {@code setAutoCommit(true)} is
+ *       refused. A warning is logged.
  *   <li>Commit and rollback are never cancelled. If one outlasts both the cleanup time and the
  *       {@linkplain dev.braid.FanOut#withGrace grace period}, the interrupt is delivered.
  *   <li>If a statement has not stopped within the cleanup time, or one second if that is longer, its connection is

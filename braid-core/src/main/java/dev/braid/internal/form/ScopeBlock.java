@@ -272,10 +272,13 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
         return isSent() || (enclosing != null && enclosing.isInterrupted());
     }
 
+    /** Unless the scope interrupts its block, the block's own work continues when only the scope is cancelled. */
     @Override
-    public boolean isBeingStopped() {
+    public boolean isAskedToStop() {
         InterruptTarget enclosing = enclosing();
-        return (interruption.interruptsBlock() && context.isCancelled()) || (enclosing != null && enclosing.isBeingStopped());
+        return (interruption.interruptsBlock() && context.isCancelled())
+                || (binding != null && binding.context().isCancelled())
+                || (enclosing != null && enclosing.isAskedToStop());
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.braid.internal.jdbc;
 
-import dev.braid.internal.host.Host;
 import dev.braid.internal.jdbc.DriverAction.InterruptStatus;
+import dev.braid.internal.jdbc.LeakReclaimer.Borrower;
 import dev.braid.internal.run.InterruptTarget;
 import java.lang.reflect.Method;
 import java.sql.Connection;
@@ -22,6 +22,8 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
     final OpenStatements statements = new OpenStatements();
     final DriverQuirks quirks;
     final TransactionGuard guard;
+    final SessionState session = new SessionState();
+    final LeakReclaimer reclaimer;
     private final PoolQuirks pool;
 
     /** How to treat an ordinary call. Once a statement has been created, even a lazy connection no longer waits for its pool. */
@@ -29,23 +31,21 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
 
     private boolean closed;
 
-    /** Non-null once {@code setAutoCommit(true)} has been refused. */
-    private @Nullable LeakReclaimer reclaimer;
-
     /** The most recently opened result, which is the only one that can still be streaming. */
     private @Nullable ResultSetProxy lastResult;
 
-    ConnectionProxy(Connection delegate) {
+    ConnectionProxy(Connection delegate, Borrower borrower) {
         super(delegate);
         var types = new VendorTypes(delegate);
         quirks = new DriverQuirks(delegate, types, statements);
         pool = new PoolQuirks(delegate, types);
-        guard = new TransactionGuard(delegate, quirks, pool);
+        reclaimer = new LeakReclaimer(proxy, pool, borrower);
+        guard = new TransactionGuard(delegate, quirks, pool, session, reclaimer);
     }
 
     @Override
     @Nullable Object handle(Method method, Object @Nullable [] arguments) throws Throwable {
-        onUse();
+        reclaimer.onUse();
         // A driver's own methods may wait for a long time, for notifications for example, so they stay interruptible.
         if (!STANDARD_METHODS.contains(method.getName())) {
             return forward(method, arguments);
@@ -61,7 +61,7 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
                     ? guard.rollback(interrupt, forward)
                     : guard.rollbackToSavepoint(interrupt, forward));
             case "setAutoCommit" -> call(caller, ordinaryCall, interrupt -> arguments != null && arguments[0].equals(true)
-                    ? guard.enableAutoCommit(interrupt, forward, this::reclaimIfLeaked)
+                    ? guard.enableAutoCommit(interrupt, forward)
                     : guard.disableAutoCommit(interrupt, forward));
             case "setSavepoint", "releaseSavepoint" -> call(caller, ordinaryCall, interrupt -> guard.useSavepoint(interrupt, forward));
             case "setTransactionIsolation" -> use(caller, interrupt -> guard.changeIsolation(interrupt, forward));
@@ -70,13 +70,6 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
             case "setReadOnly", "setSchema", "setCatalog" -> use(caller, interrupt -> guard.changeSession(interrupt, forward));
             default -> wrapResult(use(caller, forward), arguments);
         };
-    }
-
-    void onUse() {
-        LeakReclaimer pending = reclaimer;
-        if (pending != null) {
-            pending.cancel();
-        }
     }
 
     void onResultOpened(ResultSetProxy result) {
@@ -96,12 +89,6 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
         };
     }
 
-    private void reclaimIfLeaked() {
-        if (pool.isPoolHandle()) {
-            reclaimer = new LeakReclaimer(Host.ofCaller(), proxy);
-        }
-    }
-
     private @Nullable Object use(@Nullable InterruptTarget caller, DriverAction action) throws Throwable {
         try {
             return call(caller, ordinaryCall, action);
@@ -119,8 +106,9 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
             return close.run(interrupt); // the session may belong to the next borrower by now
         }
         closed = true;
+        reclaimer.onClose();
         guard.beforeClose(interrupt);
-        if (!guard.isTainted()) {
+        if (!session.mustBeEvicted()) {
             return close.run(interrupt);
         }
         pool.evict();

@@ -1,6 +1,7 @@
 package dev.braid.internal.jdbc;
 
 import dev.braid.internal.jdbc.DriverAction.InterruptStatus;
+import dev.braid.internal.jdbc.LeakReclaimer.Borrower;
 import dev.braid.internal.run.InterruptTarget;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -28,8 +29,13 @@ public abstract class JdbcProxy<T> implements InvocationHandler {
         return unwrap(source) != source ? source : new DataSourceProxy<>(source).proxy;
     }
 
+    /** A task that wraps a connection may have been lent it by an owner that keeps using the original. */
     public static Connection wrap(Connection connection) {
-        return unwrap(connection) != connection ? connection : new ConnectionProxy(connection).proxy;
+        return wrap(connection, InterruptTarget.ofCaller() == null ? Borrower.ofCaller() : Borrower.UNKNOWN);
+    }
+
+    static Connection wrap(Connection connection, Borrower borrower) {
+        return unwrap(connection) != connection ? connection : new ConnectionProxy(connection, borrower).proxy;
     }
 
     /** Returns the delegate if {@code object} is one of these proxies; otherwise {@code object}. */

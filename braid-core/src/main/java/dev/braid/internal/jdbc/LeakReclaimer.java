@@ -4,42 +4,112 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Timer;
+import dev.braid.internal.run.TaskWorker;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Closes a pooled connection that nobody uses after a refused {@code setAutoCommit(true)}. In the common
- * {@code finally { setAutoCommit(true); close(); }}, the refusal skips the close, so each cancellation would shrink the pool for good.
- * Closing at once would fail cleanup code that handles the refusal.
+ * Closes a pooled connection whose {@code close()} was skipped by an exception that a cancellation caused. In the common
+ * {@code finally { setAutoCommit(true); close(); }}, each refusal would otherwise shrink the pool for good. Without the wrapper, HikariCP
+ * replaces such a connection when it sees the closed socket.
+ *
+ * <p>Only an exception in the borrower's own code can skip its {@code close()}, so a connection that was lent to a task is left alone. The
+ * connection is closed once the borrowing task has finished and nobody has used it for a second, because a task may also open a connection
+ * for later use.
  */
 final class LeakReclaimer {
 
+    private static final long POLL_NANOS = 50_000_000;
     private static final long IDLE_NANOS = 1_000_000_000;
 
-    private final Connection connection;
-    private final Timer timer;
+    /** The code that has to close the connection: one attempt of a task, or a thread outside tasks. */
+    record Borrower(@Nullable Thread thread, @Nullable TaskWorker worker, long epoch) {
 
-    @GuardedBy("this")
-    private boolean cancelled;
+        static final Borrower UNKNOWN = new Borrower(null, null, 0);
 
-    LeakReclaimer(Host host, Connection connection) {
-        this.connection = connection;
-        timer = host.schedule(IDLE_NANOS, () -> host.executeBlocking("braid-connection-reclaim", this::reclaim));
+        static Borrower ofCaller() {
+            TaskWorker worker = TaskWorker.current();
+            return new Borrower(Thread.currentThread(), worker, worker == null ? 0 : worker.epoch());
+        }
+
+        boolean isRunningTask() {
+            return worker != null && worker.epoch() == epoch;
+        }
     }
 
-    /** Called before the connection is used again. Waits for a close in progress, so that the use cannot reach the next borrower. */
-    synchronized void cancel() {
-        cancelled = true;
-        timer.cancel();
+    private final Connection connection;
+    private final PoolQuirks pool;
+    private final Borrower borrower;
+
+    /** Whether a timer has ever been set; written by the borrower, and read by every call on the connection to avoid the lock. */
+    private volatile boolean suspected;
+
+    /** Non-null while the connection is being watched. */
+    @GuardedBy("this")
+    private @Nullable Timer timer;
+
+    LeakReclaimer(Connection connection, PoolQuirks pool, Borrower borrower) {
+        this.connection = connection;
+        this.pool = pool;
+        this.borrower = borrower;
+    }
+
+    /** Called when a call fails because of a cancellation. A borrower outside tasks may handle that and continue at any time. */
+    void onCutShort() {
+        if (borrower.isRunningTask()) {
+            onCleanupSkipped();
+        }
+    }
+
+    /** Called when an exception may skip the rest of a {@code finally} block. */
+    synchronized void onCleanupSkipped() {
+        if (timer == null && borrower.equals(Borrower.ofCaller()) && pool.isPoolHandle()) {
+            suspected = true;
+            schedule(Host.ofCaller());
+        }
+    }
+
+    void onUse() {
+        if (suspected && !borrower.isRunningTask()) {
+            stopWatching();
+        }
+    }
+
+    void onClose() {
+        if (suspected) {
+            stopWatching();
+        }
+    }
+
+    /** Waits for a close in progress, so that the caller's use cannot reach the next borrower. */
+    private synchronized void stopWatching() {
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
+    }
+
+    @GuardedBy("this")
+    private void schedule(Host host) {
+        timer = borrower.isRunningTask()
+                ? host.schedule(POLL_NANOS, () -> poll(host))
+                : host.schedule(IDLE_NANOS, () -> host.executeBlocking("braid-connection-reclaim", this::reclaim));
+    }
+
+    private synchronized void poll(Host host) {
+        if (timer != null) {
+            schedule(host);
+        }
     }
 
     private synchronized void reclaim() {
-        if (cancelled) {
+        if (timer == null) {
             return;
         }
-        BraidLog.log(Level.WARNING, "a JDBC connection was not closed within 1 s after setAutoCommit(true) failed, so Braid closes it;"
-                + " roll back before restoring auto-commit, and close connections with try-with-resources", null);
+        BraidLog.log(Level.WARNING, "a JDBC connection was left open after a cancellation failed one of its calls, so Braid closes it;"
+                + " close connections with try-with-resources", null);
         try {
             connection.close();
         } catch (SQLException e) {

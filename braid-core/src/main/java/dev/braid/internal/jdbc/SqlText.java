@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The SQL of one execution, classified by the first keywords of each statement. Whatever is not understood counts as
@@ -18,17 +19,13 @@ final class SqlText {
     private static final Pattern ROLLS_BACK =
             Pattern.compile("(rollback|abort)( (work|tran|transaction|and|no|chain|release))*|xa rollback\\b.*");
 
-    private static final List<String> SESSION_LOCKS =
-            List.of("advisory_lock", "advisory_unlock", "get_lock", "release_lock", "release_all_locks");
-
-    /** For a batch, the first entry. */
-    private final String text;
-
     /** The statements in order; never empty. */
     private final List<SqlKind> kinds = new ArrayList<>(1);
 
+    /** The text, or the entries of the batch, that may acquire or release a {@link SessionResource}; empty for almost all SQL. */
+    private final List<String> resourceEntries = new ArrayList<>(0);
+
     SqlText(String text) {
-        this.text = text;
         append(text);
     }
 
@@ -42,11 +39,18 @@ final class SqlText {
         if (scanner.isAmbiguous() || (kinds.size() > first + 1 && isQueryOrDml(kinds.getLast()))) {
             kinds.add(SqlKind.OTHER); // a script is never ordinary, even if each of its statements is
         }
+        if (kinds.subList(first, kinds.size()).contains(SqlKind.OTHER) || callsLockFunction(entry)) {
+            resourceEntries.add(entry);
+        }
         return this;
     }
 
     List<SqlKind> kinds() {
         return kinds;
+    }
+
+    List<String> resourceEntries() {
+        return resourceEntries;
     }
 
     boolean startsWith(SqlKind kind) {
@@ -82,12 +86,14 @@ final class SqlText {
 
     /** Returns whether this may leave state that no rollback undoes. A lock function may have taken its lock even if it is cancelled. */
     boolean mayChangeSession() {
-        return !isOrdinary() || usesSessionLock();
+        return !isOrdinary() || !resourceEntries.isEmpty();
     }
 
-    private boolean usesSessionLock() {
+    private static boolean callsLockFunction(String sql) {
         // Every statement is checked, so the common case must be fast.
-        return (text.contains("lock") || text.contains("LOCK")) && SESSION_LOCKS.stream().anyMatch(text.toLowerCase(Locale.ROOT)::contains);
+        return (sql.contains("lock") || sql.contains("LOCK"))
+                && Stream.of("advisory_", "get_lock", "release_").anyMatch(sql.toLowerCase(Locale.ROOT)::contains)
+                && SessionResource.NAMED_LOCK.isUsedBy(sql);
     }
 
     private void classify(SqlScanner scanner, int first) {

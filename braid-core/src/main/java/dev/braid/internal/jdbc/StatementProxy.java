@@ -78,7 +78,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         try {
             return execute(CallKind.BATCH, _ -> forward(method, arguments));
         } catch (SQLException e) {
-            if (connection.guard.isTainted()) {
+            if (connection.session.mustBeEvicted()) {
                 clearRejectedBatch();
             }
             throw e;
@@ -97,7 +97,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
     /** Executes this statement, or updates a row of its result, if the transaction allows it. */
     @Nullable Object execute(CallKind kind, DriverAction execution) throws Throwable {
         InterruptTarget caller = InterruptTarget.ofCaller();
-        connection.onUse();
+        connection.reclaimer.onUse();
         TransactionGuard guard = connection.guard;
         boolean followsCancellation = guard.isIncomplete() || (caller != null && caller.isInterrupted());
         try {

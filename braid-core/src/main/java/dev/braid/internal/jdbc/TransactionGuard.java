@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * only when it refuses a commit, or when the connection is closed. Rolling back at the cancellation would take the decision from an owner
  * that was not cancelled, and would turn the remaining statements into a new transaction that looks complete.
  *
- * <p>Separately, the session becomes <em>tainted</em> if cleanup code has failed, or if a statement with unknown effects was stopped. It
- * may then hold locks or settings that no rollback undoes, so it stays tainted until it is evicted.
+ * <p>The guard reports the calls that it fails to the {@link SessionState} and the {@link LeakReclaimer}, which deal with the cleanup code
+ * that the exception may skip.
  */
 final class TransactionGuard {
 
@@ -46,6 +46,8 @@ final class TransactionGuard {
     private final Connection connection;
     private final DriverQuirks quirks;
     private final PoolQuirks pool;
+    private final SessionState session;
+    private final LeakReclaimer reclaimer;
 
     private Integrity integrity = Integrity.INTACT;
 
@@ -64,27 +66,21 @@ final class TransactionGuard {
     /** Whether a cancellation has affected any call since the connection was borrowed. */
     private boolean disturbed;
 
-    /** Whether the borrower may have taken a lock or changed a setting, which its cleanup code has to undo. */
-    private boolean sessionChanged;
-
-    private boolean tainted;
-
-    TransactionGuard(Connection connection, DriverQuirks quirks, PoolQuirks pool) {
+    TransactionGuard(Connection connection, DriverQuirks quirks, PoolQuirks pool, SessionState session, LeakReclaimer reclaimer) {
         this.connection = connection;
         this.quirks = quirks;
         this.pool = pool;
+        this.session = session;
+        this.reclaimer = reclaimer;
     }
 
     boolean isIncomplete() {
         return integrity == Integrity.INCOMPLETE || integrity == Integrity.LOST;
     }
 
-    boolean isTainted() {
-        return tainted;
-    }
-
     void taint() {
-        disturbed = tainted = true;
+        disturbed = true;
+        session.taint();
     }
 
     // Statements
@@ -98,8 +94,11 @@ final class TransactionGuard {
             beginInSql(interrupt);
         }
         noteStart(interrupt);
-        sessionChanged = sessionChanged || sql.mayChangeSession();
+        if (sql.mayChangeSession()) {
+            session.onChanged();
+        }
         Object result = execution.run(interrupt);
+        session.afterExecuted(sql);
         for (SqlKind kind : sql.kinds()) {
             switch (kind) {
                 case COMMIT, ROLLBACK -> reset();
@@ -143,8 +142,10 @@ final class TransactionGuard {
 
     /** Called when a statement, or a call on its result, has failed because Braid cancelled or rejected it. */
     void afterStopped(SqlText sql) {
-        disturbed = true;
-        tainted |= sql.mayChangeSession();
+        onCutShort();
+        if (sql.mayChangeSession()) {
+            taint();
+        }
         resynchronize();
         if (sql.leavesTransactionOpen()) {
             beginInSql(InterruptStatus.PENDING); // even if it was rejected, the caller may continue as if it had started
@@ -219,7 +220,7 @@ final class TransactionGuard {
         return disable.run(interrupt);
     }
 
-    @Nullable Object enableAutoCommit(InterruptStatus interrupt, DriverAction enable, Runnable onRefusal) throws Throwable {
+    @Nullable Object enableAutoCommit(InterruptStatus interrupt, DriverAction enable) throws Throwable {
         if (connection.getAutoCommit()) {
             return enable.run(interrupt);
         }
@@ -228,8 +229,8 @@ final class TransactionGuard {
         if (forbidsImplicitCommit(interrupt)) {
             discardTransaction();
             enable.run(interrupt); // the caller will not try again, and not every pool restores the mode
-            tainted |= sessionChanged; // the exception skips the rest of a finally block
-            onRefusal.run();
+            session.onCleanupSkipped();
+            reclaimer.onCleanupSkipped();
             throw refusal();
         }
         return finish(interrupt, enable);
@@ -244,7 +245,7 @@ final class TransactionGuard {
     }
 
     @Nullable Object changeSession(InterruptStatus interrupt, DriverAction change) throws Throwable {
-        sessionChanged = true;
+        session.onChanged();
         return change.run(interrupt);
     }
 
@@ -266,7 +267,9 @@ final class TransactionGuard {
             if (initialAutoCommit != null && initialAutoCommit != isAutoCommit()) {
                 connection.setAutoCommit(initialAutoCommit);
             }
-            tainted |= missesWrite || quirks.needsResynchronization();
+            if (missesWrite || quirks.needsResynchronization()) {
+                taint();
+            }
         } catch (SQLException | RuntimeException e) {
             taint();
         }
@@ -303,7 +306,7 @@ final class TransactionGuard {
     }
 
     private void afterRollbackToSavepoint() {
-        if (integrity != Integrity.LOST && !isCallerCancelled()) {
+        if (integrity != Integrity.LOST && !InterruptTarget.isCallerAskedToStop()) {
             integrity = Integrity.INTACT;
             missesWrite = false;
         }
@@ -350,7 +353,7 @@ final class TransactionGuard {
         return switch (integrity) {
             case INTACT -> false;
             case DOUBTFUL -> interrupt == InterruptStatus.CONSUMED;
-            case INCOMPLETE -> isCallerCancelled();
+            case INCOMPLETE -> InterruptTarget.isCallerAskedToStop();
             case LOST -> true;
         };
     }
@@ -382,7 +385,14 @@ final class TransactionGuard {
         missesWrite = begunInSql = false;
     }
 
+    private void onCutShort() {
+        disturbed = true;
+        session.onCutShort();
+        reclaimer.onCutShort();
+    }
+
     private SQLException reject() {
+        onCutShort();
         degradeTo(Integrity.INCOMPLETE);
         taint();
         InterruptTarget caller = InterruptTarget.ofCaller();
@@ -395,7 +405,8 @@ final class TransactionGuard {
                 cancellationCause());
     }
 
-    private static SQLException refusal() {
+    private SQLException refusal() {
+        onCutShort();
         return new SQLTransactionRollbackException(
                 "the transaction was rolled back instead of committed, because a cancellation interrupted its statements",
                 "40000",
@@ -404,11 +415,7 @@ final class TransactionGuard {
 
     /** This cause identifies an exception as a mere report of the cancellation. For any other owner, the exception is a real failure. */
     private static @Nullable Throwable cancellationCause() {
-        return isCallerCancelled() ? new InterruptedException() : null;
-    }
-
-    private static boolean isCallerCancelled() {
         InterruptTarget caller = InterruptTarget.ofCaller();
-        return caller != null && caller.isBeingStopped();
+        return caller != null && caller.isAskedToStop() ? new InterruptedException() : null;
     }
 }

@@ -23,6 +23,13 @@ public interface InterruptTarget {
         return caller != null && caller.isInterrupted();
     }
 
+    /** Returns whether the calling code has been asked to stop, whether or not Braid interrupts it. */
+    static boolean isCallerAskedToStop() {
+        InterruptTarget caller = ofCaller();
+        boolean inContextBlock = CurrentContext.binding() != caller; // as in Context.run, which interrupts nothing
+        return (caller != null && caller.isAskedToStop()) || (inContextBlock && CurrentContext.node().isCancelled());
+    }
+
     @Nullable InterruptHandler interruptHandler();
 
     /**
@@ -42,8 +49,8 @@ public interface InterruptTarget {
     /** Returns whether Braid has interrupted this code, even if the interrupt was consumed or deferred. False in a shield. */
     boolean isInterrupted();
 
-    /** Like {@link #isInterrupted()}, but also true if the interrupt is still on its way, or if a shield is holding it back. */
-    boolean isBeingStopped();
+    /** Like {@link #isInterrupted()}, but also true if the interrupt is still on its way, held back by a shield, or disabled. */
+    boolean isAskedToStop();
 
     Interruption interruption();
 

@@ -183,8 +183,8 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
     }
 
     @Override
-    public boolean isBeingStopped() {
-        return isInterruptible() && (isCancelled() || context().isCancelled());
+    public boolean isAskedToStop() {
+        return isCancelled() || context().isCancelled();
     }
 
     @Override

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.braid.CancellableContext;
 import dev.braid.Context;
+import dev.braid.FanOut;
 import dev.braid.ManualHost;
+import dev.braid.Scope;
+import dev.braid.TaskCallable;
 import dev.braid.examples.database.Ledger.AtGate;
 import dev.braid.examples.database.Ledger.Product;
 import dev.braid.jdbc.CancellableJdbc;
@@ -13,13 +17,17 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -217,6 +225,57 @@ class CancelledTransactionsTest {
         assertThat(ledger.rows()).isEqualTo(product == Product.MARIADB ? List.of(1) : List.of());
     }
 
+    /** A request thread is no task, but its context can be cancelled. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a plain thread", "the block of a scope", "a task without interrupts"})
+    void an_owner_that_braid_never_interrupts_cannot_commit_once_its_context_is_cancelled(String owner) throws Exception {
+        try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            statement.execute(ledger.insert(1));
+            ledger.run(() -> {
+                ledger.cancel();
+                statement.execute(ledger.insert(2));
+            });
+            CancellableContext request = Context.detached().withCancel();
+            var thrown = new AtomicReference<@Nullable Throwable>();
+            TaskCallable<Boolean, RuntimeException> commit = () -> {
+                request.cancel();
+                thrown.set(catchThrowable(connection::commit));
+                return true;
+            };
+
+            Throwable _ = catchThrowable(() -> request.call(() -> switch (owner) {
+                case "a plain thread" -> commit.call();
+                case "the block of a scope" -> FanOut.unlimited().scope((Scope<RuntimeException> _) -> commit.call());
+                default -> FanOut.unlimited().withoutInterrupts().call(commit);
+            }));
+
+            assertThat(thrown.get()).isInstanceOf(SQLTransactionRollbackException.class);
+        }
+
+        assertThat(ledger.rows()).isEmpty();
+    }
+
+    @Test
+    void a_block_that_has_cancelled_its_own_scope_still_decides_whether_to_commit() throws Exception {
+        try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            statement.execute(ledger.insert(1));
+            ledger.run(() -> {
+                ledger.cancel();
+                statement.execute(ledger.insert(2));
+            });
+
+            FanOut.unlimited().scope((Scope<SQLException> scope) -> {
+                scope.cancel(new IllegalStateException("no longer needed"));
+                connection.commit();
+                return true;
+            });
+        }
+
+        assertThat(ledger.rows()).containsExactly(1);
+    }
+
     @Test
     void an_owner_that_only_restores_auto_commit_does_not_commit_half_of_its_tasks_work() throws Exception {
         try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
@@ -402,7 +461,8 @@ class CancelledTransactionsTest {
     void an_ordinary_statement_keeps_its_connection_in_a_transaction_or_not(Pool kind) throws Exception {
         use(kind);
 
-        for (String sql : List.of("/* load Order; */ select ';', " + ledger.gate() + ";", "-- it's new\n" + ledger.insert(ledger.gate()))) {
+        for (String sql : List.of("/* load Order; */ select ';', " + ledger.gate() + ";", "-- it's new\n" + ledger.insert(ledger.gate()),
+                "select " + ledger.gate() + " as widget_lock")) {
             run((_, statement) -> cancelDuring(statement, sql));
             runInTransaction((_, statement) -> cancelDuring(statement, sql));
             run((_, statement) -> {
@@ -426,6 +486,109 @@ class CancelledTransactionsTest {
         });
 
         assertThat(connectionsLost()).isEqualTo(locks);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"skipped", "in finally", "before the query"})
+    void a_cancelled_query_costs_its_connection_only_if_it_leaves_a_temporary_table_behind(String drop) throws Exception {
+        run((_, statement) -> {
+            statement.execute("create temporary table scratch (id int)");
+            if (drop.equals("before the query")) {
+                statement.execute("drop table scratch");
+            }
+            cancelDuring(statement, "select " + ledger.gate());
+            if (drop.equals("in finally")) {
+                statement.execute("drop table scratch");
+            }
+        });
+
+        assertThat(connectionsLost()).isEqualTo(drop.equals("skipped") ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void a_cancelled_query_costs_its_connection_only_if_it_leaves_a_lock_behind(int locks) throws Exception {
+        run((_, statement) -> {
+            for (int lock = 0; lock < locks; lock++) {
+                statement.execute(ledger.lock());
+            }
+            cancelDuring(statement, "select " + ledger.gate());
+            statement.execute(ledger.unlock());
+        });
+
+        assertThat(connectionsLost()).isEqualTo(product == Product.SQLITE ? 0 : locks - 1); // a mere setting keeps its connection
+    }
+
+    // Connections that are not closed
+
+    @ParameterizedTest
+    @EnumSource
+    void a_connection_returns_to_its_pool_even_if_a_rejected_unlock_skips_its_close(Pool kind) throws Exception {
+        use(kind);
+        Connection connection = leftOpenBy((borrowed, statement) -> {
+            borrowed.setAutoCommit(false);
+            statement.execute(ledger.insert(1));
+            statement.execute(ledger.lock());
+            ledger.cancel();
+            assertFailsWith(REJECTED, () -> statement.execute(ledger.unlock()));
+        });
+
+        assertIsReclaimed(connection);
+        assertThat(ledger.rows()).isEmpty();
+    }
+
+    @Test
+    void a_connection_returns_to_its_pool_if_its_cancelled_task_rolls_back_but_never_closes_it() throws Exception {
+        Connection connection = leftOpenBy((borrowed, statement) -> {
+            borrowed.setAutoCommit(false);
+            cancelDuring(statement, "select " + ledger.gate());
+            borrowed.rollback();
+        });
+
+        assertIsReclaimed(connection);
+        assertThat(connectionsLost()).isZero();
+    }
+
+    @Test
+    void a_connection_stays_open_for_as_long_as_its_task_runs() throws Exception {
+        runInTransaction((connection, statement) -> {
+            cancelDuring(statement, "select " + ledger.gate());
+            assertFailsWith(ROLLED_BACK, () -> connection.setAutoCommit(true));
+            Context.shielded().run(() -> ledger.elapse(Duration.ofSeconds(5)));
+            statement.execute(ledger.insert(99));
+        });
+
+        assertThat(ledger.rows()).containsExactly(99);
+    }
+
+    @Test
+    void a_connection_that_is_used_after_its_task_has_finished_stays_open() throws Exception {
+        try (Connection connection = leftOpenBy((_, statement) -> cancelDuring(statement, "select " + ledger.gate()));
+                Statement statement = connection.createStatement()) {
+            ledger.elapse(Duration.ofSeconds(5));
+            statement.execute(ledger.insert(99));
+        }
+
+        assertThat(ledger.rows()).containsExactly(99);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"owner", "task"})
+    void a_connection_that_was_lent_to_a_task_stays_open(String wrappedBy) throws Exception {
+        try (Connection bare = pool.source().getConnection(); Statement owners = bare.createStatement()) {
+            Connection lent = wrappedBy.equals("owner") ? CancellableJdbc.wrap(bare) : bare;
+            assertThat(ledger.run(() -> {
+                Connection connection = CancellableJdbc.wrap(lent);
+                connection.setAutoCommit(false);
+                cancelDuring(connection.createStatement(), "select " + ledger.gate());
+                assertFailsWith(ROLLED_BACK, () -> connection.setAutoCommit(true));
+            })).isNull();
+
+            ledger.elapse(Duration.ofSeconds(5));
+            owners.execute(ledger.insert(99));
+        }
+
+        assertThat(ledger.rows()).containsExactly(99);
     }
 
     @ParameterizedTest
@@ -479,6 +642,25 @@ class CancelledTransactionsTest {
         }
         clock.run(() -> assertFailsWith(ROLLED_BACK, () -> connection.setAutoCommit(true)));
         return connection;
+    }
+
+    /** Runs a task that borrows a connection and does not close it. */
+    private Connection leftOpenBy(Task task) throws Exception {
+        var borrowed = new CompletableFuture<Connection>();
+        Throwable thrown = ledger.run(() -> {
+            Connection connection = source.getConnection();
+            borrowed.complete(connection);
+            task.run(connection, connection.createStatement());
+        });
+        assertThat(thrown).doesNotThrowAnyException();
+        return borrowed.join();
+    }
+
+    private void assertIsReclaimed(Connection connection) throws Exception {
+        try (connection) { // if the assertion fails, the connection's locks must not block the other tests
+            ledger.elapse(Duration.ofSeconds(2));
+            assertThat(connection.isClosed()).isTrue();
+        }
     }
 
     private void use(Pool kind) throws SQLException {

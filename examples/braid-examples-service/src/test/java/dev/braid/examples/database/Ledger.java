@@ -16,9 +16,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -51,6 +51,7 @@ final class Ledger implements AutoCloseable {
     /** Separates the rows and locks of successive scenarios, because an abandoned session may outlive its scenario. */
     private int scenario;
 
+    private SteppedClock clock = new SteppedClock();
     private CancellableContext context = Context.detached().withCancel();
     private AtGate atGate = AtGate.STAYS_BLOCKED;
 
@@ -158,23 +159,23 @@ final class Ledger implements AutoCloseable {
 
     /** Runs a task that is cancelled on its way, and returns what it threw; null if it returned. */
     @Nullable Throwable run(AtGate fate, TaskRunnable<Exception> task) throws Exception {
-        var clock = new SteppedClock();
-        var thrown = new AtomicReference<@Nullable Throwable>();
+        var outcome = new CompletableFuture<@Nullable Throwable>();
+        clock = new SteppedClock();
         atGate = fate;
         context = clock.call(() -> Context.current().withCancel());
-        var call = new FutureTask<>(() -> runAsTask(task, thrown));
+        var call = new FutureTask<>(() -> runAsTask(task, outcome));
         closeGate();
         try {
             Thread.startVirtualThread(call);
             await(() -> call.isDone() || context.isCancelled() || isStatementAtGate());
             if (call.isDone() && !context.isCancelled()) {
-                throw new AssertionError("the task finished before it was cancelled", thrown.get());
+                throw new AssertionError("the task finished before it was cancelled", outcome.getNow(null));
             }
             context.cancel();
             if (fate == AtGate.STAYS_BLOCKED) { // Braid sends cancel requests only while the clock moves
                 await(() -> {
                     clock.step();
-                    return call.isDone();
+                    return outcome.isDone() || call.isDone();
                 });
             }
         } finally {
@@ -182,7 +183,13 @@ final class Ledger implements AutoCloseable {
         }
         call.get();
         await(() -> !isStatementAtGate());
-        return thrown.get();
+        return outcome.getNow(null);
+    }
+
+    /** Advances the clock of the last task, and waits for the actions that its timers start. */
+    void elapse(Duration time) throws Exception {
+        clock.advance(time);
+        await(() -> clock.runningActions() == 0);
     }
 
     @Override
@@ -217,13 +224,14 @@ final class Ledger implements AutoCloseable {
         return sql.replace("#", String.valueOf(scenario));
     }
 
-    private boolean runAsTask(TaskRunnable<Exception> task, AtomicReference<@Nullable Throwable> thrown) throws InterruptedException {
+    private boolean runAsTask(TaskRunnable<Exception> task, CompletableFuture<@Nullable Throwable> outcome) throws InterruptedException {
         try {
             context.run(() -> PATIENT.run(() -> {
                 try {
                     task.run();
+                    outcome.complete(null);
                 } catch (Throwable t) {
-                    thrown.set(t);
+                    outcome.complete(t);
                 }
             }));
         } catch (CancelledException _) {

@@ -1,0 +1,38 @@
+package dev.braid.internal.jdbc;
+
+import java.util.regex.Pattern;
+
+/**
+ * Something that SQL acquires for the session, and that harms the pool's next borrower unless it is released. Most settings are not listed,
+ * because many programs set them for each borrower and never reset them.
+ */
+enum SessionResource {
+
+    NAMED_LOCK(
+            "(pg_(try_)?advisory_lock(_shared)?|get_lock)\\s*\\(",
+            "(pg_advisory_unlock(_shared|_all)?|release_(lock|all_locks))\\s*\\("),
+
+    /** MariaDB's table locks. PostgreSQL's have no such mode, and last only as long as the transaction. */
+    TABLE_LOCK("lock\\s+tables?\\s[^;]*\\s(read|write)\\b", "unlock\\s+table"),
+
+    TEMPORARY_TABLE("create\\s+temp(orary)?\\s+table\\s++(?!if\\s|[^;]*on\\s+commit\\s+drop)", "drop\\s+(temporary\\s+)?table\\b"),
+
+    DISABLED_FOREIGN_KEYS("foreign_key_checks\\s*=\\s*(0|off)", "foreign_key_checks\\s*=\\s*+(?!0|off)");
+
+    private final Pattern acquisition;
+    private final Pattern release;
+
+    SessionResource(String acquisition, String release) {
+        this.acquisition = Pattern.compile("(?i)\\b" + acquisition);
+        this.release = Pattern.compile("(?i)\\b" + release);
+    }
+
+    boolean isUsedBy(String sql) {
+        return acquisition.matcher(sql).find() || release.matcher(sql).find();
+    }
+
+    /** Returns how many of these a session holds after {@code sql}, if it held {@code before}. */
+    long heldAfter(String sql, long before) {
+        return Math.max(0, before + acquisition.matcher(sql).results().count() - release.matcher(sql).results().count());
+    }
+}

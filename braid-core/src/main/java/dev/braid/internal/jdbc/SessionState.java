@@ -1,0 +1,56 @@
+package dev.braid.internal.jdbc;
+
+import java.util.EnumMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a session must be evicted, because it may hold locks or settings that no rollback undoes. Like its connection, it serves
+ * one thread at a time.
+ */
+final class SessionState {
+
+    /** Whether the borrower may have taken a lock or changed a setting, which its cleanup code has to undo. */
+    private boolean changed;
+
+    /** Null until the borrower executes SQL that may acquire a resource. */
+    private @Nullable Map<SessionResource, Long> held;
+
+    /** Whether a call has failed because of a cancellation. Its exception skips any release that is not in a {@code finally} block. */
+    private boolean cutShort;
+
+    /** Whether cleanup code has failed, or a statement with unknown effects was stopped. */
+    private boolean tainted;
+
+    void onChanged() {
+        changed = true;
+    }
+
+    void afterExecuted(SqlText sql) {
+        for (String entry : sql.resourceEntries()) {
+            if (held == null) {
+                held = new EnumMap<>(SessionResource.class);
+            }
+            for (SessionResource resource : SessionResource.values()) {
+                held.put(resource, resource.heldAfter(entry, held.getOrDefault(resource, 0L)));
+            }
+        }
+    }
+
+    void onCutShort() {
+        cutShort = true;
+    }
+
+    /** Called when an exception may skip the rest of a {@code finally} block. */
+    void onCleanupSkipped() {
+        tainted |= changed;
+    }
+
+    void taint() {
+        tainted = true;
+    }
+
+    boolean mustBeEvicted() {
+        return tainted || (cutShort && held != null && held.values().stream().anyMatch(count -> count > 0));
+    }
+}
