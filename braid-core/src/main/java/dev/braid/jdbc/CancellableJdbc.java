@@ -34,13 +34,13 @@ import org.jspecify.annotations.Nullable;
  *       40000, even in a shield. Calls that may commit implicitly, such as DDL, are rejected. Only a full rollback clears this state. An
  *       owner whose context is not cancelled may still commit explicitly, unless the database has failed or rolled back the transaction.
  *   <li>If a statement or savepoint call succeeded despite the interrupt, {@code commit()} succeeds unless the task has since cleared its
- *       interrupt status. {@code setAutoCommit(true)} is refused, because {@code finally} blocks call it on incomplete work too. In a
- *       transaction that started after the interrupt, it is treated like {@code commit()}.
+ *       interrupt status. {@code setAutoCommit(true)} is refused, because {@code finally} blocks call it on incomplete work too. It is
+ *       treated like {@code commit()} only for cleanup statements that follow the sole commit or rollback since auto-commit was disabled.
  *   <li>A refused {@code setAutoCommit(true)} still restores auto-commit, but its exception may skip the rest of a {@code finally} block.
  *       So the connection is evicted if its borrower may have taken a session lock or changed a setting.
  *   <li>Closing a connection evicts it from its pool if a statement that started after the interrupt failed, if a cancelled statement was
  *       anything but a single query or DML statement, or if the cancellation skipped the release of a session lock or a temporary table.
- *       In-memory databases keep their connections.
+ *       Rejecting a query that only reads tables evicts nothing, and in-memory databases keep their connections.
  *   <li>If a cancellation fails a call, and the task that borrowed the pooled connection finishes without closing it, the connection is
  *       closed unless it is used within a second. The same applies to a borrower outside tasks whose {@code setAutoCommit(true)} is
  *       refused. A warning is logged.

@@ -11,10 +11,10 @@ interface CancelTarget {
     /** Sends one cancel request, and returns when the server has received it. */
     void cancel() throws Exception;
 
-    /** Called by the statement's own thread when the last request has returned, unless the connection was aborted. */
+    /** Called by the statement's own thread when cancelling is over, even after an abort, which SQLite and H2 ignore. */
     default void afterCancelling() throws SQLException {}
 
-    /** Called by the statement's own thread instead of {@link #afterCancelling}, even if the abort has failed. */
+    /** Called by the statement's own thread before {@link #afterCancelling}, even if the abort has failed. */
     default void afterAborting() {}
 
     Connection connection() throws SQLException;

@@ -1,5 +1,6 @@
 package dev.braid.internal.jdbc;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -43,9 +44,10 @@ final class DriverQuirks {
     }
 
     /** H2 leaves a late request as a flag in its cached command, where it fails the next execution. Setting the schema clears the cache. */
-    void afterCancelling() throws SQLException {
+    void afterCancelling(Statement statement) throws SQLException {
         needsResynchronization = types.wrapped(SQLITE) != null;
         if (types.wrapped(H2) != null) {
+            clearH2Flag(statement);
             Connection physical = connection.unwrap(Connection.class);
             physical.setSchema(physical.getSchema());
         }
@@ -110,6 +112,22 @@ final class DriverQuirks {
                 && types.wrapped(H2) == null
                 && !(types.wrapped(POSTGRESQL) != null && connection.getAutoCommit());
         return streams ? Math.max(1, rows.getFetchSize()) : Long.MAX_VALUE;
+    }
+
+    /** A prepared statement keeps its command even if the cache is cleared, and a pool may pass the statement to the next borrower. */
+    private void clearH2Flag(Statement statement) {
+        Class<?> type = types.present("org.h2.jdbc.JdbcPreparedStatement");
+        try {
+            if (type != null && statement.isWrapperFor(type)) {
+                Field command = type.getDeclaredField("command");
+                Field flag = Class.forName("org.h2.command.Command", false, type.getClassLoader()).getDeclaredField("cancel");
+                command.setAccessible(true);
+                flag.setAccessible(true);
+                flag.set(command.get(statement.unwrap(type)), false);
+            }
+        } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
+            // a closed statement, a remote database, or another version
+        }
     }
 
     /** Returns whether {@code sql} succeeded. It fails harmlessly if the database was in step already. */

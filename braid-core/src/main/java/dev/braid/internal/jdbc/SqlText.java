@@ -19,6 +19,17 @@ final class SqlText {
     private static final Pattern ROLLS_BACK =
             Pattern.compile("(rollback|abort)( (work|tran|transaction|and|no|chain|release))*|xa rollback\\b.*");
 
+    private static final Pattern FROM = Pattern.compile("(?i)\\bfrom\\b");
+
+    /** Finds a word before a parenthesis, except for keywords and common standard functions. */
+    private static final Pattern UNKNOWN_FUNCTION = Pattern.compile("(?iU)(?<![\\w$])(?!("
+            + "select|distinct|from|join|lateral|on|using|where|and|or|not|in|exists|any|all|between|like|as|by|having|union|over|filter"
+            + "|values|case|when|then|else|row|cast|coalesce|nullif|count|sum|min|max|avg|lower|upper|trim|concat|substring|extract|now"
+            + "|row_number|rank)\\b)[\\w$\"`]++\\s*\\(");
+
+    /** For a batch, the first entry. */
+    private final String text;
+
     /** The statements in order; never empty. */
     private final List<SqlKind> kinds = new ArrayList<>(1);
 
@@ -26,6 +37,7 @@ final class SqlText {
     private final List<String> resourceEntries = new ArrayList<>(0);
 
     SqlText(String text) {
+        this.text = text;
         append(text);
     }
 
@@ -87,6 +99,11 @@ final class SqlText {
     /** Returns whether this may leave state that no rollback undoes. A lock function may have taken its lock even if it is cancelled. */
     boolean mayChangeSession() {
         return !isOrdinary() || !resourceEntries.isEmpty();
+    }
+
+    /** Returns whether this is a single query on tables that calls no function with unknown effects. Too slow for every statement. */
+    boolean onlyReadsTables() {
+        return kinds.equals(List.of(SqlKind.QUERY)) && FROM.matcher(text).find() && !UNKNOWN_FUNCTION.matcher(text).find();
     }
 
     private static boolean callsLockFunction(String sql) {

@@ -176,11 +176,10 @@ public final class StatementCanceller implements AutoCloseable {
             target.afterAborting();
         }
         try {
-            switch (settlement) {
-                case CANCELLED -> target.afterCancelling();
+            target.afterCancelling();
+            if (settlement == Settlement.ABORTED) {
                 // A pool evicts a connection when it sees a call fail, and none has failed if the statement finished before the abort.
-                case ABORTED -> target.connection().prepareStatement("SELECT 1").close();
-                case ABORT_FAILED -> {}
+                target.connection().prepareStatement("SELECT 1").close();
             }
         } catch (SQLException expected) {
             // the connection is broken, and its pool has now seen that

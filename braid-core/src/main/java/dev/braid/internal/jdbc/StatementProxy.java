@@ -106,7 +106,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
             return result;
         } catch (SQLException | RuntimeException e) {
             if (followsCancellation) {
-                guard.taint(); // the statement may have been meant to release a lock
+                guard.afterFailedCleanup(sql, e);
             }
             throw e;
         }
@@ -121,7 +121,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         } catch (SQLException | RuntimeException e) {
             connection.guard.afterFailure();
             if (cleanup) {
-                connection.guard.taint(); // a statement may fail only when its result is read
+                connection.guard.afterFailedCleanup(sql, e); // a statement may fail only when its result is read
             }
             if (call != null && call.wasStopped() && kind != CallKind.CONTROL) {
                 call(caller, CallKind.CONTROL, _ -> {
@@ -204,7 +204,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
 
     @Override
     public void afterCancelling() throws SQLException {
-        quirks().afterCancelling();
+        quirks().afterCancelling(delegate);
     }
 
     @Override

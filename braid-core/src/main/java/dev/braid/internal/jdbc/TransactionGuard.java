@@ -28,8 +28,8 @@ final class TransactionGuard {
         /**
          * A call succeeded only because the interrupt was deferred. The work may be complete, so an explicit commit succeeds, unless the
          * task has consumed the interrupt since and may have skipped statements. {@code setAutoCommit(true)} is refused, because a
-         * {@code finally} block calls it whether or not the work is complete. The exception is a transaction that started after
-         * the interrupt: cleanup code, and Spring's {@code afterCommit} callbacks, rely on that implicit commit.
+         * {@code finally} block calls it whether or not the work is complete. The exception is an
+         * {@linkplain TransactionGuard#isEpilogue epilogue}.
          */
         DOUBTFUL,
 
@@ -43,6 +43,9 @@ final class TransactionGuard {
     /** When the transaction started, relative to the interrupt of the code that started it. */
     private enum Origin { NOT_STARTED, BEFORE_INTERRUPT, AFTER_INTERRUPT }
 
+    /** The SQLState of a call that was not sent to the database. */
+    private static final String REJECTED = "HY008";
+
     private final Connection connection;
     private final DriverQuirks quirks;
     private final PoolQuirks pool;
@@ -53,6 +56,9 @@ final class TransactionGuard {
 
     /** Meaningless outside a transaction. If the pool disables auto-commit, borrowing the connection starts the first one. */
     private Origin origin = InterruptTarget.isCallerInterrupted() ? Origin.AFTER_INTERRUPT : Origin.BEFORE_INTERRUPT;
+
+    /** How many transactions have been committed or rolled back since auto-commit was disabled. */
+    private long finishedTransactions;
 
     /** Whether Braid has stopped a statement of the transaction that was not a query. */
     private boolean missesWrite;
@@ -136,7 +142,9 @@ final class TransactionGuard {
         // Unknown SQL may commit implicitly. After a BEGIN that did not take effect, every statement would.
         boolean mayCommit = !sql.isOrdinary() || begunInSql;
         if ((interrupt == InterruptStatus.PENDING && origin == Origin.BEFORE_INTERRUPT) || (mayCommit && forbidsCommit(interrupt))) {
-            throw reject();
+            SQLException rejection = reject();
+            afterFailedCleanup(sql, rejection);
+            throw rejection;
         }
     }
 
@@ -167,6 +175,17 @@ final class TransactionGuard {
         disturbed = true;
         if (origin != Origin.NOT_STARTED && isInTransaction()) {
             degradeTo(Integrity.DOUBTFUL);
+        }
+    }
+
+    /**
+     * Called when a statement that started after a cancellation has failed. It may have been meant to release a lock, unless it was
+     * rejected and only reads tables. In a transaction of short queries, most timeouts fall between two of them, so evicting then would
+     * drain the pool.
+     */
+    void afterFailedCleanup(SqlText sql, Exception failure) {
+        if (!(failure instanceof SQLException e && REJECTED.equals(e.getSQLState()) && sql.onlyReadsTables())) {
+            taint();
         }
     }
 
@@ -335,6 +354,7 @@ final class TransactionGuard {
     private void begin() {
         rememberMode();
         reset();
+        finishedTransactions = 0;
     }
 
     private void noteStart(InterruptStatus interrupt) {
@@ -359,7 +379,16 @@ final class TransactionGuard {
     }
 
     private boolean forbidsImplicitCommit(InterruptStatus interrupt) {
-        return isIncomplete() || forbidsCommit(interrupt) || (integrity == Integrity.DOUBTFUL && origin == Origin.BEFORE_INTERRUPT);
+        return isIncomplete() || forbidsCommit(interrupt) || (integrity == Integrity.DOUBTFUL && !isEpilogue());
+    }
+
+    /**
+     * Returns whether this transaction consists of statements that follow the borrower's only commit or rollback. An audit record in a
+     * {@code catch} block and Spring's {@code afterCommit} callbacks rely on the implicit commit then, and Spring would swallow a refusal.
+     * After several commits, the statements are more likely the start of a loop's next transaction.
+     */
+    private boolean isEpilogue() {
+        return origin == Origin.AFTER_INTERRUPT && finishedTransactions == 1;
     }
 
     private void degradeTo(Integrity worse) {
@@ -380,6 +409,9 @@ final class TransactionGuard {
     }
 
     private void reset() {
+        if (origin != Origin.NOT_STARTED) {
+            finishedTransactions++;
+        }
         integrity = Integrity.INTACT;
         origin = Origin.NOT_STARTED;
         missesWrite = begunInSql = false;
@@ -394,14 +426,13 @@ final class TransactionGuard {
     private SQLException reject() {
         onCutShort();
         degradeTo(Integrity.INCOMPLETE);
-        taint();
         InterruptTarget caller = InterruptTarget.ofCaller();
         if (caller != null && caller.isInterrupted()) {
             caller.cleanupBudget().onCallInterrupted(); // otherwise a loop that rolls back and continues would commit its remaining rows
         }
         return new SQLException(
                 "the transaction's task was cancelled, so this call was not sent to the database; roll back before cleaning up",
-                "HY008",
+                REJECTED,
                 cancellationCause());
     }
 

@@ -36,7 +36,8 @@ class SessionStateTest {
     @ValueSource(strings = {
         "select pg_advisory_xact_lock(7)", "select widget_lock, release_lock_at from t for update skip locked",
         "lock table t in exclusive mode", "create temporary table  if not exists t (a int)", "create temp table t (a int) on commit drop",
-        "set search_path = acme", "set local lock_timeout = 1", "set foreign_key_checks = 1", "insert into log values ('lock table t write')"
+        "set search_path = acme", "set local lock_timeout = 1", "set foreign_key_checks = 1",
+        "insert into log values ('lock table t write')"
     })
     void sql_that_leaves_nothing_to_release_keeps_the_session(String sql) {
         session.afterExecuted(new SqlText(sql));

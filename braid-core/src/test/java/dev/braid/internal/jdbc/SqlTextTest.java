@@ -60,6 +60,22 @@ class SqlTextTest {
         assertThat(new SqlText(sql).kinds()).hasToString("[" + kinds + "]");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /* load Owner */ select o1_0.id from owners o1_0 left join (pets p join types t on t.id=p.type) on o1_0.id=? | true
+            SELECT COUNT(*), coalesce(sum (a), 0) FROM t WHERE a IN (?, ?) AND NOT (b = 1) AND EXISTS(SELECT 1 FROM u)   | true
+            select pg_advisory_unlock(id) from job                                                                       | false
+            select app.count_down(1) from dual                                                                           | false
+            select "Release"(id) from job                                                                                | false
+            select libéré(id) from job                                                                                   | false
+            select @tenant := null                                                                                       | false
+            select a from t; select b from t                                                                             | false
+            delete from t                                                                                                | false
+            """)
+    void a_query_only_reads_tables_if_it_calls_no_unknown_function(String sql, boolean expected) {
+        assertThat(new SqlText(sql).onlyReadsTables()).isEqualTo(expected);
+    }
+
     @Test
     void a_batch_is_ordinary_if_all_its_entries_are() {
         assertThat(new SqlText("insert").append("update").isOrdinary()).isTrue();

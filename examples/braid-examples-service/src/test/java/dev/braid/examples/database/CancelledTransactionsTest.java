@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.dao.DataAccessException;
@@ -203,6 +204,24 @@ class CancelledTransactionsTest {
         });
 
         assertThat(ledger.rows()).containsExactly(1);
+    }
+
+    /** The task has not noticed its interrupt, and its next step is a check for cancellation, which throws. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void restoring_auto_commit_does_not_commit_a_transaction_that_started_after_the_interrupt(int earlierCommits) throws Exception {
+        run((connection, statement) -> {
+            ledger.cancel();
+            connection.setAutoCommit(false);
+            for (int row = 0; row < earlierCommits; row++) {
+                statement.execute(ledger.insert(row));
+                connection.commit();
+            }
+            statement.execute(ledger.insert(7));
+            assertFailsWith(ROLLED_BACK, () -> connection.setAutoCommit(true));
+        });
+
+        assertThat(ledger.rows()).hasSize(earlierCommits).doesNotContain(7);
     }
 
     @ParameterizedTest
@@ -441,6 +460,25 @@ class CancelledTransactionsTest {
         });
 
         assertThat(connectionsLost()).isOne();
+    }
+
+    /** In a transaction of short queries, most timeouts fall between two of them, so evicting then would drain the pool. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            select count(*) from ledger where id in (1, 2) | 0
+            select release_job(id) from ledger             | 1
+            delete from ledger                             | 1
+            """)
+    void a_rejected_statement_costs_its_connection_unless_it_only_reads_tables(String sql, int lost) throws Exception {
+        runInTransaction((connection, statement) -> {
+            ledger.cancel();
+            assertFailsWith(REJECTED, () -> statement.execute(sql));
+            assertFailsWith(REJECTED, () -> statement.execute(sql));
+            assertFailsWith(ROLLED_BACK, connection::commit);
+        });
+
+        assertThat(ledger.rows()).isEmpty();
+        assertThat(connectionsLost()).isEqualTo(lost);
     }
 
     @ParameterizedTest

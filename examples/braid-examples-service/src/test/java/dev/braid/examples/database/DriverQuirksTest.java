@@ -7,6 +7,7 @@ import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.ManualHost;
 import dev.braid.TaskRunnable;
 import dev.braid.fixtures.database.Database;
 import dev.braid.jdbc.CancellableJdbc;
@@ -20,12 +21,14 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.dbcp2.BasicDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.sqlite.Function;
 
 /** Cases that only one driver has. */
 public class DriverQuirksTest { // public, because H2 calls runHook
@@ -40,10 +43,14 @@ public class DriverQuirksTest { // public, because H2 calls runHook
         return 1;
     }
 
-    @Test
-    void a_cancel_that_h2_did_not_notice_does_not_fail_the_next_statement() throws Exception {
+    @ParameterizedTest(name = "the pool caches statements: {0}")
+    @ValueSource(booleans = {false, true})
+    void a_cancel_that_h2_did_not_notice_does_not_fail_the_next_statement(boolean caching) throws Exception {
         String sql = "select sum(hook()) from system_range(1, ?)"; // H2 checks for a cancel every 128 rows
-        try (Connection connection = CancellableJdbc.wrap(DriverManager.getConnection("jdbc:h2:mem:"))) {
+        var pool = new BasicDataSource();
+        pool.setUrl("jdbc:h2:mem:");
+        pool.setPoolPreparedStatements(caching);
+        try (pool; Connection connection = CancellableJdbc.wrap(pool).getConnection()) {
             connection.createStatement().execute("create alias hook for '" + getClass().getName() + ".runHook'");
             runCancelled(() -> {
                 try (PreparedStatement first = connection.prepareStatement(sql)) {
@@ -59,6 +66,34 @@ public class DriverQuirksTest { // public, because H2 calls runHook
                 next.setInt(1, 1000);
                 assertThat(numbers(next.executeQuery())).containsExactly(1000);
             }
+        }
+    }
+
+    /** SQLite ignores the cancel request while it waits for a lock, as it does in this function. It always ignores the abort. */
+    @Test
+    void a_write_that_sqlite_stops_only_after_the_abort_leaves_the_next_transaction_atomic() throws Exception {
+        var clock = new ManualHost();
+        CancellableContext request = clock.call(() -> Context.current().withCancel());
+        try (Connection driver = DriverManager.getConnection("jdbc:sqlite::memory:");
+                Statement statement = CancellableJdbc.wrap(driver).createStatement()) {
+            Function.create(driver, "outlast_the_cleanup_time", new Function() {
+                @Override
+                protected void xFunc() throws SQLException {
+                    request.cancel();
+                    clock.advance(Duration.ofSeconds(2));
+                    result(1);
+                }
+            });
+            statement.execute("create table note (id int)");
+            statement.getConnection().setAutoCommit(false);
+            String write = "insert into note with n(i) as (values (0) union all select outlast_the_cleanup_time() from n) select i from n";
+
+            assertThatThrownBy(() -> request.run(() -> FanOut.unlimited().run(() -> statement.execute(write))))
+                    .isInstanceOf(CancelledException.class);
+            statement.execute("insert into note values (2)");
+            statement.getConnection().rollback();
+
+            assertThat(numbers(statement.executeQuery("select id from note"))).isEmpty();
         }
     }
 
