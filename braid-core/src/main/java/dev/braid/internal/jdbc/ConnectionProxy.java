@@ -1,7 +1,6 @@
 package dev.braid.internal.jdbc;
 
 import dev.braid.internal.jdbc.DriverAction.InterruptStatus;
-import dev.braid.internal.jdbc.LeakReclaimer.Borrower;
 import dev.braid.internal.run.InterruptTarget;
 import java.lang.reflect.Method;
 import java.sql.Connection;
@@ -34,7 +33,7 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
     /** The most recently opened result, which is the only one that can still be streaming. */
     private @Nullable ResultSetProxy lastResult;
 
-    ConnectionProxy(Connection delegate, Borrower borrower) {
+    ConnectionProxy(Connection delegate, ConnectionBorrower borrower) {
         super(delegate);
         var types = new VendorTypes(delegate);
         quirks = new DriverQuirks(delegate, types, statements);

@@ -1,6 +1,5 @@
 package dev.braid.internal.jdbc;
 
-import dev.braid.internal.jdbc.LeakReclaimer.Borrower;
 import dev.braid.internal.run.InterruptTarget;
 import java.lang.reflect.Method;
 import java.sql.Connection;
@@ -20,7 +19,7 @@ final class DataSourceProxy<T> extends JdbcProxy<T> {
         Class<?> type = method.getReturnType();
         if (Connection.class.isAssignableFrom(type) && type.isInterface()) {
             Object result = call(InterruptTarget.ofCaller(), CallKind.CONNECT, method, arguments);
-            return result == null ? null : wrap((Connection) result, Borrower.ofCaller());
+            return result == null ? null : wrap((Connection) result, ConnectionBorrower.ofCaller());
         }
         Object result = forward(method, arguments);
         return result != null && ConnectionBuilder.class.isAssignableFrom(type) && type.isInterface()

@@ -1,7 +1,6 @@
 package dev.braid.internal.jdbc;
 
 import dev.braid.internal.jdbc.DriverAction.InterruptStatus;
-import dev.braid.internal.jdbc.LeakReclaimer.Borrower;
 import dev.braid.internal.run.InterruptTarget;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -31,10 +30,10 @@ public abstract class JdbcProxy<T> implements InvocationHandler {
 
     /** A task that wraps a connection may have been lent it by an owner that keeps using the original. */
     public static Connection wrap(Connection connection) {
-        return wrap(connection, InterruptTarget.ofCaller() == null ? Borrower.ofCaller() : Borrower.UNKNOWN);
+        return wrap(connection, InterruptTarget.ofCaller() == null ? ConnectionBorrower.ofCaller() : ConnectionBorrower.UNKNOWN);
     }
 
-    static Connection wrap(Connection connection, Borrower borrower) {
+    static Connection wrap(Connection connection, ConnectionBorrower borrower) {
         return unwrap(connection) != connection ? connection : new ConnectionProxy(connection, borrower).proxy;
     }
 

@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Timer;
-import dev.braid.internal.run.TaskWorker;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -24,24 +23,9 @@ final class LeakReclaimer {
     private static final long POLL_NANOS = 50_000_000;
     private static final long IDLE_NANOS = 1_000_000_000;
 
-    /** The code that has to close the connection: one attempt of a task, or a thread outside tasks. */
-    record Borrower(@Nullable Thread thread, @Nullable TaskWorker worker, long epoch) {
-
-        static final Borrower UNKNOWN = new Borrower(null, null, 0);
-
-        static Borrower ofCaller() {
-            TaskWorker worker = TaskWorker.current();
-            return new Borrower(Thread.currentThread(), worker, worker == null ? 0 : worker.epoch());
-        }
-
-        boolean isRunningTask() {
-            return worker != null && worker.epoch() == epoch;
-        }
-    }
-
     private final Connection connection;
     private final PoolQuirks pool;
-    private final Borrower borrower;
+    private final ConnectionBorrower borrower;
 
     /** Whether a timer has ever been set; written by the borrower, and read by every call on the connection to avoid the lock. */
     private volatile boolean suspected;
@@ -50,7 +34,7 @@ final class LeakReclaimer {
     @GuardedBy("this")
     private @Nullable Timer timer;
 
-    LeakReclaimer(Connection connection, PoolQuirks pool, Borrower borrower) {
+    LeakReclaimer(Connection connection, PoolQuirks pool, ConnectionBorrower borrower) {
         this.connection = connection;
         this.pool = pool;
         this.borrower = borrower;
@@ -65,7 +49,7 @@ final class LeakReclaimer {
 
     /** Called when an exception may skip the rest of a {@code finally} block. */
     synchronized void onCleanupSkipped() {
-        if (timer == null && borrower.equals(Borrower.ofCaller()) && pool.isPoolHandle()) {
+        if (timer == null && borrower.equals(ConnectionBorrower.ofCaller()) && pool.isPoolHandle()) {
             suspected = true;
             schedule(Host.ofCaller());
         }
