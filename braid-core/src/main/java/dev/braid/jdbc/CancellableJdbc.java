@@ -44,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>If a cancellation fails a call, and the task that borrowed the pooled connection finishes without closing it, the connection is
  *       closed unless it is used within a second. The same applies to a borrower outside tasks whose {@code setAutoCommit(true)} is
  *       refused. A warning is logged.
+ *   <li>MariaDB may evaluate subqueries as NULL after a cancel request. There, a query or INSERT with a subquery, or a procedure call,
+ *       fails even if the server reports success, and nobody can commit its writes. In auto-commit mode, such an INSERT is interrupted
+ *       after the cleanup time instead of being cancelled.
  *   <li>Commit and rollback are never cancelled. If one outlasts both the cleanup time and the
  *       {@linkplain dev.braid.FanOut#withGrace grace period}, the interrupt is delivered.
  *   <li>If a statement has not stopped within the cleanup time, or one second if that is longer, its connection is

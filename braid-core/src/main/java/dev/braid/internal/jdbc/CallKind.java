@@ -15,6 +15,9 @@ enum CallKind {
     /** Executes a batch. Cancel requests are repeated without backoff, because in MariaDB each one stops only one entry. */
     BATCH,
 
+    /** Executes a statement that a cancel request could corrupt. It is rejected like {@link #EXECUTE}, but interrupted, not cancelled. */
+    UNCANCELLABLE,
+
     /** Reads or closes a result. It is cancelled like {@link #EXECUTE} but never rejected, so the task learns what its statement did. */
     READ,
 

@@ -104,7 +104,7 @@ final class DriverCall implements InterruptHandler {
     private void limitCleanup() throws SQLException {
         long cleanupNanos = Durations.nanos(options.cleanupTime());
         long remaining = switch (kind) {
-            case CONNECT, EXECUTE, BATCH -> target.cleanupBudget().remaining(host.nanoTime(), cleanupNanos);
+            case CONNECT, EXECUTE, BATCH, UNCANCELLABLE -> target.cleanupBudget().remaining(host.nanoTime(), cleanupNanos);
             case FIRST_USE -> Math.max(BLOCKED_NANOS, target.cleanupBudget().remaining(host.nanoTime(), cleanupNanos));
             case READ -> cleanupNanos;
             case READ_ABANDONED, CONTROL -> BLOCKED_NANOS;
@@ -154,6 +154,7 @@ final class DriverCall implements InterruptHandler {
             case CONNECT -> schedule(0, () -> releaseIfWaitingForPool(VALIDATION_NANOS));
             case FIRST_USE -> schedule(BLOCKED_NANOS, () -> releaseIfWaitingForPool(controlTimeout - BLOCKED_NANOS));
             case CONTROL -> schedule(controlTimeout, this::release);
+            case UNCANCELLABLE -> schedule(timeout, this::release);
             case EXECUTE, BATCH, READ, READ_ABANDONED, FETCH_ABANDONED -> {
                 var started = new StatementCanceller(host, proxy.cancelTarget(), timeout, this::release);
                 canceller = started;

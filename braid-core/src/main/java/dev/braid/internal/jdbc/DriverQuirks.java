@@ -3,6 +3,7 @@ package dev.braid.internal.jdbc;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -87,6 +88,20 @@ final class DriverQuirks {
     /** SQLite's driver follows each auto-commit statement with BEGIN and COMMIT, and a cancel request may have hit that COMMIT. */
     void resynchronizeAutoCommit() {
         resynchronizeWith("ROLLBACK");
+    }
+
+    /**
+     * Returns whether the server may evaluate subqueries as NULL after a cancel request, and still report success. MariaDB 10.11 does so in
+     * a query or an INSERT, if the request arrives while it optimizes a subquery. Aborting the connection has the same effect on the data.
+     */
+    boolean cancellingCorruptsSubqueries() {
+        try {
+            DatabaseMetaData metadata = connection.getMetaData();
+            String driver = metadata.getDriverName(); // other drivers may need a round trip for the version
+            return (driver.startsWith("MariaDB") || driver.startsWith("MySQL")) && metadata.getDatabaseProductVersion().contains("MariaDB");
+        } catch (SQLException | RuntimeException broken) {
+            return false;
+        }
     }
 
     /** Returns whether the last statement left a transaction open, if the driver can tell. Needs no round trip. */

@@ -19,6 +19,7 @@ final class SqlText {
     private static final Pattern ROLLS_BACK =
             Pattern.compile("(rollback|abort)( (work|tran|transaction|and|no|chain|release))*|xa rollback\\b.*");
 
+    private static final Pattern SUBQUERY = Pattern.compile("(?is)\\(\\s*+(/\\*.*?\\*/\\s*+)?(select|with)\\b");
     private static final Pattern FROM = Pattern.compile("(?i)\\bfrom\\b");
 
     /** Finds a word before a parenthesis, except for keywords and common standard functions. */
@@ -36,6 +37,8 @@ final class SqlText {
     /** The text, or the entries of the batch, that may acquire or release a {@link SessionResource}; empty for almost all SQL. */
     private final List<String> resourceEntries = new ArrayList<>(0);
 
+    private boolean insertsSubquery;
+
     SqlText(String text) {
         this.text = text;
         append(text);
@@ -45,9 +48,13 @@ final class SqlText {
     SqlText append(String entry) {
         int first = kinds.size();
         var scanner = new SqlScanner(entry);
+        boolean inserts = false;
         do {
-            classify(scanner, first);
+            String keyword = scanner.firstWord().toLowerCase(Locale.ROOT);
+            inserts |= keyword.equals("insert") || keyword.equals("replace");
+            classify(keyword, scanner, first);
         } while (scanner.nextStatement());
+        insertsSubquery = insertsSubquery || (inserts && hasSubquery(entry));
         if (scanner.isAmbiguous() || (kinds.size() > first + 1 && isQueryOrDml(kinds.getLast()))) {
             kinds.add(SqlKind.OTHER); // a script is never ordinary, even if each of its statements is
         }
@@ -106,6 +113,20 @@ final class SqlText {
         return kinds.equals(List.of(SqlKind.QUERY)) && FROM.matcher(text).find() && !UNKNOWN_FUNCTION.matcher(text).find();
     }
 
+    /** Returns whether this contains an INSERT or REPLACE, and a subquery. */
+    boolean insertsSubquery() {
+        return insertsSubquery;
+    }
+
+    /** Returns whether this may return or insert the value of a subquery. */
+    boolean mayYieldSubquery() {
+        return insertsSubquery || contains(SqlKind.CALL) || (startsWith(SqlKind.QUERY) && hasSubquery(text));
+    }
+
+    private static boolean hasSubquery(String sql) {
+        return (sql.contains("elect") || sql.contains("ELECT")) && SUBQUERY.matcher(sql).find();
+    }
+
     private static boolean callsLockFunction(String sql) {
         // Every statement is checked, so the common case must be fast.
         return (sql.contains("lock") || sql.contains("LOCK"))
@@ -113,8 +134,7 @@ final class SqlText {
                 && SessionResource.NAMED_LOCK.isUsedBy(sql);
     }
 
-    private void classify(SqlScanner scanner, int first) {
-        String keyword = scanner.firstWord().toLowerCase(Locale.ROOT);
+    private void classify(String keyword, SqlScanner scanner, int first) {
         switch (keyword) {
             case "select", "with", "values", "table" -> kinds.add(SqlKind.QUERY);
             case "insert", "update", "delete", "merge", "replace", "upsert", "show", "explain", "describe" -> kinds.add(SqlKind.DML);

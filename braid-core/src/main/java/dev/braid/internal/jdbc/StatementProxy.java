@@ -28,6 +28,9 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
     /** Whether Braid has closed the results of the last execution. */
     private boolean cursorsClosed;
 
+    /** Whether the last execution may have received a cancel request; set by the cancelling thread, cleared before each execution. */
+    private volatile boolean cancelSent;
+
     /** The last wrapped result, because drivers return the same object until the next one. */
     private @Nullable ResultSetProxy lastResult;
 
@@ -100,16 +103,42 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         connection.reclaimer.onUse();
         TransactionGuard guard = connection.guard;
         boolean followsCancellation = guard.isIncomplete() || (caller != null && caller.isInterrupted());
+        // No rollback could undo the wrong values that a cancel request may cause.
+        boolean uncancellable =
+                caller != null && sql.insertsSubquery() && quirks().cancellingCorruptsSubqueries() && !guard.isInTransaction();
+        cancelSent = false;
         try {
-            Object result = callAndReport(caller, kind, interrupt -> guard.execute(sql, interrupt, execution));
+            Object result = callAndReport(caller, uncancellable ? CallKind.UNCANCELLABLE : kind,
+                    interrupt -> guard.execute(sql, interrupt, status -> failIfCorrupted(status, execution)));
             cursorsClosed = false;
             return result;
         } catch (SQLException | RuntimeException e) {
             if (followsCancellation) {
                 guard.afterFailedCleanup(sql, e);
+            } else if (uncancellable && InterruptTarget.isCallerInterrupted()) {
+                guard.taint(); // the interrupt may have closed the socket, which not every pool notices
             }
             throw e;
         }
+    }
+
+    /** Fails an execution whose success cannot be trusted. A batch or a procedure may keep wrong values even if it fails by itself. */
+    private @Nullable Object failIfCorrupted(InterruptStatus interrupt, DriverAction execution) throws Throwable {
+        Object result;
+        boolean suspect;
+        try {
+            result = execution.run(interrupt);
+        } finally {
+            suspect = cancelSent && sql.mayYieldSubquery() && quirks().cancellingCorruptsSubqueries();
+            if (suspect && !sql.startsWith(SqlKind.QUERY)) {
+                connection.guard.afterSuspectWrite();
+            }
+        }
+        if (suspect) {
+            throw new SQLException("the task was cancelled while this statement ran, so its result may be wrong", "HY008",
+                    new InterruptedException());
+        }
+        return result;
     }
 
     /** Makes a call on this statement or its result, and tells the guard what a cancellation did to it. */
@@ -199,6 +228,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
 
     @Override
     public void cancel() throws ReflectiveOperationException, SQLException {
+        cancelSent = true;
         quirks().cancel(delegate);
     }
 

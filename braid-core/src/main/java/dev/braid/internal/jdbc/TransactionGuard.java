@@ -36,6 +36,9 @@ final class TransactionGuard {
         /** Braid has rejected or cancelled a statement. Only an owner that was not cancelled may commit, and only explicitly. */
         INCOMPLETE,
 
+        /** A cancelled write may have stored wrong values. Nobody may commit, unless an owner rolls back to a savepoint first. */
+        SUSPECT,
+
         /** The database has rolled back. Nobody may commit. */
         LOST
     }
@@ -81,7 +84,7 @@ final class TransactionGuard {
     }
 
     boolean isIncomplete() {
-        return integrity == Integrity.INCOMPLETE || integrity == Integrity.LOST;
+        return integrity.compareTo(Integrity.INCOMPLETE) >= 0;
     }
 
     void taint() {
@@ -186,6 +189,13 @@ final class TransactionGuard {
     void afterFailedCleanup(SqlText sql, Exception failure) {
         if (!(failure instanceof SQLException e && REJECTED.equals(e.getSQLState()) && sql.onlyReadsTables())) {
             taint();
+        }
+    }
+
+    /** Called when a cancel request may have made a statement write wrong values. */
+    void afterSuspectWrite() {
+        if (isInTransaction()) {
+            degradeTo(Integrity.SUSPECT);
         }
     }
 
@@ -331,7 +341,7 @@ final class TransactionGuard {
         }
     }
 
-    private boolean isInTransaction() {
+    boolean isInTransaction() {
         return begunInSql || !isAutoCommit();
     }
 
@@ -374,7 +384,7 @@ final class TransactionGuard {
             case INTACT -> false;
             case DOUBTFUL -> interrupt == InterruptStatus.CONSUMED;
             case INCOMPLETE -> InterruptTarget.isCallerAskedToStop();
-            case LOST -> true;
+            case SUSPECT, LOST -> true;
         };
     }
 

@@ -76,6 +76,19 @@ class SqlTextTest {
         assertThat(new SqlText(sql).onlyReadsTables()).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            insert into t values (1, (select max(a) from u))                  | true
+            REPLACE t SET a = ( /* lookup */ Select 1)                        | true
+            start transaction; insert into t values ((select 1)); commit      | true
+            insert into t (selected) select a from u                          | false
+            update t set a = (select 1)                                       | false
+            """)
+    void an_insert_with_a_subquery_is_recognized(String sql, boolean expected) {
+        assertThat(new SqlText(sql).insertsSubquery()).isEqualTo(expected);
+        assertThat(new SqlText("delete from t").append(sql).append("insert into t values (1)").insertsSubquery()).isEqualTo(expected);
+    }
+
     @Test
     void a_batch_is_ordinary_if_all_its_entries_are() {
         assertThat(new SqlText("insert").append("update").isOrdinary()).isTrue();

@@ -1,5 +1,6 @@
 package dev.braid.examples.database;
 
+import static dev.braid.examples.database.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -826,11 +827,5 @@ class CancelledQueriesTest {
             clock.step();
             return condition.call();
         });
-    }
-
-    private static void await(Callable<Boolean> condition) throws Exception {
-        while (!condition.call()) {
-            Thread.sleep(1); // the test's timeout interrupts this
-        }
     }
 }

@@ -1,5 +1,7 @@
 package dev.braid.examples.database;
 
+import static dev.braid.examples.database.Polling.await;
+
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
@@ -15,7 +17,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -77,6 +78,9 @@ final class Ledger implements AutoCloseable {
         admin.execute("create table ledger (scenario int, id int)");
         admin.execute("create table ledger_gate (zero int)");
         admin.execute("insert into ledger_gate values (0)");
+        if (product == Product.MARIADB) {
+            admin.execute("create or replace function pass_gate() returns int return (select zero from ledger_gate for update)");
+        }
     }
 
     DataSource driver() {
@@ -102,9 +106,10 @@ final class Ledger implements AutoCloseable {
 
     /** Returns an SQL expression with the value 0, during whose evaluation the task is cancelled. */
     String gate() {
-        return product == Product.SQLITE
-                ? "(with recursive n(i) as (select 0 union all select i + 1 from n where gate_is_closed(i)) select min(i) from n)"
-                : "(select zero from ledger_gate for update)";
+        return choose(
+                "(select zero from ledger_gate for update)",
+                "pass_gate()", // an INSERT with a subquery is a special case in MariaDB
+                "(with recursive n(i) as (select 0 union all select i + 1 from n where gate_is_closed(i)) select min(i) from n)");
     }
 
     /** Returns a single JDBC statement that runs {@code statements} in a transaction of its own, like a stored procedure. */
@@ -249,11 +254,5 @@ final class Ledger implements AutoCloseable {
 
     private boolean isStatementAtGate() throws SQLException {
         return server != null && server.runningQueries().stream().anyMatch(sql -> sql.contains(gate()));
-    }
-
-    private static void await(Callable<Boolean> condition) throws Exception {
-        while (!condition.call()) {
-            Thread.sleep(1); // the test's timeout interrupts this
-        }
     }
 }
