@@ -5,6 +5,7 @@ import dev.braid.internal.attempt.Backoff;
 import dev.braid.internal.attempt.ExceptionFilter;
 import dev.braid.internal.attempt.RetryRule;
 import dev.braid.internal.context.Durations;
+import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.SafeText;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * <p>By default, a task is retried immediately after any exception, except that an {@link Error} or a {@link QueueFullException} is retried
  * only if {@link #on} selects it. A task is never retried if it was cancelled, or if it threw an {@link InterruptedException} or a
  * {@link CancellationException}.
+ *
+ * <p>An attempt that throws after its {@linkplain FanOut#withTaskTimeout timeout} has elapsed fails with a {@link TaskTimeoutException}. If
+ * Braid had not yet cancelled it, as when a client's own timer fires first, the {@code on…}, {@code unless…} and {@code delayFrom} rules
+ * match both that exception and the one that the attempt threw.
  *
  * <p>When its retries are exhausted, a task fails with the exception from its last attempt. Up to 16 exceptions from earlier attempts are
  * attached to it as suppressed exceptions, if it allows suppression.
@@ -245,9 +250,14 @@ public final class Retry {
 
     private static ExceptionFilter ofCauses(Class<? extends Throwable>[] types, String method) {
         ExceptionFilter ofTypes = ofTypes(types, method);
-        return new ExceptionFilter(ofTypes.text(), thrown -> Stream.iterate(thrown, Objects::nonNull, SafeText::cause)
+        return new ExceptionFilter(ofTypes.text(), thrown -> Stream.iterate(thrown, Objects::nonNull, Retry::causeOf)
                 .limit(MAX_CAUSES)
                 .anyMatch(ofTypes.predicate()));
+    }
+
+    private static @Nullable Throwable causeOf(Throwable thrown) {
+        Throwable original = Exceptions.originalFailureOf(thrown);
+        return original != null ? original : SafeText.cause(thrown);
     }
 
     /**

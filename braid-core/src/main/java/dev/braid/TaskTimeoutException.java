@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when an attempt exceeds its {@linkplain FanOut#withTaskTimeout task timeout}, or a pipeline's source exceeds its
- * {@linkplain dev.braid.pipeline.Pipeline#idleTimeout idle timeout}. Whatever the task threw after it was cancelled is attached as a
- * suppressed exception.
+ * {@linkplain dev.braid.pipeline.Pipeline#idleTimeout idle timeout}. Whatever the task threw is attached as a suppressed exception, such as
+ * the timeout exception of a client that was given the remaining time.
  */
 public final class TaskTimeoutException extends RuntimeException {
 
@@ -20,6 +20,9 @@ public final class TaskTimeoutException extends RuntimeException {
 
     /** Null in a serialized copy, which has an ordinary message. */
     private final transient @Nullable DeferredMessage deferred;
+
+    /** What the attempt threw before it was cancelled, if anything; written by its thread before it throws this exception. */
+    private @Nullable Throwable originalFailure;
 
     static {
         ExceptionAccess.TASK_TIMEOUT.provide(new ExceptionAccess.TimeoutAccess() {
@@ -31,6 +34,16 @@ public final class TaskTimeoutException extends RuntimeException {
             @Override
             public @Nullable DeferredMessage messageOf(TaskTimeoutException timeout) {
                 return timeout.deferred;
+            }
+
+            @Override
+            public @Nullable Throwable originalFailureOf(TaskTimeoutException timeout) {
+                return timeout.originalFailure;
+            }
+
+            @Override
+            public void setOriginalFailure(TaskTimeoutException timeout, Throwable failure) {
+                timeout.originalFailure = failure;
             }
         });
     }
@@ -53,6 +66,8 @@ public final class TaskTimeoutException extends RuntimeException {
 
     @Serial
     private Object writeReplace() {
-        return Exceptions.withDetailsOf(this, new TaskTimeoutException(getMessage(), null, timeout));
+        var copy = new TaskTimeoutException(getMessage(), null, timeout);
+        copy.originalFailure = originalFailure;
+        return Exceptions.withDetailsOf(this, copy);
     }
 }

@@ -92,6 +92,9 @@ public final class RetryLayer extends WorkerFunction {
             Object result = function instanceof WorkerFunction layer ? layer.apply(worker, task) : function.apply(task);
             attempt = new Outcome.Success<>(result, number);
         } catch (Throwable thrown) {
+            if (worker.run().context().isOverdue(thrown)) {
+                worker.cancelTask(); // the cancelling thread may not have reached this task yet
+            }
             attempt = new Outcome.Failure<>(thrown, number);
         }
         if (observation != null) {

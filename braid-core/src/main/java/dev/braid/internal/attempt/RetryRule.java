@@ -5,6 +5,7 @@ import dev.braid.Outcome;
 import dev.braid.QueueFullException;
 import dev.braid.Retry;
 import dev.braid.internal.context.Durations;
+import dev.braid.internal.context.Exceptions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -81,14 +82,20 @@ public record RetryRule(
         return attempt instanceof Outcome.Failure<?>(var exception, _) && isRetried(exception);
     }
 
-    private boolean isRetried(Throwable thrown) {
+    /** Returns whether a task is retried after this exception, if attempts and budget allow it. */
+    public boolean isRetried(Throwable thrown) {
         // A hedged attempt's InterruptedException arrives wrapped.
         Throwable bare = thrown instanceof FanOutException && thrown.getCause() != null ? thrown.getCause() : thrown;
         if (bare instanceof InterruptedException || thrown instanceof CancellationException
-                || (unless != null && unless.test(thrown))) {
+                || (unless != null && matches(unless, thrown))) {
             return false;
         }
-        return on == null ? !(thrown instanceof Error || thrown instanceof QueueFullException) : on.test(thrown);
+        return on == null ? !(thrown instanceof Error || thrown instanceof QueueFullException) : matches(on, thrown);
+    }
+
+    private static boolean matches(ExceptionFilter filter, Throwable thrown) {
+        Throwable original = Exceptions.originalFailureOf(thrown);
+        return (original != null && filter.test(original)) || filter.test(thrown);
     }
 
     /** Returns the pause after {@code attempt}, which is retried. */
@@ -107,7 +114,10 @@ public record RetryRule(
     private Optional<Duration> requestedDelay(Outcome<? extends @Nullable Object> attempt) {
         return delayFrom == null ? Optional.empty() : switch (attempt) {
             case Outcome.Success<?>(var value, _) -> delayFrom.apply(value);
-            case Outcome.Failure<?>(var exception, _) -> delayFrom.apply(exception);
+            case Outcome.Failure<?>(var exception, _) -> {
+                Optional<Duration> ofOriginal = Optional.ofNullable(Exceptions.originalFailureOf(exception)).flatMap(delayFrom);
+                yield ofOriginal.isPresent() ? ofOriginal : delayFrom.apply(exception);
+            }
             case Outcome.Cancelled<?> _ -> Optional.empty();
         };
     }

@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Braid interrupts a timed-out attempt just like a cancelled one, and cancellation is normally neutral (P6). A timeout nevertheless
  * counts as a failure, with a {@code TaskTimeoutException}, unless the attempt still returns a result: {@code map} cannot succeed with a
  * result missing, and a trace without an error would be misleading.
+ *
+ * <p>The clock decides whether an attempt that throws has timed out, because a client that was given the remaining time may give up before
+ * Braid's timer fires. Its exception is then the timeout's <em>original failure</em>, which retry rules match too. An {@link Error} is
+ * never taken for a client's timeout.
  */
 public final class TimeoutLayer extends WorkerFunction {
 
@@ -43,7 +47,7 @@ public final class TimeoutLayer extends WorkerFunction {
             attempt.begin();
             result = function.apply(task);
         } catch (Throwable thrown) {
-            throw Exceptions.<Exception>sneakyThrow(failure(worker, attempt.finish(), thrown));
+            throw Exceptions.<Exception>sneakyThrow(failure(worker, attempt, thrown));
         }
         if (attempt.finish() != null) {
             worker.endAttempt();
@@ -52,12 +56,17 @@ public final class TimeoutLayer extends WorkerFunction {
     }
 
     /** Finishes an attempt that threw. Returns the timeout exception if the timeout caused the failure, otherwise {@code thrown}. */
-    private static Throwable failure(TaskWorker worker, @Nullable ContextNode cancelled, Throwable thrown) {
+    private static Throwable failure(TaskWorker worker, TimedAttempt attempt, Throwable thrown) {
+        boolean wasCancelled = worker.isCancelled();
+        if (!(thrown instanceof Error) && attempt.nanosLeft(worker.run().context().host().nanoTime()) <= 0) {
+            attempt.expire();
+        }
+        ContextNode cancelled = attempt.finish();
         if (cancelled == null) {
             return thrown;
         }
         Throwable cause = Objects.requireNonNull(cancelled.ownCause());
-        if (!isOwnTimeout(worker, cause) || !(worker.isCancelled() || cancelled.isCauseOf(thrown))) {
+        if (!isOwnTimeout(worker, cause) || (thrown instanceof Error && !wasCancelled)) {
             worker.endAttempt();
             return thrown;
         }
@@ -69,6 +78,9 @@ public final class TimeoutLayer extends WorkerFunction {
         StackTraceElement[] stack = SafeText.stack(thrown);
         if (cause instanceof TaskTimeoutException && stack.length > 0) {
             cause.setStackTrace(stack); // the task's stack trace is more useful than the timer's
+        }
+        if (cause instanceof TaskTimeoutException timeout && !wasCancelled && thrown != cause && !cancelled.isCauseOf(thrown)) {
+            Exceptions.setOriginalFailure(timeout, thrown);
         }
         Failures.suppress(cause, List.of(thrown));
         return cause;

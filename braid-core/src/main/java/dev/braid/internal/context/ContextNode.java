@@ -5,6 +5,7 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.TaskCallable;
+import dev.braid.TaskTimeoutException;
 import dev.braid.internal.host.Cancellation;
 import dev.braid.internal.host.Host;
 import java.time.Duration;
@@ -165,6 +166,14 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
                             && Exceptions.areAboutSameDeadline(exceeded, (DeadlineExceededException) reason);
                     default -> false;
                 };
+    }
+
+    /**
+     * Returns whether {@code thrown}, which a task has just thrown, counts as a result of the deadline (P6). A client that was given the
+     * remaining time may fail before the cancellation reaches its task. A task that has exceeded its own timeout has failed regardless.
+     */
+    public final boolean isOverdue(Throwable thrown) {
+        return !(thrown instanceof TaskTimeoutException) && hasExpired();
     }
 
     @Override

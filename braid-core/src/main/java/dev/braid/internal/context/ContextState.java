@@ -155,6 +155,16 @@ abstract class ContextState {
         }
     }
 
+    /** Returns whether a deadline or a task timeout has cancelled this context. Goes by the clock, because the timer may be late. */
+    final boolean hasExpired() {
+        if (deadline == NO_DEADLINE) {
+            return false;
+        }
+        applyOverdueCancellation();
+        ContextEnd known = end;
+        return known != null && known.expired();
+    }
+
     private void cancelFromTop() {
         Deque<ContextState> undecided = new ArrayDeque<>();
         for (ContextState node = this; node != null && node.end == null; node = node.activeParent()) {

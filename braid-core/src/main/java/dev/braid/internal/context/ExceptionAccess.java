@@ -41,5 +41,9 @@ public final class ExceptionAccess {
         TaskTimeoutException create(DeferredMessage message, Duration timeout);
 
         @Nullable DeferredMessage messageOf(TaskTimeoutException timeout);
+
+        @Nullable Throwable originalFailureOf(TaskTimeoutException timeout);
+
+        void setOriginalFailure(TaskTimeoutException timeout, Throwable failure);
     }
 }

@@ -75,6 +75,16 @@ public final class Exceptions {
         return taskTimeout(DeferredMessage.of(message), timeout);
     }
 
+    /** Records what an overdue attempt threw before Braid had cancelled it. A nested call's timeout passes on its original failure. */
+    public static void setOriginalFailure(TaskTimeoutException timeout, Throwable failure) {
+        ExceptionAccess.TASK_TIMEOUT.get().setOriginalFailure(timeout, Objects.requireNonNullElse(originalFailureOf(failure), failure));
+    }
+
+    /** Returns the {@linkplain #setOriginalFailure original failure} if {@code thrown} is a timeout that has one; otherwise null. */
+    public static @Nullable Throwable originalFailureOf(Throwable thrown) {
+        return thrown instanceof TaskTimeoutException timeout ? ExceptionAccess.TASK_TIMEOUT.get().originalFailureOf(timeout) : null;
+    }
+
     /** Returns the deferred message of a deadline or a task timeout; null for anything else. */
     public static @Nullable DeferredMessage deferredMessageOf(@Nullable Throwable thrown) {
         if (thrown instanceof DeadlineExceededException exceeded) {

@@ -2,7 +2,6 @@ package dev.braid.internal.run;
 
 import dev.braid.Outcome;
 import dev.braid.TaskFunction;
-import dev.braid.TaskTimeoutException;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Durations;
@@ -92,7 +91,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     }
 
     private void onSourceThrew(Worker worker, Throwable thrown) {
-        if (worker.isCancelled() || context.isCauseOf(thrown)) {
+        if (worker.isCancelled() || context.isOverdue(thrown) || context.isCauseOf(thrown)) {
             termination.addThrownByCancelled(thrown);
         } else if (thrown instanceof InterruptedException) {
             termination.fail(Exceptions.foreignInterrupt(name() + ": the task source", thrown));
@@ -184,12 +183,10 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         worker.restoreThread();
         worker.setFailing(true);
         try {
-            if (context.deadlineNanos() != ContextNode.NO_DEADLINE && !(thrown instanceof TaskTimeoutException)) {
-                context.applyOverdueCancellation(); // the timer may be late, and then the deadline caused the exception
-            }
+            boolean overdue = context.isOverdue(thrown);
             boolean wasCancelled = worker.end();
             listener.functionThrew(worker);
-            if (wasCancelled || context.isCauseOf(thrown)) {
+            if (wasCancelled || overdue || context.isCauseOf(thrown)) {
                 onCancelled(worker, task, index, thrown);
             } else if (thrown instanceof InterruptedException) {
                 onFailed(worker, task, index, Exceptions.foreignInterrupt("task " + taskName(index), thrown));
