@@ -3,6 +3,7 @@ package dev.braid.internal.attempt;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextSupplier;
 import dev.braid.internal.limit.PermitContext;
+import dev.braid.internal.limit.PermitDemand;
 import dev.braid.internal.limit.PermitRequest;
 import dev.braid.internal.plan.AttemptOptions;
 import dev.braid.internal.run.TaskWorker;
@@ -32,7 +33,8 @@ public final class PermitsLayer extends WorkerFunction {
     @Override
     public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
         worker.setQueued(true); // also creates what holding needs, so that the permits are not lost for lack of memory
-        PermitContext held = permits.acquire(worker.context(), elementOf.apply(task), policy);
+        var forecast = task instanceof PermitDemand.ExpectedTask expected ? expected.forecastFor(permits.pool()) : null;
+        PermitContext held = permits.acquire(worker.context(), elementOf.apply(task), policy, forecast);
         worker.setQueued(false);
         ContextSupplier outer = worker.innermostContext();
         worker.enter(held);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A task from {@code execute}. A {@link java.util.concurrent.CompletableFuture} may wait for what the command does, and the executor has no
- * way to abort that wait. So a command that is cancelled before it starts still runs, in a cancelled context.
+ * way to abort that wait. So a command still runs, in a cancelled context, if it is cancelled or its policy fails before it starts.
  */
 final class CommandTask extends SubmittedTask implements Callable<@Nullable Object> {
 
@@ -31,8 +31,7 @@ final class CommandTask extends SubmittedTask implements Callable<@Nullable Obje
     /** Reports the exception, and cancels the command before it starts. */
     @Override
     public boolean runsWithoutKey(Throwable thrown) {
-        fail(thrown);
-        cancel(thrown);
+        reportAndCancel(thrown);
         return true;
     }
 
@@ -46,11 +45,24 @@ final class CommandTask extends SubmittedTask implements Callable<@Nullable Obje
         try {
             return policy.call(runner, this, this);
         } catch (Throwable thrown) {
-            if (begun || !isCancelled()) {
-                throw thrown;
-            }
-            return call();
+            return recover(thrown); // here the command still sees the propagated state
         }
+    }
+
+    @Override
+    @Nullable Object recover(Throwable thrown) throws Exception {
+        if (begun) {
+            return super.recover(thrown);
+        }
+        if (!isCancelled()) {
+            reportAndCancel(thrown);
+        }
+        return call();
+    }
+
+    private void reportAndCancel(Throwable thrown) {
+        fail(thrown);
+        cancel(thrown);
     }
 
     /** Runs the command, for one attempt. */

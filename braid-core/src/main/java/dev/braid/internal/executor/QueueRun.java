@@ -90,6 +90,7 @@ final class QueueRun implements Source, TaskEndListener {
         if (!queue.remove(task)) {
             return false;
         }
+        task.closeAdmission();
         onRemoved();
         return true;
     }
@@ -164,7 +165,7 @@ final class QueueRun implements Source, TaskEndListener {
     @Override
     public void onDropped(Object task) {
         if (removeDeferred((SubmittedTask) task)) {
-            ((SubmittedTask) task).fail(cause());
+            abort((SubmittedTask) task);
         }
         queue.countEnded();
     }
@@ -193,13 +194,14 @@ final class QueueRun implements Source, TaskEndListener {
         queue.close();
         if (!context.isCancelled()) {
             for (SubmittedTask task : queue.removeAll()) {
-                SystemHost.runOffTimer(() -> task.fail(cause())); // may call an uncaught exception handler
+                SystemHost.runOffTimer(() -> abort(task)); // may call an uncaught exception handler
             }
         }
     }
 
-    private Throwable cause() {
-        return Objects.requireNonNull(run.context().ownCause());
+    private void abort(SubmittedTask task) {
+        task.closeAdmission();
+        task.fail(Objects.requireNonNull(run.context().ownCause()));
     }
 
     @Override

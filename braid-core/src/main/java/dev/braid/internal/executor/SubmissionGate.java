@@ -79,9 +79,13 @@ final class SubmissionGate {
     /**
      * Adds a task. If {@code waits} is true, blocks until the policy's window has room for it.
      *
-     * @throws RejectedExecutionException if the executor was shut down, or its base context was cancelled
+     * @throws RejectedExecutionException if the executor was shut down, its base context was cancelled, or a permit queue is full
      */
     void add(SubmittedTask task, boolean waits) throws InterruptedException {
+        if (shutdown) {
+            throw shutdownException(); // checked first, because a full queue would tell the submitter to try again
+        }
+        task.admit();
         task.watchDeadline();
         QueueRun current = run;
         if (window != UNBOUNDED || current == null || !current.add(task)) {
@@ -133,12 +137,16 @@ final class SubmissionGate {
     @GuardedBy("this")
     private void rejectIfEnded() {
         if (shutdown) {
-            throw new RejectedExecutionException(policy.label() + ": the executor was shut down; submit the task to another one");
+            throw shutdownException();
         }
         if (context.isCancelledHereOrAbove()) {
             wakeSubmitter(); // pass the wakeup on, because this submitter will not use the room
             throw new BaseCancelledException(context);
         }
+    }
+
+    private RejectedExecutionException shutdownException() {
+        return new RejectedExecutionException(policy.label() + ": the executor was shut down; submit the task to another one");
     }
 
     private QueueRun open() {

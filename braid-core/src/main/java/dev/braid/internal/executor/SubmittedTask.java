@@ -2,6 +2,8 @@ package dev.braid.internal.executor;
 
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.limit.PermitDemand;
+import dev.braid.internal.limit.PermitPool;
 import dev.braid.internal.run.CancellableTask;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.ForkedTask;
@@ -12,7 +14,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One task of an executor, from submission to completion. */
-abstract class SubmittedTask extends SubmissionQueue.Submission implements ForkedTask {
+abstract class SubmittedTask extends SubmissionQueue.Submission implements ForkedTask, PermitDemand.ExpectedTask {
 
     protected final TaskPolicy policy;
     private final ContextSnapshot snapshot;
@@ -29,6 +31,9 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
      */
     private @Nullable QueueRun run;
 
+    /** Null if the policy sheds no load; written before the task is queued. */
+    private LoadShedder.@Nullable Admission admission;
+
     /** Creates a task on the submitting thread; {@code parent} is the enclosing context. */
     SubmittedTask(TaskPolicy policy, ContextNode parent) {
         this.policy = policy;
@@ -36,6 +41,27 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
         this.snapshot = policy.capture();
         this.submittedAt = policy.submissionNanos(parent);
         this.deadline = policy.deadlineNanos(parent);
+    }
+
+    /** Counts the task toward the bounds of the policy's permit queues. Throws as {@link LoadShedder#admit} does. */
+    final void admit() {
+        admission = policy.admit(this);
+    }
+
+    final LoadShedder.Admission admission() {
+        return Objects.requireNonNull(admission);
+    }
+
+    @Override
+    public final PermitDemand.@Nullable Forecast forecastFor(PermitPool pool) {
+        return admission == null ? null : admission.forecastFor(pool);
+    }
+
+    /** Undoes {@link #admit}, once the task has finished or will never run. May be called repeatedly. */
+    final void closeAdmission() {
+        if (admission != null) {
+            admission.close();
+        }
     }
 
     /** Called just before the task is added to the queue of {@code entered}. */
@@ -53,6 +79,7 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
 
     /** Withdraws the task, so that the executor will not run it. Returns the submitted object in its original state. */
     final Runnable withdraw() {
+        closeAdmission();
         cancellable.end();
         return submitted();
     }
@@ -80,15 +107,23 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
         try {
             cancellable.enter(runner);
             return snapshot.isEmpty() ? call(runner) : snapshot.<@Nullable Object, Exception>call(() -> call(runner));
+        } catch (Throwable thrown) {
+            return recover(thrown);
         } finally {
             cancellable.leave(runner, null);
             if (thread.getUncaughtExceptionHandler() != handler) { // otherwise the task's handler would get other tasks' failures
                 thread.setUncaughtExceptionHandler(handler);
             }
+            closeAdmission();
         }
     }
 
     abstract @Nullable Object call(TaskWorker runner) throws Exception;
+
+    /** Handles an exception from the task or its policy, while the task's context is still current. By default, rethrows it. */
+    @Nullable Object recover(Throwable thrown) throws Exception {
+        throw Exceptions.<Exception>sneakyThrow(thrown);
+    }
 
     abstract void succeed(@Nullable Object value);
 

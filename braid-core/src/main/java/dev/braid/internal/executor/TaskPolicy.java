@@ -29,19 +29,29 @@ final class TaskPolicy {
     /** The plan of the nested run of one task; null if tasks need none. */
     private final @Nullable RunPlan taskPlan;
 
+    private final @Nullable LoadShedder shedder;
+
     TaskPolicy(RunPlan policy) {
         this.policy = policy;
         boolean needsRun = !policy.attempts().isEmpty() || policy.run().hasOwnDeadline() || policy.hasObservers();
         RunOptions observers = RunOptions.observedBy(policy.run().observers());
         this.taskPlan = needsRun ? RunPlan.basedOn(policy).with(observers).with(policy.attempts()) : null;
+        this.shedder = LoadShedder.of(policy);
     }
 
     /** Returns the plan of the shared run. It has no action for unstarted tasks, because {@code shutdownNow()} returns those. */
     RunPlan sharedPlan() {
+        ElementOptions elements =
+                shedder == null ? ForkedTask.applyTo(ElementOptions.limitedBy(policy.elements().limitPerKey())) : shedder.runElements();
         return RunPlan.basedOn(policy)
                 .with(policy.limits().orWindow(Integer.MAX_VALUE))
-                .with(ForkedTask.applyTo(ElementOptions.limitedBy(policy.elements().limitPerKey())))
+                .with(elements)
                 .with(taskPlan == null ? policy.threads() : policy.threads().forWaiting());
+    }
+
+    /** As {@link LoadShedder#admit}; returns null if the policy sheds no load. */
+    LoadShedder.@Nullable Admission admit(SubmittedTask task) {
+        return shedder == null ? null : shedder.admit(task);
     }
 
     /** Returns how many tasks may wait in the queue; {@link LimitOptions#DEFAULT_WINDOW} if unbounded. */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class PermitContext extends HoldingContext {
 
     private final PermitRequest request;
+    private final PermitSource source;
     private final int weight;
 
     /** Null unless the code is a part, which may borrow and lend its permits. */
@@ -27,10 +28,11 @@ public final class PermitContext extends HoldingContext {
     /** What the pool learns from this code: how long it took, or a value that {@link AdaptiveLimit} has in place of that. */
     private long latency = AdaptiveLimit.CANCELLED;
 
-    PermitContext(ContextNode parent, PermitRequest request, Object element) {
+    PermitContext(ContextNode parent, PermitRequest request, PermitSource source, Object element) {
         super(parent);
         this.request = request;
-        this.weight = (int) Math.min(request.cost().of(element), Integer.MAX_VALUE);
+        this.source = source;
+        this.weight = request.weightOf(element);
         this.account = element instanceof PermitLoans.Borrower part ? part.openAccount(this) : null;
     }
 
@@ -75,7 +77,7 @@ public final class PermitContext extends HoldingContext {
     }
 
     private boolean tryTake() {
-        return weight == 0 || pool().tryTake(weight);
+        return weight == 0 || source.tryTake(weight);
     }
 
     /** Waits for the pool or for a loan, whichever comes first. */
@@ -85,12 +87,12 @@ public final class PermitContext extends HoldingContext {
             if (account != null && account.requestLoan(queued.waiter)) {
                 return;
             }
-            if (!pool().tryEnqueue(queued, request.maxWaiting())) {
+            if (!source.tryEnqueue(queued, request.maxWaiting())) {
                 throw request.rejection();
             }
             queued.waiter.await();
         } catch (Throwable thrown) {
-            pool().abandon(queued);
+            source.abandon(queued);
             if (account != null && account.withdrawRequest()) {
                 account.close();
             }
@@ -100,7 +102,7 @@ public final class PermitContext extends HoldingContext {
             TaskWorker.endWaitOfCaller();
         }
         if (account != null && account.withdrawRequest()) {
-            pool().abandon(queued);
+            source.abandon(queued);
         }
     }
 
@@ -157,7 +159,7 @@ public final class PermitContext extends HoldingContext {
 
     void returnToPool() {
         if (weight > 0) {
-            pool().release(weight, latency);
+            source.release(weight, latency);
         }
     }
 

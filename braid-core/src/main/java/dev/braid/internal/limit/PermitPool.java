@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Its size may change. One that has become smaller takes no permits away, so more may be held than there are. A request that is larger
  * than the whole pool has become is served when nothing else is held; otherwise it would wait for ever, and all later ones with it.
  */
-public final class PermitPool {
+public final class PermitPool extends PermitSource {
 
     /** Set in {@link #state} while requests wait. */
     private static final long QUEUED = 1L << 62;
@@ -55,6 +55,13 @@ public final class PermitPool {
 
     @GuardedBy("this")
     private int largest;
+
+    /** The attempts that executors are about to start; see {@link PermitDemand}. */
+    @GuardedBy("this")
+    private int expected;
+
+    @GuardedBy("this")
+    private long expectedWeight;
 
     public PermitPool(int total) {
         this.total = total;
@@ -126,7 +133,31 @@ public final class PermitPool {
         serve();
     }
 
-    /** Takes {@code weight} permits if they are free and nobody is waiting. */
+    public synchronized void countRejection() {
+        rejected++;
+    }
+
+    synchronized int expected() {
+        return expected;
+    }
+
+    synchronized void addExpected(int attempts, long weight) {
+        expected += attempts;
+        expectedWeight += weight;
+    }
+
+    /** Returns whether a request would find the queue full once the expected attempts have arrived. */
+    synchronized boolean wouldReject(int weight, int maxWaiting) {
+        long arriving = expected + 1L;
+        long served = 0;
+        if (waiting.isEmpty()) {
+            int held = held();
+            served = Math.clamp(arriving * (total - held) / (expectedWeight + weight), held == 0 ? 1 : 0, arriving);
+        }
+        return waiting.size() + arriving - served > maxWaiting;
+    }
+
+    @Override
     boolean tryTake(int weight) {
         while (true) {
             long now = state;
@@ -139,7 +170,7 @@ public final class PermitPool {
         }
     }
 
-    /** Queues {@code entry}, whose waiter is signalled once it has its permits. Returns false if too many requests would be waiting. */
+    @Override
     synchronized boolean tryEnqueue(QueueEntry entry, int maxWaiting) {
         if (waiting.isEmpty() || waiting.size() < maxWaiting) {
             waiting.add(entry, ++lastTicket);
@@ -154,11 +185,7 @@ public final class PermitPool {
         return false;
     }
 
-    /**
-     * Returns permits to the pool. Does not block.
-     *
-     * @param latency how long the attempt that held them took, in nanoseconds, or a value that {@link AdaptiveLimit} has in place of that
-     */
+    @Override
     void release(int weight, long latency) {
         for (long now = state; adaptive == null && now < QUEUED; now = state) {
             if (STATE.compareAndSet(this, now, now - weight)) {
@@ -177,7 +204,7 @@ public final class PermitPool {
         serve();
     }
 
-    /** Removes {@code entry} from the queue, or takes its permits back if it has been served. */
+    @Override
     synchronized void abandon(QueueEntry entry) {
         waiting.remove(entry);
         if (entry.granted) {

@@ -31,6 +31,15 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
         return new PermitRequest(pool, cost, name, maxWaiting);
     }
 
+    public boolean isBounded() {
+        return maxWaiting != Integer.MAX_VALUE;
+    }
+
+    /** Returns how many permits the task with this element needs. May run user code. */
+    public int weightOf(Object element) {
+        return (int) Math.min(cost.of(element), Integer.MAX_VALUE);
+    }
+
     /**
      * Waits for the permits and takes them. Returns a child of {@code outer} for the code that holds them; closing it releases them.
      *
@@ -38,7 +47,14 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
      * @param policy see {@link QueueEntry#policy}
      */
     public PermitContext acquire(ContextNode outer, Object element, Object policy) throws InterruptedException {
-        var holder = new PermitContext(outer, this, element); // first: if this failed afterward, nothing would release the permits
+        return acquire(outer, element, policy, null);
+    }
+
+    /** Like {@link #acquire(ContextNode, Object, Object)}, for a task that the pool may be expecting. */
+    public PermitContext acquire(ContextNode outer, Object element, Object policy, PermitDemand.@Nullable Forecast forecast)
+            throws InterruptedException {
+        PermitSource source = forecast == null ? pool : forecast.newAttempt();
+        var holder = new PermitContext(outer, this, source, element); // first: if this failed afterward, nothing would release the permits
         holder.acquire(outer, policy);
         return holder;
     }
@@ -46,7 +62,7 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
     /** Takes the permits as {@link #acquire} does if they can be granted at once; otherwise returns null. */
     public @Nullable PermitContext tryAcquire(ContextNode outer, Object element) throws InterruptedException {
         TaskWorker.releaseHeldByCaller();
-        var holder = new PermitContext(outer, this, element);
+        var holder = new PermitContext(outer, this, pool, element);
         return holder.tryAcquire(outer) ? holder : null;
     }
 
@@ -72,8 +88,18 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
     }
 
     QueueFullException rejection() {
-        return new QueueFullException("the queue for " + describe(pool.waiting()) + " is full: at most " + maxWaiting
+        return rejection("");
+    }
+
+    private QueueFullException rejection(String detail) {
+        return new QueueFullException("the queue for " + describe(pool.waiting()) + " is full" + detail + ": at most " + maxWaiting
                 + " may wait; try again later");
+    }
+
+    /** Returns the exception for a task that an executor rejects at submission. */
+    public QueueFullException predictedRejection() {
+        int expected = pool.expected();
+        return rejection(expected == 0 ? "" : ", counting " + expected + " already submitted");
     }
 
     private String describe(int waiting) {

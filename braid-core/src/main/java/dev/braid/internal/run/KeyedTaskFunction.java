@@ -57,7 +57,7 @@ final class KeyedTaskFunction<T, R extends @Nullable Object> implements TaskFunc
         if (!(thrown instanceof ClassCastException)) {
             return thrown;
         }
-        Object argument = Objects.requireNonNull(plan.elements().elementOf().apply(keyed.task()));
+        Object argument = Objects.requireNonNull(Wrapper.unwrap(plan.elements().elementOf().apply(keyed.task())));
         var explanation = new ClassCastException("FanOut.withLimitPer: the key function does not accept task " + plan.taskName(keyed.index())
                 + ", a " + argument.getClass().getName() + " (" + SafeText.message(thrown)
                 + "); use the policy with tasks of the type that the key function takes");

@@ -1,0 +1,214 @@
+package dev.braid.internal.executor;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.braid.QueueFullException;
+import dev.braid.internal.attempt.AttemptAccess;
+import dev.braid.internal.attempt.RetryRule;
+import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.host.SystemHost;
+import dev.braid.internal.limit.Cost;
+import dev.braid.internal.limit.PermitDemand;
+import dev.braid.internal.limit.PermitDemand.DemandGroup;
+import dev.braid.internal.limit.PermitDemand.Forecast;
+import dev.braid.internal.limit.PermitPool;
+import dev.braid.internal.limit.PermitRequest;
+import dev.braid.internal.plan.ElementOptions;
+import dev.braid.internal.plan.KeyLimit;
+import dev.braid.internal.plan.RunPlan;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rejects a command at submission if it would overflow the bounded queue of a permit pool. After that, the executor could no longer tell
+ * the submitter. A task with a future counts toward the bound, but is left for the pool to reject.
+ *
+ * <p>A task that has to wait for the concurrency limit, its key or an earlier pool does not lengthen the queue; see {@link PermitDemand}.
+ * So the keys of a per-key limit are needed at submission. The run gets a {@link KeyGroup} in place of each key, so that the key function
+ * is still called once per task, and neither it nor a key's methods are called concurrently.
+ */
+final class LoadShedder {
+
+    /** The policy's permits in acquisition order, and the executor's demand for each. */
+    private final List<PermitRequest> permits;
+
+    private final List<PermitDemand> demands;
+    private final int limit;
+    private final @Nullable KeyLimit keyLimit;
+    private final @Nullable RetryRule retry;
+    private final KeyGroup withoutKey;
+
+    @GuardedBy("this")
+    private final Map<HashedKey, KeyGroup> groups = new HashMap<>();
+
+    private LoadShedder(RunPlan policy, List<PermitRequest> permits) {
+        this.permits = permits;
+        this.demands = permits.stream().map(PermitDemand::new).toList();
+        this.limit = policy.limits().limit();
+        this.keyLimit = policy.elements().limitPerKey();
+        this.retry = policy.attempts().retry() == null ? null : AttemptAccess.RETRY.get().apply(policy.attempts().retry());
+        this.withoutKey = new KeyGroup(null, demands, Integer.MAX_VALUE);
+    }
+
+    /** Returns null if none of the policy's permits has a bounded queue. */
+    static @Nullable LoadShedder of(RunPlan policy) {
+        List<PermitRequest> permits = policy.attempts().shared().permits().stream().map(AttemptAccess.PERMITS.get()).toList();
+        return permits.stream().anyMatch(PermitRequest::isBounded) ? new LoadShedder(policy, permits) : null;
+    }
+
+    /** Returns the per-key limit for the executor's run. */
+    ElementOptions runElements() {
+        return ElementOptions.limitedBy(keyLimit instanceof KeyLimit.PerKey perKey
+                ? new KeyLimit.PerKey(task -> ((SubmittedTask) task).admission().runKey(), perKey.limit())
+                : null);
+    }
+
+    /**
+     * Counts a task that is being submitted.
+     *
+     * @throws QueueFullException if the task is a command that would find a queue full, and that would not be retried
+     */
+    synchronized Admission admit(SubmittedTask task) {
+        Admission admission;
+        try {
+            admission = new Admission(groupOf(task), null);
+        } catch (Throwable thrown) {
+            return new Admission(withoutKey, thrown);
+        }
+        try {
+            forecast(task, admission);
+        } catch (Throwable thrown) {
+            admission.close();
+            throw thrown;
+        }
+        return admission;
+    }
+
+    @GuardedBy("this")
+    private KeyGroup groupOf(SubmittedTask task) {
+        Object key = keyLimit == null ? null : keyLimit.key().apply(task.argument());
+        if (key == null) {
+            return withoutKey;
+        }
+        int perKey = Objects.requireNonNull(keyLimit).limitOf(key);
+        KeyGroup group = groups.computeIfAbsent(new HashedKey(key, key.hashCode()), hashed -> new KeyGroup(hashed, demands, perKey));
+        group.admissions++;
+        return group;
+    }
+
+    private void forecast(SubmittedTask task, Admission admission) {
+        int concurrency = limit;
+        for (int i = 0; i < permits.size(); i++) {
+            PermitRequest request = permits.get(i);
+            int weight = weightOf(task, request);
+            if (weight == 0) {
+                continue;
+            }
+            DemandGroup group = admission.group.perPool.get(i);
+            Forecast forecast = task instanceof CommandTask ? group.tryAdd(weight, concurrency) : group.add(weight, concurrency);
+            if (forecast == null) {
+                rejectUnlessRetried(request);
+                forecast = group.add(weight, concurrency);
+            }
+            admission.forecasts.add(forecast);
+            concurrency = Math.clamp(request.pool().total() / weight, 1, concurrency);
+        }
+    }
+
+    private static int weightOf(SubmittedTask task, PermitRequest request) {
+        if (request.cost() instanceof Cost.Computed && !(task instanceof CommandTask)) {
+            return 1; // an estimate, so that submit() does not call the cost function
+        }
+        try {
+            return request.weightOf(task.argument());
+        } catch (Throwable _) {
+            return 0; // the attempt calls the function again, and reports its exception
+        }
+    }
+
+    private void rejectUnlessRetried(PermitRequest request) {
+        QueueFullException rejection = request.predictedRejection();
+        if (retry == null || retry.times() == 0 || !retry.isRetried(rejection)) {
+            request.pool().countRejection();
+            throw rejection;
+        }
+    }
+
+    /** Keeps the hash code from submission, so that a key can be removed even if its task has changed it. */
+    private record HashedKey(Object key, int hash) {
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof HashedKey that && key.equals(that.key);
+        }
+
+        @Override
+        public int hashCode() {
+            return hash;
+        }
+    }
+
+    /** The unfinished tasks with equal keys. */
+    private static final class KeyGroup {
+
+        private final @Nullable HashedKey key;
+        private final List<DemandGroup> perPool;
+        private int admissions;
+
+        KeyGroup(@Nullable HashedKey key, List<PermitDemand> demands, int limit) {
+            this.key = key;
+            this.perPool = demands.stream().map(demand -> demand.newGroup(limit)).toList();
+        }
+    }
+
+    /** What was counted for one task. It must be closed when the task has finished or will never run. */
+    final class Admission {
+
+        private final KeyGroup group;
+        private final @Nullable Throwable keyFailure;
+        private final List<Forecast> forecasts = new ArrayList<>(permits.size());
+
+        @GuardedBy("LoadShedder.this")
+        private boolean closed;
+
+        private Admission(KeyGroup group, @Nullable Throwable keyFailure) {
+            this.group = group;
+            this.keyFailure = keyFailure;
+        }
+
+        private @Nullable Object runKey() {
+            if (keyFailure != null) {
+                throw Exceptions.<RuntimeException>sneakyThrow(keyFailure);
+            }
+            return group == withoutKey ? null : group;
+        }
+
+        @Nullable Forecast forecastFor(PermitPool pool) {
+            for (Forecast forecast : forecasts) {
+                if (forecast.isFor(pool)) {
+                    return forecast;
+                }
+            }
+            return null;
+        }
+
+        void close() {
+            forecasts.forEach(Forecast::withdraw);
+            if (group != withoutKey) {
+                SystemHost.runOffTimer(this::leaveGroup); // user code runs under the lock
+            }
+        }
+
+        private void leaveGroup() {
+            synchronized (LoadShedder.this) {
+                if (!closed && --group.admissions == 0) {
+                    groups.remove(group.key);
+                }
+                closed = true;
+            }
+        }
+    }
+}

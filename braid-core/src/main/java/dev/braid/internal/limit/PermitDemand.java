@@ -1,0 +1,212 @@
+package dev.braid.internal.limit;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a pool how many of an executor's tasks are on their way to it, so that a full queue can be predicted when a task is submitted.
+ *
+ * <p>A task is <em>pending</em> from its submission until its thread arrives at the pool, and <em>present</em> while it waits for permits
+ * or holds them. The executor's other limits let only some of these tasks be <em>active</em>; the rest wait in the executor, and arrive
+ * only when another task has left. The pool expects the active tasks that are not yet present.
+ *
+ * <p>The counts change under the pool's lock, in one step with the pool's own state. Otherwise a task would briefly count twice, and a
+ * command that fits would be rejected, or not at all, and a whole burst would be accepted.
+ *
+ * <p>Nothing is reserved, so another user of the pool may still take a predicted place. Taking the permits at submission would prevent
+ * that, but could deadlock: the task that holds them might be queued behind one that needs them.
+ */
+public final class PermitDemand {
+
+    private final PermitRequest request;
+    private final PermitPool pool;
+
+    /** How many tasks can be active at once, as of the last submission. */
+    @GuardedBy("pool")
+    private int maxActive;
+
+    /** The pending and present tasks that are within the limits of their groups. */
+    @GuardedBy("pool")
+    private int eligible;
+
+    @GuardedBy("pool")
+    private int present;
+
+    @GuardedBy("pool")
+    private int pending;
+
+    @GuardedBy("pool")
+    private long pendingWeight;
+
+    /** This executor's share of the attempts that the pool expects. */
+    @GuardedBy("pool")
+    private int expected;
+
+    @GuardedBy("pool")
+    private long expectedWeight;
+
+    /** A task that pools may be expecting. */
+    public interface ExpectedTask {
+
+        /** Returns the task's forecast for {@code pool}; null if it has none. */
+        @Nullable Forecast forecastFor(PermitPool pool);
+    }
+
+    public PermitDemand(PermitRequest request) {
+        this.request = request;
+        this.pool = request.pool();
+    }
+
+    /** Creates a group of which at most {@code limit} tasks are active, such as the tasks with one key. */
+    public DemandGroup newGroup(int limit) {
+        return new DemandGroup(limit);
+    }
+
+    /** It is not known which of the pending tasks arrive next, so they count with their average weight. */
+    @GuardedBy("pool")
+    private void updatePool() {
+        int tasks = Math.max(0, Math.min(maxActive, eligible) - present);
+        long weight = tasks == 0 ? 0 : Math.round((double) pendingWeight / pending * tasks);
+        pool.addExpected(tasks - expected, weight - expectedWeight);
+        expected = tasks;
+        expectedWeight = weight;
+    }
+
+    /** Tasks that share a concurrency limit. */
+    public final class DemandGroup {
+
+        private final int limit;
+
+        @GuardedBy("pool")
+        private int tasks;
+
+        private DemandGroup(int limit) {
+            this.limit = limit;
+        }
+
+        /** Adds a pending task, given that {@code concurrency} of the executor's tasks can reach the pool at once. */
+        public Forecast add(int weight, int concurrency) {
+            var forecast = new Forecast(this, weight);
+            synchronized (pool) {
+                maxActive = concurrency;
+                pending++;
+                pendingWeight += weight;
+                count(1);
+            }
+            return forecast;
+        }
+
+        /** Like {@link #add}, but adds nothing and returns null if the task would go straight to the pool and find its queue full. */
+        public @Nullable Forecast tryAdd(int weight, int concurrency) {
+            synchronized (pool) {
+                boolean active = tasks < limit && eligible < concurrency;
+                return active && pool.wouldReject(weight, request.maxWaiting()) ? null : add(weight, concurrency);
+            }
+        }
+
+        @GuardedBy("pool")
+        private void count(int change) {
+            eligible += Math.min(limit, tasks + change) - Math.min(limit, tasks);
+            tasks += change;
+            updatePool();
+        }
+    }
+
+    /** One task's part in the demand. It must be withdrawn when the task has finished or will never run. */
+    public final class Forecast {
+
+        private final DemandGroup group;
+        private final int weight;
+
+        @GuardedBy("pool")
+        private boolean isPending = true;
+
+        private Forecast(DemandGroup group, int weight) {
+            this.group = group;
+            this.weight = weight;
+        }
+
+        public boolean isFor(PermitPool other) {
+            return pool == other;
+        }
+
+        /** Stops counting the task as pending. Has no effect once the task has arrived. */
+        public void withdraw() {
+            synchronized (pool) {
+                if (isPending) {
+                    isPending = false;
+                    pending--;
+                    pendingWeight -= weight;
+                    group.count(-1);
+                }
+            }
+        }
+
+        PermitSource newAttempt() {
+            return new CountedAttempt(this);
+        }
+    }
+
+    /** Counts one attempt as present while it is in the pool. */
+    private final class CountedAttempt extends PermitSource {
+
+        private final Forecast forecast;
+
+        @GuardedBy("pool")
+        private boolean isPresent;
+
+        CountedAttempt(Forecast forecast) {
+            this.forecast = forecast;
+        }
+
+        @Override
+        boolean tryTake(int weight) {
+            synchronized (pool) {
+                return arriveIf(pool.tryTake(weight));
+            }
+        }
+
+        @Override
+        boolean tryEnqueue(QueueEntry entry, int maxWaiting) {
+            synchronized (pool) {
+                return arriveIf(pool.tryEnqueue(entry, maxWaiting));
+            }
+        }
+
+        @Override
+        void abandon(QueueEntry entry) {
+            synchronized (pool) {
+                pool.abandon(entry);
+                leave();
+            }
+        }
+
+        @Override
+        void release(int weight, long latency) {
+            synchronized (pool) {
+                pool.release(weight, latency);
+                leave();
+            }
+        }
+
+        @GuardedBy("pool")
+        private boolean arriveIf(boolean admitted) {
+            if (admitted) {
+                forecast.withdraw();
+                isPresent = true;
+                present++;
+                forecast.group.count(1);
+            }
+            return admitted;
+        }
+
+        @GuardedBy("pool")
+        private void leave() {
+            if (isPresent) {
+                isPresent = false;
+                present--;
+                forecast.group.count(-1);
+            }
+        }
+    }
+}
