@@ -43,7 +43,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Parts permits PartsRun {
 
     /**
-     * Starts a required part. If it fails or misses the deadline, the whole call fails.
+     * Starts a required part. If it fails or misses the deadline, the whole call fails, even if another part starts it after the block
+     * has returned.
      *
      * @param name identifies the part in messages
      * @throws X never; it is declared so that the compiler can infer what the whole call may throw

@@ -66,6 +66,10 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         return cancellable != null;
     }
 
+    boolean hasEnded() {
+        return ended != null;
+    }
+
     /** Runs all {@code attempts} of the part's fork, in the calling task. */
     @Nullable Object run(ForkTask<?, ?> fork, ScopeRun.ForkFunction attempts) throws Exception {
         if (cancellable == null) {

@@ -55,12 +55,21 @@ public final class PartsRun implements Parts {
         return answer;
     }
 
-    /** Waits for the required parts, including those that the block has not retrieved. */
+    /** Throws unless all required parts succeed. Waits for the optional parts too, because any part may start a required one. */
     private void requireAll() throws InterruptedException {
+        if (hasUnfinishedPart()) { // otherwise a join would only rethrow what the block has already handled
+            scope.join("parts");
+        }
         for (PartFork<?> part : parts()) {
             if (!part.isOptional()) {
                 part.require();
             }
+        }
+    }
+
+    private boolean hasUnfinishedPart() {
+        synchronized (parts) { // keeps a part from starting another one and finishing during the search
+            return !parts.values().stream().allMatch(PartFork::hasEnded);
         }
     }
 
@@ -105,11 +114,16 @@ public final class PartsRun implements Parts {
     public List<String> missing() throws InterruptedException {
         scope.requireOwner("Parts.missing");
         List<String> missing = new ArrayList<>();
-        for (PartFork<?> part : parts()) {
-            if (part.isOptional() && !part.awaitSuccess()) {
-                missing.add(part.name());
+        List<PartFork<?>> known;
+        do {
+            missing.clear();
+            known = parts();
+            for (PartFork<?> part : known) {
+                if (part.isOptional() && !part.awaitSuccess()) {
+                    missing.add(part.name());
+                }
             }
-        }
+        } while (parts.size() > known.size()); // parts have started other parts in the meantime
         return List.copyOf(missing);
     }
 }
