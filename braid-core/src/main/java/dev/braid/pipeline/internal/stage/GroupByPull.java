@@ -65,6 +65,12 @@ public final class GroupByPull extends Pull {
     /** The last group of each key that has no open group; finished groups are eventually purged. Used only by the dispatching task. */
     private final Map<Object, Group> endingGroups = new HashMap<>();
 
+    /**
+     * The evicted group whose place has not been taken yet. It may still be running, so if the next group fails to open, the one after
+     * that has to wait for it. Used only by the dispatching task.
+     */
+    private @Nullable Group evicted;
+
     /** The failure of the input; written by the dispatching task, read after that task has finished. */
     private @Nullable Throwable pending;
 
@@ -241,11 +247,19 @@ public final class GroupByPull extends Pull {
             Object key = UserFunctions.requireKey(grouping.key.apply(element));
             group = openGroups.get(key);
             if (group == null) {
-                Group last = endingGroups.remove(key);
+                Group last = endingGroups.get(key);
                 if (last != null) {
                     last.awaitEnd();
+                    endingGroups.remove(key);
                 }
-                group = openGroup(key, openGroups, evictEldest(openGroups));
+                if (openGroups.size() >= grouping.maxOpen) {
+                    evicted = evictEldest(openGroups);
+                }
+                if (evicted != null) {
+                    evicted.awaitStart();
+                }
+                group = openGroup(key, openGroups, evicted);
+                evicted = null;
             }
         } catch (Throwable t) {
             return failures.toSignal(t, element);
@@ -254,11 +268,8 @@ public final class GroupByPull extends Pull {
         return null;
     }
 
-    /** Evicts and returns the least recently used group if the maximum number of groups is open; otherwise returns null. */
-    private @Nullable Group evictEldest(SequencedMap<Object, Group> openGroups) throws InterruptedException {
-        if (openGroups.size() < grouping.maxOpen) {
-            return null;
-        }
+    /** Evicts and returns the least recently used group. */
+    private Group evictEldest(SequencedMap<Object, Group> openGroups) {
         if (endingGroups.size() / 2 >= grouping.maxOpen) {
             endingGroups.values().removeIf(group -> group.ended);
         }
@@ -266,7 +277,6 @@ public final class GroupByPull extends Pull {
         endingGroups.put(first.getKey(), first.getValue());
         Group eldest = Objects.requireNonNull(openGroups.pollFirstEntry()).getValue();
         eldest.lane.end();
-        eldest.awaitStart();
         return eldest;
     }
 
