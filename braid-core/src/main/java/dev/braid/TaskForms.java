@@ -60,6 +60,9 @@ public sealed interface TaskForms permits CallForms {
      * <p>Wrappers such as {@code unmodifiableMap}, and some third-party maps, do not reveal how they compare keys. Braid still recognizes
      * wrapped sorted maps and case-insensitive maps. In other cases, the result keeps a reference to the input map, and falls back to a
      * linear search when a lookup misses but the input contains the key. Concurrent maps are never searched in this way.
+     *
+     * <p>If the input is the result of an earlier call, or a {@link java.util.Collections} wrapper around one, it is not retained. So
+     * {@code state = policy.map(state, step)} can be repeated indefinitely. Copy a third-party view of a result before passing it back.
      */
     default <K, T, R extends @Nullable Object, X extends Exception> Map<K, R> map(
             Map<? extends K, ? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)

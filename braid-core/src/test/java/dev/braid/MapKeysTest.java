@@ -12,6 +12,7 @@ import java.math.BigDecimal;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -232,6 +234,29 @@ class MapKeysTest {
         @Override
         public @Nullable V get(Object key) {
             return map.get(key);
+        }
+    }
+
+    @Test
+    void the_results_of_results_are_found_like_the_first_tasks() throws InterruptedException {
+        Map<String, Integer> tasks = new TreeMap<>(Comparator.comparing(String::strip));
+        tasks.putAll(Map.of("apple", 1, "pear", 2));
+
+        for (Map<String, Integer> given : List.of(tasks, Collections.unmodifiableMap(tasks), OpaqueMap.of(tasks))) {
+            Map<String, ?> results = run(FanOut.limit(1).quorum(1, FanOut.limit(1).map(given, n -> -n), n -> 10 * n));
+
+            assertThat(results.get(" apple")).isEqualTo(resultOf(-10));
+            assertThat(Stream.of("pear", " pear", "plum")).noneMatch(results::containsKey);
+        }
+    }
+
+    @Test
+    void P7_streams_of_the_results_are_ordered() throws InterruptedException {
+        for (Map<String, Integer> tasks : List.of(Map.of("a", 1), new TreeMap<>(Map.of("a", 1)))) {
+            Map<String, ?> results = run(tasks);
+
+            assertThat(List.<Collection<?>>of(results.keySet(), results.values(), results.entrySet()))
+                    .allMatch(view -> view.spliterator().hasCharacteristics(Spliterator.ORDERED | Spliterator.SIZED));
         }
     }
 

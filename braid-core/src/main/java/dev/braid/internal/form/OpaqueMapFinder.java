@@ -29,19 +29,20 @@ import org.jspecify.annotations.Nullable;
  * <p>If that key were removed during the search, it would resolve to another key with the same value. The search therefore holds the map's
  * lock, and a concurrent map, which has none, is never searched.
  */
-final class OpaqueMapFinder<K, V> implements ResultMap.Finder<K, V> {
+final class OpaqueMapFinder<K, R extends @Nullable Object> implements ResultMap.Finder<K, R> {
 
     private final Map<?, ?> tasks;
-    private final Map<K, V> index;
+    private final Map<K, Map.Entry<K, R>> index;
 
     /** The map's keys that have no result, such as the keys of failed tasks. Looking them up needs no search. */
     private final Set<@Nullable Object> keysWithoutResult = new HashSet<>();
 
-    private OpaqueMapFinder(Map<?, ?> tasks, Map<K, V> index) {
+    /** Creates a finder for the results of {@code input}, which is {@code tasks} or the index of earlier results. */
+    private OpaqueMapFinder(Map<?, ?> tasks, Map<?, ?> input, Map<K, Map.Entry<K, R>> index) {
         this.tasks = tasks;
         this.index = index;
-        if (tasks.size() != index.size()) {
-            tasks.forEach((key, _) -> {
+        if (input.size() != index.size()) {
+            input.forEach((key, _) -> {
                 if (!index.containsKey(key)) {
                     keysWithoutResult.add(key);
                 }
@@ -49,8 +50,7 @@ final class OpaqueMapFinder<K, V> implements ResultMap.Finder<K, V> {
         }
     }
 
-    static <K, R extends @Nullable Object> ResultMap.Finder<K, Map.Entry<K, R>> of(
-            Map<? extends K, ?> tasks, List<Map.Entry<K, R>> results) {
+    static <K, R extends @Nullable Object> ResultMap.Finder<K, R> of(Map<? extends K, ?> tasks, List<Map.Entry<K, R>> results) {
         Map<K, Map.Entry<K, R>> index = ResultMap.index(emptyMapLike(tasks, results), results);
         if (index.size() < results.size()) { // the map distinguishes between more keys than it appears to
             index = ResultMap.index(new HashMap<>(), results);
@@ -58,7 +58,9 @@ final class OpaqueMapFinder<K, V> implements ResultMap.Finder<K, V> {
         if (index.size() < results.size()) {
             index = ResultMap.index(new IdentityHashMap<>(), results);
         }
-        return tasks.keySet().spliterator().hasCharacteristics(Spliterator.CONCURRENT) ? index::get : new OpaqueMapFinder<>(tasks, index);
+        return tasks.keySet().spliterator().hasCharacteristics(Spliterator.CONCURRENT)
+                ? new ResultMap.IndexFinder<K, R>(index)
+                : new OpaqueMapFinder<K, R>(tasks, tasks, index);
     }
 
     /** A wrapper hides that a map is sorted, but the spliterator of its keys reveals the comparator. */
@@ -91,8 +93,15 @@ final class OpaqueMapFinder<K, V> implements ResultMap.Finder<K, V> {
     }
 
     @Override
-    public @Nullable V find(@Nullable Object key) {
-        V found = index.get(key);
+    public <S extends @Nullable Object> ResultMap.Finder<K, S> forResults(List<Map.Entry<K, S>> results) {
+        var next = new OpaqueMapFinder<K, S>(tasks, index, ResultMap.<K, S>indexLike(index, results));
+        next.keysWithoutResult.addAll(keysWithoutResult);
+        return next;
+    }
+
+    @Override
+    public Map.@Nullable Entry<K, R> find(@Nullable Object key) {
+        Map.Entry<K, R> found = index.get(key);
         if (found != null || keysWithoutResult.contains(key)) {
             return found;
         }
@@ -128,7 +137,7 @@ final class OpaqueMapFinder<K, V> implements ResultMap.Finder<K, V> {
     /** Compares two keys the way the index does. */
     @SuppressWarnings("unchecked") // the map of tasks has accepted both
     private boolean isSameKey(@Nullable Object one, @Nullable Object other) {
-        if (!(index instanceof SortedMap<K, V> sorted)) {
+        if (!(index instanceof SortedMap<K, ?> sorted)) {
             return Objects.equals(one, other);
         }
         Set<K> single = new TreeSet<>(sorted.comparator());

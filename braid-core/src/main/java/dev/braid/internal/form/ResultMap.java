@@ -1,9 +1,11 @@
 package dev.braid.internal.form;
 
 import java.io.Serializable;
+import java.util.AbstractList;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -16,14 +18,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The results for a map of tasks, under the same keys. They keep their own order, and are looked up the way that map compares its keys,
  * which need not be {@code equals}.
+ *
+ * <p>A result may be the input of the next call. It then passes on its key comparison, because treating it as an opaque map would keep
+ * every earlier result reachable. The spliterator of its keys carries the comparison through the JDK's wrappers.
  */
 public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<K, R> implements Serializable {
 
@@ -43,16 +51,33 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
             Collections.singletonMap(1, 1).getClass());
 
     private final transient List<Map.Entry<K, R>> results;
-    private final transient Finder<K, Map.Entry<K, R>> finder;
+    private final transient Finder<K, R> finder;
 
-    /** Finds values the way a map compares its keys. */
-    interface Finder<K, V> {
+    /** Finds results the way a map compares its keys. */
+    interface Finder<K, R extends @Nullable Object> {
 
-        /** Returns the value for a key, or null. */
-        @Nullable V find(@Nullable Object key);
+        /** Returns the result for a key, or null. */
+        Map.@Nullable Entry<K, R> find(@Nullable Object key);
+
+        /** Returns a finder for new results under some or all of the same keys. It does not retain this finder's results. */
+        <S extends @Nullable Object> Finder<K, S> forResults(List<Map.Entry<K, S>> results);
     }
 
-    private ResultMap(List<Map.Entry<K, R>> results, Finder<K, Map.Entry<K, R>> finder) {
+    /** Finds results in a {@link HashMap}, a {@link TreeMap} or an {@link IdentityHashMap}. */
+    record IndexFinder<K, R extends @Nullable Object>(Map<K, Map.Entry<K, R>> index) implements Finder<K, R> {
+
+        @Override
+        public Map.@Nullable Entry<K, R> find(@Nullable Object key) {
+            return index.get(key);
+        }
+
+        @Override
+        public <S extends @Nullable Object> Finder<K, S> forResults(List<Map.Entry<K, S>> results) {
+            return new IndexFinder<K, S>(ResultMap.<K, S>indexLike(index, results));
+        }
+    }
+
+    private ResultMap(List<Map.Entry<K, R>> results, Finder<K, R> finder) {
         this.results = results;
         this.finder = finder;
     }
@@ -64,11 +89,6 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
      * @param results the results under its keys, not necessarily all
      */
     public static <K, R extends @Nullable Object> Map<K, R> of(Map<? extends K, ?> tasks, List<Map.Entry<K, R>> results) {
-        if (COMPARING_BY_EQUALS.contains(tasks.getClass())) {
-            Map<K, R> map = new LinkedHashMap<>();
-            results.forEach(entry -> map.put(entry.getKey(), entry.getValue()));
-            return Collections.unmodifiableMap(map);
-        }
         return Collections.unmodifiableMap(new ResultMap<>(results, finder(tasks, results)));
     }
 
@@ -82,13 +102,24 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
         return of(tasks, results);
     }
 
-    private static <K, R extends @Nullable Object> Finder<K, Map.Entry<K, R>> finder(
-            Map<? extends K, ?> tasks, List<Map.Entry<K, R>> results) {
-        return switch (tasks) {
-            case SortedMap<? extends K, ?> sorted -> index(emptyMapWithOrderOf(sorted), results)::get;
-            case IdentityHashMap<? extends K, ?> _ -> index(new IdentityHashMap<>(), results)::get;
-            default -> OpaqueMapFinder.<K, R>of(tasks, results);
-        };
+    @SuppressWarnings("unchecked") // the earlier results have the same keys
+    private static <K, R extends @Nullable Object> Finder<K, R> finder(Map<? extends K, ?> tasks, List<Map.Entry<K, R>> results) {
+        if (COMPARING_BY_EQUALS.contains(tasks.getClass()) || tasks instanceof SortedMap || tasks instanceof IdentityHashMap) {
+            return new IndexFinder<K, R>(ResultMap.<K, R>indexLike(tasks, results));
+        }
+        boolean isJdkWrapper = tasks.getClass().getNestHost() == Collections.class; // another wrapper may compare keys differently
+        if (isJdkWrapper && tasks.keySet().spliterator() instanceof KeySpliterator<?> keys) {
+            return ((Finder<K, ?>) keys.finder).<R>forResults(results);
+        }
+        return OpaqueMapFinder.<K, R>of(tasks, results);
+    }
+
+    /** Indexes results in a map that compares keys as {@code model} does: by order, by identity or by {@code equals}. */
+    static <K, R extends @Nullable Object> Map<K, Map.Entry<K, R>> indexLike(Map<? extends K, ?> model, List<Map.Entry<K, R>> results) {
+        if (model instanceof SortedMap<? extends K, ?> sorted) {
+            return index(emptyMapWithOrderOf(sorted), results);
+        }
+        return index(model instanceof IdentityHashMap ? new IdentityHashMap<>() : HashMap.newHashMap(results.size()), results);
     }
 
     @SuppressWarnings("unchecked") // it compares with the existing keys
@@ -123,11 +154,57 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
     }
 
     @Override
+    public Set<K> keySet() {
+        Set<K> keys = super.keySet();
+        return new AbstractSet<>() {
+            @Override
+            public Iterator<K> iterator() {
+                return keys.iterator();
+            }
+
+            @Override
+            public Spliterator<K> spliterator() {
+                return new KeySpliterator<>(keys, finder);
+            }
+
+            @Override
+            public int size() {
+                return results.size();
+            }
+
+            @Override
+            public boolean contains(@Nullable Object key) {
+                return containsKey(key);
+            }
+        };
+    }
+
+    @Override
+    public Collection<R> values() {
+        return new AbstractList<>() {
+            @Override
+            public R get(int index) {
+                return results.get(index).getValue();
+            }
+
+            @Override
+            public int size() {
+                return results.size();
+            }
+        };
+    }
+
+    @Override
     public Set<Map.Entry<K, R>> entrySet() {
         return new AbstractSet<>() {
             @Override
             public Iterator<Map.Entry<K, R>> iterator() {
                 return results.iterator();
+            }
+
+            @Override
+            public Spliterator<Map.Entry<K, R>> spliterator() {
+                return Spliterators.spliterator(this, Spliterator.ORDERED | Spliterator.DISTINCT);
             }
 
             @Override
@@ -149,5 +226,22 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
     /** Serializes as an ordinary map, without the map of tasks. */
     private Object writeReplace() {
         return new LinkedHashMap<>(this);
+    }
+
+    private static final class KeySpliterator<K> extends Spliterators.AbstractSpliterator<K> {
+
+        private final Spliterator<K> keys;
+        private final Finder<K, ?> finder;
+
+        KeySpliterator(Set<K> keys, Finder<K, ?> finder) {
+            super(keys.size(), ORDERED | DISTINCT | SIZED);
+            this.keys = keys.spliterator();
+            this.finder = finder;
+        }
+
+        @Override
+        public boolean tryAdvance(Consumer<? super K> action) {
+            return keys.tryAdvance(action);
+        }
     }
 }
