@@ -109,7 +109,7 @@ public final class Outcomes {
         List<Throwable> cancels = new ArrayList<>();
         StringJoiner named = new StringJoiner(", ");
         for (Outcome<?> outcome : outcomes) {
-            String text = ElementText.brief(ElementText.of(keys.next()));
+            String text = ElementText.brief(ElementText.of(keys.next(), ElementText.BRIEF));
             String name = text.isEmpty() ? String.valueOf(index) : text;
             index++;
             switch (outcome) {

@@ -18,10 +18,13 @@ public final class ElementText {
     private static final String PROPERTY = "braid.element-text";
 
     /** The maximum number of characters that {@link #brief} keeps. */
-    private static final int BRIEF = 80;
+    public static final int BRIEF = 80;
 
     /** The maximum length of any text, because an element may be a whole file. */
-    private static final int MAX_LENGTH = 1_000;
+    public static final int MAX_LENGTH = 1_000;
+
+    /** How much of a text is examined: enough to recognize a secret that starts just before the cutoff. */
+    private static final int EXAMINED = MAX_LENGTH + 100;
 
     /** Joins the parts of an emoji. */
     private static final int ZERO_WIDTH_JOINER = 0x200d;
@@ -41,15 +44,20 @@ public final class ElementText {
      * @return an empty string if there is none
      */
     public static String of(@Nullable Object element) {
+        return of(element, MAX_LENGTH);
+    }
+
+    /** Like {@link #of(Object)}, but shortens a string or a URI to {@code length} characters, which saves masking the rest. */
+    public static String of(@Nullable Object element, int length) {
         if (!isEnabled()) {
             return "";
         }
         return switch (element) {
             case null -> "";
-            case Map.Entry<?, ?> entry -> entry.getKey() instanceof Map.Entry<?, ?> ? "" : of(entry.getKey());
+            case Map.Entry<?, ?> entry -> entry.getKey() instanceof Map.Entry<?, ?> ? "" : of(entry.getKey(), length);
             case Enum<?> constant -> constant.name();
-            case URI _, URL _ -> Secrets.mask(Secrets.stripFromUri(bounded(SafeText.of(element))));
-            case String text -> Secrets.mask(Secrets.stripCredentialsAndQuery(bounded(text)));
+            case URI _, URL _ -> Secrets.mask(UrlSecrets.stripFromUri(SafeText.of(element), EXAMINED), MAX_LENGTH, length);
+            case String text -> Secrets.mask(UrlSecrets.strip(text, EXAMINED), MAX_LENGTH, length);
             case Character _, Number _, Boolean _, TemporalAccessor _, TemporalAmount _, Date _, Path _, File _, UUID _ ->
                     SafeText.of(element);
             default -> "";
@@ -67,9 +75,9 @@ public final class ElementText {
         return element instanceof Enum || (isValue && isOfJdk && element instanceof Comparable); // atomic numbers are not comparable
     }
 
-    /** Returns the first {@value #MAX_LENGTH} characters of {@code text}. */
-    public static String bounded(String text) {
-        return SafeText.shorten(text, MAX_LENGTH);
+    /** Returns the text of a name that the user chose. It is not masked, but a URL in it loses its user information and query. */
+    public static String ofName(Object name) {
+        return SafeText.shorten(UrlSecrets.strip(SafeText.of(name), EXAMINED), MAX_LENGTH);
     }
 
     /** Formats {@code text} to follow a task's name or number; returns an empty string if the text is empty. */

@@ -6,17 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Removes likely secrets from an element's text. This is best-effort: it recognizes common formats, not the user's data. */
-public final class Secrets {
+final class Secrets {
 
-    private static final String MASK = "***";
-
-    private static final Pattern USER = Pattern.compile("(?<=://|^//)[^/?#\\s]*@");
-    private static final Pattern QUERY = Pattern.compile("[?#]");
-    private static final Pattern QUERY_OF_PATH = Pattern.compile("\\?[^\\s?=]+=");
-
-    // Database URLs, such as jdbc:oracle:thin:scott/tiger@//db1/orders and jdbc:sqlserver://db1;user=sa;password=secret
-    private static final Pattern DATABASE_USER = Pattern.compile("^(jdbc:\\w+:\\w+:)[^@]*@");
-    private static final Pattern DATABASE_OPTIONS = Pattern.compile("[;?]");
+    static final String MASK = "***";
 
     private static final String CAMEL_HUMP = "(?-i:(?<=[a-z])(?=[A-Z]))";
 
@@ -31,7 +23,7 @@ public final class Secrets {
 
     /** A quoted value, or one that extends to whitespace or to the next name in a list. */
     private static final String VALUE = "(?:\"(?:[^\"\\\\]|\\\\.)*+\"?|'[^']*+'?"
-            + "|\\\\\".*?(?<!\\\\)\\\\\"" // JSON inside a JSON string
+            + "|\\\\\".*?(?:(?<!\\\\)\\\\\"|$)" // JSON inside a JSON string
             + "|(?<=cookie: ).++" // the header lists several values
             + "|(?:(?:Bearer|Basic|Token|Digest|Negotiate|ApiKey)\\s++)?(?:[^\\s&;,]|[&;,](?![\\w.-]++=|[\\s\"']|$))++)";
 
@@ -40,7 +32,8 @@ public final class Secrets {
 
     /** {@code password=x}, {@code "token": "x"} or {@code --secret x}, but not the host and port in {@code http://auth:8080}. */
     private static final Pattern NAMED_VALUE = Pattern.compile(
-            "(?<![\\w.-])(?<!://)(--[\\w.-]*?" + SECRET_WORD + "\\s++(?!-)|[\\w.-]*?" + SECRET_WORD + ASSIGNMENT + ")" + VALUE,
+            "(?<![\\w.-])(?<!://)(?=--|[\\w.-]++" + ASSIGNMENT + ")" // rules out most words before the costly search for a suffix
+                    + "(--[\\w.-]*?" + SECRET_WORD + "\\s++(?!-)|[\\w.-]*?" + SECRET_WORD + ASSIGNMENT + ")" + VALUE,
             Pattern.CASE_INSENSITIVE);
 
     /** A UUID, or an unbroken run that is long enough to be a hash or a token. */
@@ -53,69 +46,58 @@ public final class Secrets {
     /** Identifiers come first, so that no part of a UUID or a hash is mistaken for a card number. */
     private static final Pattern IDENTIFIER_OR_CARD = Pattern.compile(IDENTIFIER + "|" + CARD);
 
-    private static final Pattern NO_TOKEN = Pattern.compile("(?:0x)?[\\p{XDigit}-]++|\\p{Alpha}++");
-    private static final int MAX_CARD_DIGITS = 19;
-
     private Secrets() {}
 
-    /** Returns {@code text} without the user information and the query of a URL in it. */
-    public static String stripCredentialsAndQuery(String text) {
-        String shown = USER.matcher(text).replaceAll("");
-        if (shown.startsWith("jdbc:")) {
-            return cut(DATABASE_USER.matcher(shown).replaceFirst("$1"), 0, DATABASE_OPTIONS);
-        }
-        int scheme = shown.indexOf("://");
-        return scheme < 0 ? cut(shown, 0, QUERY_OF_PATH) : cut(shown, scheme, QUERY);
-    }
-
-    /** As {@link #stripCredentialsAndQuery}, for a text that is known to be a URI, with or without a scheme. */
-    static String stripFromUri(String uri) {
-        return cut(stripCredentialsAndQuery(uri), 0, QUERY);
-    }
-
-    /** Masks values whose name suggests a secret, card numbers, and tokens. */
-    static String mask(String text) {
-        String withoutValues = NAMED_VALUE.matcher(text).replaceAll("$1" + MASK);
+    /**
+     * Masks values whose name suggests a secret, card numbers, and tokens, and shortens the result to {@code length} characters. Stops as
+     * soon as it has that many, so the cost does not depend on the rest of the text.
+     *
+     * @param end where to cut off {@code text}. What follows is read only to recognize a secret that starts earlier
+     */
+    static String mask(String text, int end, int length) {
         var masked = new StringBuilder();
-        Matcher found = IDENTIFIER_OR_CARD.matcher(withoutValues);
+        Matcher named = NAMED_VALUE.matcher(text).useTransparentBounds(true);
+        Matcher identifier = IDENTIFIER_OR_CARD.matcher(text).useTransparentBounds(true);
+        int value = -1; // where the value of the last secret name starts
         int copied = 0;
-        for (int from = 0; found.find(from); ) {
-            String shown = maskIfSecret(found);
-            if (found.group("card") != null && shown.equals(found.group())) {
-                from = found.start() + 1; // a card number may start at the next group of digits
-            } else {
-                masked.append(withoutValues, copied, found.start()).append(shown);
-                from = copied = found.end();
+        for (int at = 0; at < Math.min(end, text.length()) && masked.length() <= length; at++) {
+            if (at > value && named.region(at, text.length()).lookingAt()) {
+                value = named.end(1);
+            }
+            if (at == value) {
+                masked.append(MASK);
+                copied = named.end();
+                at = copied - 1;
+            } else if (at == copied) {
+                copied = appendNext(text, identifier.region(at, value > at ? value : text.length()), masked);
             }
         }
-        return masked.append(withoutValues, copied, withoutValues.length()).toString();
+        return SafeText.shorten(masked.append(copied < text.length() ? "…" : "").toString(), length);
+    }
+
+    /** Appends the identifier, card number or character at the start of the matcher's region, and returns the index after it. */
+    private static int appendNext(String text, Matcher identifier, StringBuilder masked) {
+        if (identifier.lookingAt()) {
+            String shown = maskIfSecret(identifier);
+            if (identifier.group("card") == null || shown.startsWith(MASK)) { // otherwise a card number may start at the next group
+                masked.append(shown);
+                return identifier.end();
+            }
+        }
+        int character = text.codePointAt(identifier.regionStart());
+        masked.appendCodePoint(character);
+        return identifier.regionStart() + Character.charCount(character);
     }
 
     private static String maskIfSecret(MatchResult found) {
         String card = found.group("card");
         if (card == null) {
-            return NO_TOKEN.matcher(found.group()).matches() ? found.group() : MASK;
+            return SecretFormats.isToken(found.group()) ? MASK : found.group();
         }
         String more = Objects.requireNonNullElse(found.group("more"), ""); // the fifth group of a long number, or something else
-        if (isCardNumber(card + more)) {
+        if (SecretFormats.isCardNumber(card + more)) {
             return MASK;
         }
-        return isCardNumber(card) ? MASK + more : found.group();
-    }
-
-    /** Applies the Luhn check of ISO/IEC 7812. */
-    private static boolean isCardNumber(String text) {
-        int[] digits = text.chars().filter(Character::isDigit).map(digit -> digit - '0').toArray();
-        int sum = 0;
-        for (int fromEnd = 0; fromEnd < digits.length; fromEnd++) {
-            int value = digits[digits.length - 1 - fromEnd] << (fromEnd % 2);
-            sum += value / 10 + value % 10;
-        }
-        return digits.length <= MAX_CARD_DIGITS && sum % 10 == 0;
-    }
-
-    private static String cut(String text, int from, Pattern at) {
-        Matcher found = at.matcher(text);
-        return found.find(from) ? text.substring(0, found.start()) : text;
+        return SecretFormats.isCardNumber(card) ? MASK + more : found.group();
     }
 }

@@ -1,8 +1,6 @@
 package dev.braid.internal.plan;
 
 import dev.braid.internal.context.ElementText;
-import dev.braid.internal.context.SafeText;
-import dev.braid.internal.context.Secrets;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -41,19 +39,23 @@ public record TaskNames(@Nullable Function<Object, ? extends @Nullable Object> f
 
     /** Returns the text of a task with this element as messages show it; empty if it has none. */
     public String brief(Object element) {
-        return ElementText.brief(text(element));
+        return ElementText.brief(text(element, ElementText.BRIEF));
     }
 
     /** Returns the whole text of a task with this element; empty if it has none. */
     public String text(Object element) {
+        return text(element, ElementText.MAX_LENGTH);
+    }
+
+    private String text(Object element, int length) {
         if (function == null || !ElementText.isEnabled()) {
-            return ElementText.of(element);
+            return ElementText.of(element, length);
         }
         try {
             Object name = function.apply(ofValues ? ((Map.Entry<?, ?>) element).getValue() : element);
-            return name == null ? "" : Secrets.stripCredentialsAndQuery(ElementText.bounded(SafeText.of(name)));
+            return name == null ? "" : ElementText.ofName(name);
         } catch (ClassCastException _) {
-            return ElementText.of(element); // the policy also runs tasks of other types than the function takes
+            return ElementText.of(element, length); // the policy also runs tasks of other types than the function takes
         } catch (Throwable _) {
             return ""; // building a message must not fail
         }

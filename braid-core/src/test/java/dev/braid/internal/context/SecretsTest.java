@@ -1,0 +1,137 @@
+package dev.braid.internal.context;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.internal.plan.TaskNames;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What masking hides and what it leaves readable, for many generated values and wherever the text is cut off. */
+class SecretsTest {
+
+    private static final String BASE_62 = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+    private static final TaskNames NAMES = new TaskNames(null, false, true);
+
+    private final Random random = new Random(1);
+
+    private String randomText(String alphabet, int length) {
+        var text = new StringBuilder();
+        random.ints(length, 0, alphabet.length()).forEach(at -> text.append(alphabet.charAt(at)));
+        return text.toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " => ", textBlock = """
+            postgres://app:madeUp/9fQ+z=@db.example/orders => postgres://db.example/orders
+            amqp://app:madeUp#1@mq.example/jobs => amqp://mq.example/jobs
+            amqp://app:made?Up@mq/jobs?heartbeat=5 => amqp://mq/jobs
+            amqp://app:/madeUp@mq => amqp://mq
+            redis://:12/madeUp@cache:6379/0 => redis://cache:6379/0
+            smtp://ada@shop.example:made/Up@mail.example => smtp://mail.example
+            jdbc:mysql://app:made/Up@db/orders?ssl=true => jdbc:mysql://db/orders
+            copy ftp://a:made#Up@one/x to ftp://b:made/Up@two/y => copy ftp://one/x to ftp://two/y
+            redis://one:6379/0,redis://app:made/Up@two/0 => redis://one:6379/0,redis://two/0
+            postgres://app:1234/madeUp@db.example/orders => postgres://***@db.example/orders
+            https://app:12/madeUp@shop.example => https://***@shop.example
+            https://app:1234#madeUp@shop.example => https://***@shop.example
+            postgres://app:p@ss/word@db.example/orders => postgres://***@db.example/orders
+            postgres://app:made?u=p@db.example/orders => postgres://***
+            http://shop:{port}/a?mail=ada@shop.example&key=madeUp => http://***
+            http://shop?mail=ada@shop.example&key=madeUp => http://shop
+            jdbc:postgresql://db:5432/shop?user=ada@db&key=madeUp => jdbc:postgresql://db:5432/shop
+            https://ada:madeUp@git.example/tools@v1 => https://git.example/tools@v1
+            """)
+    void a_password_is_removed_from_a_url_whatever_characters_it_contains(String url, String shown) {
+        assertThat(NAMES.brief(url)).isEqualTo(shown);
+        assertThat(TaskNames.VERBATIM.brief(url)).isEqualTo(shown);
+    }
+
+    @Test
+    void no_part_of_a_random_password_is_shown() {
+        for (int i = 0; i < 20_000; i++) {
+            String url = "postgres://app:" + randomText(BASE_62 + (i % 2 == 0 ? "+/" : "/#?@:!$%&*_-"), 16) + "@db.example/orders";
+
+            assertThat(NAMES.brief(url)).as(url).isIn("postgres://db.example/orders", "postgres://***@db.example/orders");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "https://social.example:8443/@ada",
+        "http://localhost:8080/users/ada@shop.example",
+        "http://users:8080/ada@shop.example",
+        "http://[::1]:81/logo@2x.png",
+        "hdfs://10.0.0.5:8020/logo@2x.png",
+        "s3://images/12:30/logo@2x.png",
+        "file://C:/images/logo@2x.png",
+        "amqp://mq:5672/jobs for ada@shop.example",
+        "{\"queue\":\"amqp://mq:5672/jobs\",\"owner\":\"ada@shop.example\"}",
+        "01JG8Z3NDEKTSV4RRFFQ69G5FA",
+        "order_01jg8z3ndektsv4rrffq69g5fa",
+        "reports/QuarterlySalesReport2026Final.xlsx",
+        "customerInvoicesByRegion2026Q4.csv",
+        "OAuth2AuthorizedClientProviderBuilder",
+        "HTTP2ConnectionHandlerFactory",
+    })
+    void addresses_identifiers_and_names_stay_readable(String text) {
+        assertThat(NAMES.brief(text)).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1_798_480_000_000L, 1_798_480_000_000_000L, 1_798_480_000_000_000_000L, 2026_12_28_10_30_00L})
+    void timestamps_are_not_mistaken_for_card_numbers(long first) {
+        for (int lastDigit = 0; lastDigit < 10; lastDigit++) { // one of them passes the Luhn check
+            String file = "events-" + (first + lastDigit) + ".json part-" + first + "-00" + lastDigit;
+
+            assertThat(NAMES.brief(file)).isEqualTo(file);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4222222222222", "30569309025904", "135410014004955", "2223003122003222", "6205500000000000004"})
+    void card_numbers_of_all_lengths_are_masked(String card) {
+        assertThat(NAMES.brief("card " + card)).isEqualTo("card ***");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {BASE_62, "0123456789abcdefghijklmnopqrstuvwxyz", "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"})
+    void fewer_than_one_in_a_thousand_random_tokens_pass_for_a_name(String alphabet) {
+        Stream<String> tokens = Stream.generate(() -> randomText(alphabet, random.nextInt(24, 27)))
+                .filter(token -> token.chars().anyMatch(Character::isDigit));
+
+        assertThat(tokens.limit(20_000).filter(token -> !NAMES.brief(token).equals("***"))).hasSizeLessThan(20);
+    }
+
+    static Stream<String> secrets() {
+        return Stream.of(
+                "4111 1111 1111 1111",
+                "Z".repeat(60) + "4",
+                "password=ZZZZ",
+                "4111-1111-1111-1111-pin=4444",
+                "{\\\"token\\\":\\\"" + "Z ".repeat(2_000) + "\\\"}",
+                "https://Z:" + "Z-".repeat(2_000) + "@shop.example",
+                "https://Z:" + "Z/".repeat(2_000) + "@shop.example");
+    }
+
+    @ParameterizedTest
+    @MethodSource("secrets")
+    void the_start_of_a_secret_is_not_shown_wherever_the_text_is_cut_off(String secret) {
+        for (int length = 1; length < 1_300; length += 3) {
+            String filler = "x-".repeat(length).substring(0, length);
+            for (String before : List.of(filler, "pwd=" + filler, "ftp://" + filler + "@host")) { // the last two shrink
+                String element = before + " " + secret + " and more";
+
+                String text = NAMES.text(element);
+
+                assertThat(text).doesNotContain("Z", "4").hasSizeLessThanOrEqualTo(1_000);
+                assertThat(NAMES.brief(element)).isEqualTo(SafeText.shorten(text, 80));
+            }
+        }
+    }
+}
