@@ -21,22 +21,31 @@ class RedeploymentTest {
 
     @Test
     void an_undeployed_application_can_be_garbage_collected_with_its_braid_and_its_thread_locals() throws Exception {
-        List<WeakReference<Object>> references = deploy();
+        assertCollected(deploy(ClassLoader.getPlatformClassLoader(), locationOf(FanOut.class), locationOf(DeployedApplication.class)));
+    }
 
+    @Test
+    void a_shared_braid_does_not_retain_the_first_application_that_called_it() throws Exception {
+        try (var shared = new URLClassLoader(new URL[] {locationOf(FanOut.class)}, ClassLoader.getPlatformClassLoader())) {
+            assertCollected(deploy(shared, locationOf(DeployedApplication.class)));
+        }
+    }
+
+    private static URL locationOf(Class<?> type) {
+        return type.getProtectionDomain().getCodeSource().getLocation();
+    }
+
+    private static void assertCollected(List<WeakReference<Object>> references) throws InterruptedException {
         while (references.stream().anyMatch(reference -> reference.get() != null)) {
             System.gc();
-            Thread.onSpinWait();
+            Thread.sleep(10);
         }
 
         assertThat(references).hasSize(3).extracting(WeakReference::get).containsOnlyNulls();
     }
 
-    private static List<WeakReference<Object>> deploy() throws Exception {
-        URL[] classes = {
-            FanOut.class.getProtectionDomain().getCodeSource().getLocation(),
-            DeployedApplication.class.getProtectionDomain().getCodeSource().getLocation()
-        };
-        var loader = new URLClassLoader(classes, ClassLoader.getPlatformClassLoader());
+    private static List<WeakReference<Object>> deploy(ClassLoader parent, URL... classes) throws Exception {
+        var loader = new URLClassLoader(classes, parent);
         var user = new Object();
         var answer = new FutureTask<>(() -> {
             Thread.currentThread().setContextClassLoader(loader);

@@ -13,8 +13,7 @@ public record ContextEnd(@Nullable Throwable cause, long nanos, boolean expired)
 
     static final ContextEnd NOT_CANCELLED = new ContextEnd(null, 0, false);
 
-    private static final ContextEnd NO_MEMORY =
-            new ContextEnd(new OutOfMemoryError("cancelled, with no memory left to record the cause"), 0, false);
+    private static final ContextEnd NO_MEMORY = new ContextEnd(new StacklessOutOfMemoryError(), 0, false);
 
     static ContextEnd cancelled(Throwable cause, long nanos) {
         return of(cause, nanos, false);
@@ -47,6 +46,21 @@ public record ContextEnd(@Nullable Throwable cause, long nanos, boolean expired)
             return new ContextEnd(cause, nanos, expired);
         } catch (OutOfMemoryError full) {
             return NO_MEMORY;
+        }
+    }
+
+    /** A stack trace would retain the classes, and so the class loader, of the first application that called Braid. */
+    private static final class StacklessOutOfMemoryError extends OutOfMemoryError {
+
+        private static final long serialVersionUID = 1;
+
+        StacklessOutOfMemoryError() {
+            super("cancelled, with no memory left to record the cause");
+        }
+
+        @Override
+        public synchronized Throwable fillInStackTrace() {
+            return this;
         }
     }
 }
