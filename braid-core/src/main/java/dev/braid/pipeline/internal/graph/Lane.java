@@ -14,8 +14,9 @@ public final class Lane {
     // that lags behind finds a run of full slots and empties it without waiting for the writer, and elements cross between cores in chunks.
     // The writer reads the reader's position only when the lane is full by what it last read there (`knownHead`).
     //
-    // Each put and each poll ends with a full fence, followed by a check whether the other side waits at its gate. So neither side parks
-    // while there is something for it.
+    // Each put and each poll writes its change and then checks whether the other side waits at its gate. A side that waits registers at
+    // its gate and then checks the lane. All four accesses are volatile, so neither side parks while there is something for it. An
+    // acquiring read is not enough for that check, because it may be reordered with the registration.
     //
     // Slots in place of a second counter are taken from FastForward (Giacomoni et al., PPoPP 2008,
     // https://doi.org/10.1145/1345206.1345215).
@@ -39,7 +40,7 @@ public final class Lane {
     private final String label;
 
     /** How many elements the lane holds. Written by the reader before it takes the first element, and by {@link #extend}. */
-    private int capacity;
+    private volatile int capacity;
 
     /** Used by the thread that checks for deadlocks only. */
     private boolean extended;
@@ -137,7 +138,7 @@ public final class Lane {
     private void write(Object element) {
         if (tailIndex == blockSize) {
             @Nullable Object[] next = new @Nullable Object[blockSize + 1];
-            SLOT.setRelease(tailBlock, blockSize, next);
+            SLOT.setVolatile(tailBlock, blockSize, next);
             tailBlock = next;
             tailIndex = 0;
         }
@@ -240,10 +241,10 @@ public final class Lane {
     /** Whether the lane holds an element. Other threads may ask too, while the reader waits. */
     public boolean isReady() {
         if (headIndex < blockSize) {
-            return SLOT.getAcquire(headBlock, headIndex) != null;
+            return SLOT.getVolatile(headBlock, headIndex) != null;
         }
-        Object next = SLOT.getAcquire(headBlock, blockSize);
-        return next != null && SLOT.getAcquire((@Nullable Object[]) next, 0) != null;
+        Object next = SLOT.getVolatile(headBlock, blockSize);
+        return next != null && SLOT.getVolatile((@Nullable Object[]) next, 0) != null;
     }
 
     private @Nullable Object peek() {
