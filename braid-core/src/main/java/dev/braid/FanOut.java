@@ -209,10 +209,18 @@ public sealed interface FanOut extends CallForms permits Policy {
      *     {@code invokeAny}, but a {@code CompletableFuture} catches its own. Commands passed to {@code execute} are not
      *     {@linkplain #withHedge hedged}.
      * <li><b>Deadlines.</b> If a submitted task's deadline passes while it is queued, the task fails without running. A command passed to
-     *     {@code execute} still runs, in a cancelled context, so that any {@code CompletableFuture} that depends on it completes. A command
-     *     runs even if its key function throws. Queued tasks are treated in the same way when the {@linkplain #withBaseContext base
-     *     context} is cancelled. New submissions are then rejected until those tasks have finished and the policy supplies a new base
-     *     context.
+     *     {@code execute} still runs, in a cancelled context, so that any {@code CompletableFuture} that depends on it completes. Queued
+     *     tasks are treated in the same way when the {@linkplain #withBaseContext base context} is cancelled. New submissions are then
+     *     rejected until those tasks have finished and the policy supplies a new base context.
+     * <li><b>Load shedding.</b> {@code execute} throws {@link QueueFullException} if the command would overflow a
+     *     {@linkplain Permits#withMaxWaiting bounded permit queue}, counting the tasks that were accepted but have not reached it yet. A
+     *     command is accepted if it first has to wait for the concurrency limit, its key or another pool, or if the retry rule retries
+     *     that exception. For this check, the submitting thread calls the key function and, for a command, the permits' cost functions.
+     *     {@code submit} reports a full queue through its future instead.
+     * <li><b>Failures before a command starts.</b> An accepted command also runs in a cancelled context if another caller fills the queue
+     *     first, or if a key function, a cost function or a propagator throws. That exception is the context's cause, and goes to the
+     *     uncaught exception handler. The command then has no permits or tokens, and may lack the propagated state, so check for
+     *     cancellation before doing work that depends on them.
      * <li><b>Backpressure.</b> The queue is unbounded unless this policy has a {@linkplain #withWindow window}. With a window,
      *     {@code submit} and {@code execute} block while the queue is full, unless they are called from one of this executor's tasks. An
      *     interrupt, a cancellation or a shutdown aborts the wait with a {@link java.util.concurrent.RejectedExecutionException}, and the
@@ -270,7 +278,8 @@ public sealed interface FanOut extends CallForms permits Policy {
 
     /**
      * Returns a policy with a timeout for each attempt of a task. An attempt that exceeds it is cancelled, and fails with a {@link
-     * TaskTimeoutException} unless it still returns a result.
+     * TaskTimeoutException} unless it still returns a result. An exception thrown after the timeout has elapsed counts as a timeout, even
+     * if the cancellation has not reached the attempt yet. It is attached as a suppressed exception; see also {@link Retry}.
      *
      * @throws IllegalArgumentException if the timeout is not positive
      */
@@ -507,11 +516,12 @@ public sealed interface FanOut extends CallForms permits Policy {
      * <p><b>Masking.</b> On a best-effort basis, {@code ***} replaces the following in strings and URIs:
      * <ul>
      * <li>a value whose name suggests a secret, such as {@code password=…},
-     * <li>13 to 19 digits that pass the Luhn check for card numbers,
-     * <li>an unbroken sequence of 24 or more letters and digits that is not plain hexadecimal.
+     * <li>13 to 19 digits that pass the Luhn check for card numbers, unless they look like a timestamp,
+     * <li>an unbroken sequence of 24 or more letters and digits that is neither plain hexadecimal nor a camel-case name.
      * </ul>
-     * Numbers, UUIDs, hashes and the values that {@code name} returns are not masked. A URI's user information and query are always
-     * removed, even from those values.
+     * Numbers, UUIDs, ULIDs, hashes and the values that {@code name} returns are not masked. A URI's user information and query are
+     * removed, even from those values. The password need not be escaped, unless it contains whitespace or double quotes, or makes the user
+     * information read like a server's address, as in {@code http://app:8080/x@host}.
      *
      * <p>This option does not propagate to nested calls. To turn element text off for the whole process, set the system property
      * {@code braid.element-text} to {@code false}.
@@ -523,7 +533,7 @@ public sealed interface FanOut extends CallForms permits Policy {
      *
      * <p>A slow {@code name} function never delays cancellation at a timeout or deadline: the function is called after the cancelled task
      * has finished, by the task's thread or the caller's. Until then, the message of the cancellation cause lacks this text. The function
-     * should be quick, and must not need a lock that the caller holds.
+     * should be quick, and must not need a lock that the caller holds, or the first failure deadlocks the call.
      *
      * @param name returns the object to display for a task, or null for no name. It is called only when a task is reported, with the same
      *     argument as the key function of {@link #withLimitPer}; {@code call} and {@code run} pass the callable itself. Elements of a type
