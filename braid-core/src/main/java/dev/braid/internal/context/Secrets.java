@@ -61,7 +61,7 @@ final class Secrets {
         int value = -1; // where the value of the last secret name starts
         int copied = 0;
         for (int at = 0; at < Math.min(end, text.length()) && masked.length() <= length; at++) {
-            if (at > value && named.region(at, text.length()).lookingAt()) {
+            if (at > value && mayStartSecret(text, at) && named.region(at, text.length()).lookingAt()) {
                 value = named.end(1);
             }
             if (at == value) {
@@ -69,24 +69,37 @@ final class Secrets {
                 copied = named.end();
                 at = copied - 1;
             } else if (at == copied) {
-                copied = appendNext(text, identifier.region(at, value > at ? value : text.length()), masked);
+                copied = appendNext(text, at, value > at ? value : text.length(), identifier, masked);
             }
         }
         return SafeText.shorten(masked.append(copied < text.length() ? "…" : "").toString(), length);
     }
 
-    /** Appends the identifier, card number or character at the start of the matcher's region, and returns the index after it. */
-    private static int appendNext(String text, Matcher identifier, StringBuilder masked) {
-        if (identifier.lookingAt()) {
+    /** Rules out most positions, because even a failed match is slow by comparison. */
+    private static boolean mayStartSecret(String text, int at) {
+        char first = text.charAt(at);
+        if (isAsciiLetter(first)) {
+            return at == 0 || !isAsciiLetter(text.charAt(at - 1));
+        }
+        return Character.isDigit(first) || first == '_' || first == '.' || first == '-';
+    }
+
+    private static boolean isAsciiLetter(char character) {
+        return character <= 'z' && Character.isLetter(character);
+    }
+
+    /** Appends the identifier, card number or single character that starts at {@code at}, and returns the index after it. */
+    private static int appendNext(String text, int at, int end, Matcher identifier, StringBuilder masked) {
+        if (mayStartSecret(text, at) && identifier.region(at, end).lookingAt()) {
             String shown = maskIfSecret(identifier);
             if (identifier.group("card") == null || shown.startsWith(MASK)) { // otherwise a card number may start at the next group
                 masked.append(shown);
                 return identifier.end();
             }
         }
-        int character = text.codePointAt(identifier.regionStart());
+        int character = text.codePointAt(at);
         masked.appendCodePoint(character);
-        return identifier.regionStart() + Character.charCount(character);
+        return at + Character.charCount(character);
     }
 
     private static String maskIfSecret(MatchResult found) {

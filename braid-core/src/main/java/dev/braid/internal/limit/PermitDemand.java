@@ -104,11 +104,12 @@ public final class PermitDemand {
             }
         }
 
-        @GuardedBy("pool")
         private void count(int change) {
-            eligible += Math.min(limit, tasks + change) - Math.min(limit, tasks);
-            tasks += change;
-            updatePool();
+            synchronized (pool) {
+                eligible += Math.min(limit, tasks + change) - Math.min(limit, tasks);
+                tasks += change;
+                updatePool();
+            }
         }
     }
 
