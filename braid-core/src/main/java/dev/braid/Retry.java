@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An attempt that throws after its {@linkplain FanOut#withTaskTimeout timeout} has elapsed fails with a {@link TaskTimeoutException}. If
  * Braid had not yet cancelled it, as when a client's own timer fires first, the {@code on…}, {@code unless…} and {@code delayFrom} rules
- * match both that exception and the one that the attempt threw.
+ * match either that exception or the one that the attempt threw.
  *
  * <p>When its retries are exhausted, a task fails with the exception from its last attempt. Up to 16 exceptions from earlier attempts are
  * attached to it as suppressed exceptions, if it allows suppression.
@@ -191,7 +191,7 @@ public final class Retry {
      * }</pre>
      */
     public Retry on(Predicate<? super Throwable> predicate) {
-        return new Retry(rule.withOn(new ExceptionFilter("some exceptions", Objects.requireNonNull(predicate, "predicate"))));
+        return new Retry(rule.withOn(new ExceptionFilter("some exceptions", List.of(), Objects.requireNonNull(predicate, "predicate"))));
     }
 
     /**
@@ -245,12 +245,12 @@ public final class Retry {
         }
         List<Class<? extends Throwable>> all = List.of(types);
         String names = all.stream().map(Class::getSimpleName).collect(Collectors.joining(", "));
-        return new ExceptionFilter(names, thrown -> all.stream().anyMatch(type -> type.isInstance(thrown)));
+        return new ExceptionFilter(names, all, thrown -> all.stream().anyMatch(type -> type.isInstance(thrown)));
     }
 
     private static ExceptionFilter ofCauses(Class<? extends Throwable>[] types, String method) {
         ExceptionFilter ofTypes = ofTypes(types, method);
-        return new ExceptionFilter(ofTypes.text(), thrown -> Stream.iterate(thrown, Objects::nonNull, Retry::causeOf)
+        return new ExceptionFilter(ofTypes.text(), ofTypes.types(), thrown -> Stream.iterate(thrown, Objects::nonNull, Retry::causeOf)
                 .limit(MAX_CAUSES)
                 .anyMatch(ofTypes.predicate()));
     }

@@ -24,7 +24,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -159,6 +161,72 @@ class DroppedCommandsTest {
         });
     }
 
+    @Test
+    void a_broad_retry_rule_does_not_turn_load_shedding_off() {
+        inManySchedules(_ -> {
+            var client = new Client();
+
+            client.burst(FanOut.unlimited().withPermits(Permits.of(2).withMaxWaiting(3)).withRetry(Retry.times(2).on(Exception.class)));
+
+            client.assertCounts(5, BURST - 5);
+        });
+    }
+
+    @Test
+    void a_command_whose_cost_cannot_be_computed_is_rejected() {
+        try (ExecutorService executor = FanOut.limit(1).withPermits(Permits.of(1).weighing(_ -> fail(1)).withMaxWaiting(1)).executor()) {
+            assertThatThrownBy(() -> executor.execute(() -> {}))
+                    .isInstanceOf(RejectedExecutionException.class)
+                    .hasCauseInstanceOf(IllegalStateException.class);
+        }
+    }
+
+    @Test
+    void P4_a_blocked_key_or_cost_function_does_not_block_other_submitters() {
+        inManySchedules(simulation -> {
+            Function<Query, Integer> slow = query -> {
+                simulation.sleepUninterruptibly(query.id);
+                return 1;
+            };
+            Permits pool = Permits.of(2).withMaxWaiting(3).<Query>weighing(slow::apply);
+            var client = new Client();
+
+            try (ExecutorService executor = FanOut.unlimited().withPermits(pool).withLimitPer(slow, 2).executor()) {
+                simulation.runConcurrently(() -> executor.execute(new Query(client, 10)));
+                for (int second : List.of(7, 14)) { // during the key function, and during the cost function
+                    sleep(7);
+                    client.execute(executor, 1);
+                    assertThat(simulation.seconds()).isEqualTo(second);
+                }
+                Simulation.awaitOthers();
+            }
+        });
+    }
+
+    @Test
+    void an_executor_whose_tasks_are_stuck_elsewhere_does_not_fill_the_queue_for_others() {
+        inManySchedules(simulation -> {
+            Permits exhausted = Permits.of(5);
+            Permits pool = Permits.of(2).withMaxWaiting(3);
+            FanOut retrying = FanOut.limit(5).withPermits(pool).withRetry(Retry.times(1).backoff(ofSeconds(60)));
+            for (FanOut stuck : List.of(retrying, FanOut.limit(5).withPermits(exhausted, pool))) {
+                simulation.runConcurrently(() -> exhausted.weighing(5).run(() -> sleep(60)));
+                sleep(1);
+                var client = new Client();
+
+                try (ExecutorService executor = stuck.executor()) {
+                    for (int i = 0; i < BURST; i++) {
+                        var _ = executor.submit(() -> fail("service"));
+                    }
+                    sleep(1);
+                    client.burst(FanOut.unlimited().withPermits(pool));
+                }
+
+                client.assertCounts(5, BURST - 5);
+            }
+        });
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {3, 6, 100})
     void overloaded_executors_that_share_a_pool_never_exceed_it(int limit) {
@@ -201,7 +269,7 @@ class DroppedCommandsTest {
             var client = new Client();
             List<Future<?>> futures;
 
-            try (ExecutorService executor = FanOut.unlimited().withPermits(Permits.of(2).withMaxWaiting(3)).executor()) {
+            try (ExecutorService executor = FanOut.limit(6).withPermits(Permits.of(2).withMaxWaiting(3)).executor()) {
                 futures = IntStream.range(0, 6).<Future<?>>mapToObj(id -> executor.submit(new Query(client, id))).toList();
                 client.execute(executor, 1);
                 Simulation.awaitOthers();
@@ -279,7 +347,6 @@ class DroppedCommandsTest {
         };
         return Stream.of(
                 policy.withPermits(Permits.of(1).weighing(_ -> fail(1))),
-                policy.withPermits(Permits.of(1).weighing(_ -> fail(1)).withMaxWaiting(1)),
                 policy.withPermits(Permits.of(1).weighing(_ -> fail(1))).withRetry(Retry.times(2)),
                 policy.withPermits(Permits.of(1).withMaxWaiting(1)).withLimitPer(_ -> fail(1), 1),
                 policy.withRate(Rate.of(1, ofSeconds(1)).weighing(_ -> fail(1))),

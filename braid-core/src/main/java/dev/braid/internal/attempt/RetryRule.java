@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -74,6 +75,12 @@ public record RetryRule(
         return new RetryRule(times, backoff, jitter, on, unless, results, delayFrom, shared);
     }
 
+    /** Returns whether the rule asks for rejected attempts by type, rather than as part of a broader selection. */
+    public boolean retriesRejections() {
+        return times > 0 && on != null
+                && (on.types().contains(QueueFullException.class) || on.types().contains(RejectedExecutionException.class));
+    }
+
     /** Returns whether a task is retried after this outcome, if attempts and budget allow it. */
     boolean isRetried(Outcome<? extends @Nullable Object> attempt) {
         if (attempt instanceof Outcome.Success<?>(var value, _)) { // linking a switch would add milliseconds to the first call
@@ -82,8 +89,7 @@ public record RetryRule(
         return attempt instanceof Outcome.Failure<?>(var exception, _) && isRetried(exception);
     }
 
-    /** Returns whether a task is retried after this exception, if attempts and budget allow it. */
-    public boolean isRetried(Throwable thrown) {
+    private boolean isRetried(Throwable thrown) {
         // A hedged attempt's InterruptedException arrives wrapped.
         Throwable bare = thrown instanceof FanOutException && thrown.getCause() != null ? thrown.getCause() : thrown;
         if (bare instanceof InterruptedException || thrown instanceof CancellationException

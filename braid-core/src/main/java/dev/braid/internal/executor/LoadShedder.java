@@ -1,25 +1,29 @@
 package dev.braid.internal.executor;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.braid.QueueFullException;
+import dev.braid.Retry;
 import dev.braid.internal.attempt.AttemptAccess;
-import dev.braid.internal.attempt.RetryRule;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.context.SafeText;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.limit.Cost;
 import dev.braid.internal.limit.PermitDemand;
 import dev.braid.internal.limit.PermitDemand.DemandGroup;
 import dev.braid.internal.limit.PermitDemand.Forecast;
+import dev.braid.internal.limit.PermitDemand.Outlook;
 import dev.braid.internal.limit.PermitPool;
 import dev.braid.internal.limit.PermitRequest;
 import dev.braid.internal.plan.ElementOptions;
 import dev.braid.internal.plan.KeyLimit;
 import dev.braid.internal.plan.RunPlan;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A task that has to wait for the concurrency limit, its key or an earlier pool does not lengthen the queue; see {@link PermitDemand}.
  * So the keys of a per-key limit are needed at submission. The run gets a {@link KeyGroup} in place of each key, so that the key function
- * is still called once per task, and neither it nor a key's methods are called concurrently.
+ * is still called once per task. The key and cost functions run outside this object's lock, because they may need a lock that another
+ * submitter holds.
  */
 final class LoadShedder {
 
@@ -38,7 +43,7 @@ final class LoadShedder {
     private final List<PermitDemand> demands;
     private final int limit;
     private final @Nullable KeyLimit keyLimit;
-    private final @Nullable RetryRule retry;
+    private final boolean retriesRejections;
     private final KeyGroup withoutKey;
 
     @GuardedBy("this")
@@ -46,10 +51,14 @@ final class LoadShedder {
 
     private LoadShedder(RunPlan policy, List<PermitRequest> permits) {
         this.permits = permits;
-        this.demands = permits.stream().map(PermitDemand::new).toList();
+        Retry retry = policy.attempts().retry();
+        Outlook ofFirstPool = retry == null ? Outlook.IMMINENT : Outlook.BEHIND_RETRIES;
+        this.demands = IntStream.range(0, permits.size())
+                .mapToObj(i -> new PermitDemand(permits.get(i), i == 0 ? ofFirstPool : Outlook.BEHIND_ANOTHER_POOL))
+                .toList();
         this.limit = policy.limits().limit();
         this.keyLimit = policy.elements().limitPerKey();
-        this.retry = policy.attempts().retry() == null ? null : AttemptAccess.RETRY.get().apply(policy.attempts().retry());
+        this.retriesRejections = retry != null && AttemptAccess.RETRY.get().apply(retry).retriesRejections();
         this.withoutKey = new KeyGroup(null, demands, Integer.MAX_VALUE);
     }
 
@@ -69,53 +78,19 @@ final class LoadShedder {
     /**
      * Counts a task that is being submitted.
      *
-     * @throws QueueFullException if the task is a command that would find a queue full, and that would not be retried
+     * @throws RejectedExecutionException if the task is a command that would find a queue full, or whose cost function throws
      */
-    synchronized Admission admit(SubmittedTask task) {
+    Admission admit(SubmittedTask task) {
+        int[] weights = new int[permits.size()];
+        Arrays.setAll(weights, i -> weightOf(task, permits.get(i)));
         Admission admission;
         try {
             admission = new Admission(groupOf(task), null);
         } catch (Throwable thrown) {
             return new Admission(withoutKey, thrown);
         }
-        try {
-            forecast(task, admission);
-        } catch (Throwable thrown) {
-            admission.close();
-            throw thrown;
-        }
+        forecast(task, weights, admission);
         return admission;
-    }
-
-    @GuardedBy("this")
-    private KeyGroup groupOf(SubmittedTask task) {
-        Object key = keyLimit == null ? null : keyLimit.key().apply(task.argument());
-        if (key == null) {
-            return withoutKey;
-        }
-        int perKey = Objects.requireNonNull(keyLimit).limitOf(key);
-        KeyGroup group = groups.computeIfAbsent(new HashedKey(key, key.hashCode()), hashed -> new KeyGroup(hashed, demands, perKey));
-        group.admissions++;
-        return group;
-    }
-
-    private void forecast(SubmittedTask task, Admission admission) {
-        int concurrency = limit;
-        for (int i = 0; i < permits.size(); i++) {
-            PermitRequest request = permits.get(i);
-            int weight = weightOf(task, request);
-            if (weight == 0) {
-                continue;
-            }
-            DemandGroup group = admission.group.perPool.get(i);
-            Forecast forecast = task instanceof CommandTask ? group.tryAdd(weight, concurrency) : group.add(weight, concurrency);
-            if (forecast == null) {
-                rejectUnlessRetried(request);
-                forecast = group.add(weight, concurrency);
-            }
-            admission.forecasts.add(forecast);
-            concurrency = Math.clamp(request.pool().total() / weight, 1, concurrency);
-        }
     }
 
     private static int weightOf(SubmittedTask task, PermitRequest request) {
@@ -124,16 +99,39 @@ final class LoadShedder {
         }
         try {
             return request.weightOf(task.argument());
-        } catch (Throwable _) {
-            return 0; // the attempt calls the function again, and reports its exception
+        } catch (RuntimeException e) {
+            throw new RejectedExecutionException(request + ": the cost function failed; the task was not submitted: " + SafeText.of(e), e);
         }
     }
 
-    private void rejectUnlessRetried(PermitRequest request) {
-        QueueFullException rejection = request.predictedRejection();
-        if (retry == null || retry.times() == 0 || !retry.isRetried(rejection)) {
-            request.pool().countRejection();
-            throw rejection;
+    private KeyGroup groupOf(SubmittedTask task) {
+        Object key = keyLimit == null ? null : keyLimit.key().apply(task.argument());
+        if (key == null) {
+            return withoutKey;
+        }
+        int perKey = Objects.requireNonNull(keyLimit).limitOf(key);
+        synchronized (this) {
+            KeyGroup group = groups.computeIfAbsent(new HashedKey(key, key.hashCode()), hashed -> new KeyGroup(hashed, demands, perKey));
+            group.admissions++;
+            return group;
+        }
+    }
+
+    private synchronized void forecast(SubmittedTask task, int[] weights, Admission admission) {
+        boolean mayReject = task instanceof CommandTask && !retriesRejections;
+        int concurrency = limit;
+        for (int i = 0; i < weights.length; i++) {
+            if (weights[i] == 0) {
+                continue;
+            }
+            DemandGroup group = admission.group.perPool.get(i);
+            try {
+                admission.forecasts.add(mayReject ? group.addOrReject(weights[i], concurrency) : group.add(weights[i], concurrency));
+            } catch (Throwable thrown) {
+                admission.close();
+                throw thrown;
+            }
+            concurrency = Math.clamp(permits.get(i).pool().total() / weights[i], 1, concurrency);
         }
     }
 
@@ -196,9 +194,9 @@ final class LoadShedder {
         }
 
         void close() {
-            forecasts.forEach(Forecast::withdraw);
+            forecasts.forEach(Forecast::close);
             if (group != withoutKey) {
-                SystemHost.runOffTimer(this::leaveGroup); // user code runs under the lock
+                SystemHost.runOffTimer(this::leaveGroup); // calls the keys' equals
             }
         }
 

@@ -88,7 +88,7 @@ public final class PermitContext extends HoldingContext {
                 return;
             }
             if (!source.tryEnqueue(queued, request.maxWaiting())) {
-                throw request.rejection();
+                throw request.rejection(0);
             }
             queued.waiter.await();
         } catch (Throwable thrown) {

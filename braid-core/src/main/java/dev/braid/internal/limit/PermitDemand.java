@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A task is <em>pending</em> from its submission until its thread arrives at the pool, and <em>present</em> while it waits for permits
  * or holds them. The executor's other limits let only some of these tasks be <em>active</em>; the rest wait in the executor, and arrive
- * only when another task has left. The pool expects the active tasks that are not yet present.
+ * only when another task has left. The active tasks that are not yet present count toward the bound: all of them for this executor, and
+ * those that nothing else can delay for other executors ({@link Outlook}).
  *
  * <p>The counts change under the pool's lock, in one step with the pool's own state. Otherwise a task would briefly count twice, and a
  * command that fits would be rejected, or not at all, and a whole burst would be accepted.
@@ -20,6 +21,7 @@ public final class PermitDemand {
 
     private final PermitRequest request;
     private final PermitPool pool;
+    private final Outlook outlook;
 
     /** How many tasks can be active at once, as of the last submission. */
     @GuardedBy("pool")
@@ -31,6 +33,10 @@ public final class PermitDemand {
 
     @GuardedBy("pool")
     private int present;
+
+    /** The tasks that have arrived and not finished. They may be present, backing off, or about to finish. */
+    @GuardedBy("pool")
+    private int started;
 
     @GuardedBy("pool")
     private int pending;
@@ -52,9 +58,20 @@ public final class PermitDemand {
         @Nullable Forecast forecastFor(PermitPool pool);
     }
 
-    public PermitDemand(PermitRequest request) {
+    /** What may delay active tasks for long. Such tasks must not make an idle pool look full to other executors. */
+    public enum Outlook {
+        IMMINENT,
+
+        /** A task that has left the pool may keep its slot during backoff. */
+        BEHIND_RETRIES,
+
+        BEHIND_ANOTHER_POOL
+    }
+
+    public PermitDemand(PermitRequest request, Outlook outlook) {
         this.request = request;
         this.pool = request.pool();
+        this.outlook = outlook;
     }
 
     /** Creates a group of which at most {@code limit} tasks are active, such as the tasks with one key. */
@@ -62,11 +79,22 @@ public final class PermitDemand {
         return new DemandGroup(limit);
     }
 
+    @GuardedBy("pool")
+    private int arriving() {
+        return Math.max(0, Math.min(maxActive, eligible) - present);
+    }
+
     /** It is not known which of the pending tasks arrive next, so they count with their average weight. */
     @GuardedBy("pool")
+    private long weightOf(int tasks) {
+        return tasks == 0 ? 0 : Math.round((double) pendingWeight / pending * tasks);
+    }
+
+    @GuardedBy("pool")
     private void updatePool() {
-        int tasks = Math.max(0, Math.min(maxActive, eligible) - present);
-        long weight = tasks == 0 ? 0 : Math.round((double) pendingWeight / pending * tasks);
+        int absent = outlook == Outlook.BEHIND_RETRIES ? Math.max(0, started - present) : 0;
+        int tasks = outlook == Outlook.BEHIND_ANOTHER_POOL ? 0 : Math.max(0, arriving() - absent);
+        long weight = weightOf(tasks);
         pool.addExpected(tasks - expected, weight - expectedWeight);
         expected = tasks;
         expectedWeight = weight;
@@ -96,12 +124,23 @@ public final class PermitDemand {
             return forecast;
         }
 
-        /** Like {@link #add}, but adds nothing and returns null if the task would go straight to the pool and find its queue full. */
-        public @Nullable Forecast tryAdd(int weight, int concurrency) {
+        /**
+         * Like {@link #add}, unless the queue would overflow. The task itself counts only if it would go straight to the pool.
+         *
+         * @throws dev.braid.QueueFullException if the queue would overflow
+         */
+        public Forecast addOrReject(int weight, int concurrency) {
+            int ahead;
             synchronized (pool) {
-                boolean active = tasks < limit && eligible < concurrency;
-                return active && pool.wouldReject(weight, request.maxWaiting()) ? null : add(weight, concurrency);
+                int self = tasks < limit && eligible < concurrency ? 1 : 0;
+                int unannounced = arriving() - expected;
+                if (pool.predictWaiting(unannounced + self, weightOf(unannounced) + (long) self * weight) <= request.maxWaiting()) {
+                    return add(weight, concurrency);
+                }
+                pool.countRejection();
+                ahead = pool.expected() + unannounced;
             }
+            throw request.rejection(ahead);
         }
 
         private void count(int change) {
@@ -113,7 +152,7 @@ public final class PermitDemand {
         }
     }
 
-    /** One task's part in the demand. It must be withdrawn when the task has finished or will never run. */
+    /** One task's part in the demand. It must be closed when the task has finished or will never run. */
     public final class Forecast {
 
         private final DemandGroup group;
@@ -121,6 +160,9 @@ public final class PermitDemand {
 
         @GuardedBy("pool")
         private boolean isPending = true;
+
+        @GuardedBy("pool")
+        private boolean isStarted;
 
         private Forecast(DemandGroup group, int weight) {
             this.group = group;
@@ -131,15 +173,27 @@ public final class PermitDemand {
             return pool == other;
         }
 
-        /** Stops counting the task as pending. Has no effect once the task has arrived. */
-        public void withdraw() {
+        /** Stops counting the task. May be called repeatedly. */
+        public void close() {
             synchronized (pool) {
                 if (isPending) {
                     isPending = false;
                     pending--;
                     pendingWeight -= weight;
                     group.count(-1);
+                } else if (isStarted) {
+                    isStarted = false;
+                    started--;
+                    updatePool();
                 }
+            }
+        }
+
+        private void start() {
+            synchronized (pool) {
+                close();
+                isStarted = true;
+                started++;
             }
         }
 
@@ -193,7 +247,7 @@ public final class PermitDemand {
         @GuardedBy("pool")
         private boolean arriveIf(boolean admitted) {
             if (admitted) {
-                forecast.withdraw();
+                forecast.start();
                 isPresent = true;
                 present++;
                 forecast.group.count(1);

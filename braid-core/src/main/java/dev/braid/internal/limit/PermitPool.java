@@ -133,7 +133,7 @@ public final class PermitPool extends PermitSource {
         serve();
     }
 
-    public synchronized void countRejection() {
+    synchronized void countRejection() {
         rejected++;
     }
 
@@ -146,15 +146,15 @@ public final class PermitPool extends PermitSource {
         expectedWeight += weight;
     }
 
-    /** Returns whether a request would find the queue full once the expected attempts have arrived. */
-    synchronized boolean wouldReject(int weight, int maxWaiting) {
-        long arriving = expected + 1L;
+    /** Returns how many attempts would be waiting once the expected ones and these further ones have arrived. */
+    synchronized long predictWaiting(int attempts, long weight) {
+        long arriving = expected + (long) attempts;
         long served = 0;
-        if (waiting.isEmpty()) {
+        if (waiting.isEmpty() && arriving > 0) {
             int held = held();
             served = Math.clamp(arriving * (total - held) / (expectedWeight + weight), held == 0 ? 1 : 0, arriving);
         }
-        return waiting.size() + arriving - served > maxWaiting;
+        return waiting.size() + arriving - served;
     }
 
     @Override

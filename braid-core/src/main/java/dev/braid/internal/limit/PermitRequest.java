@@ -87,19 +87,11 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
         return "waiting for " + describe(entry.countedIn(pool.waiting()));
     }
 
-    QueueFullException rejection() {
-        return rejection("");
-    }
-
-    private QueueFullException rejection(String detail) {
+    /** Returns the exception for a full queue, given how many further attempts are on their way to it. */
+    QueueFullException rejection(int expected) {
+        String detail = expected == 0 ? "" : ", counting " + expected + " already submitted";
         return new QueueFullException("the queue for " + describe(pool.waiting()) + " is full" + detail + ": at most " + maxWaiting
                 + " may wait; try again later");
-    }
-
-    /** Returns the exception for a task that an executor rejects at submission. */
-    public QueueFullException predictedRejection() {
-        int expected = pool.expected();
-        return rejection(expected == 0 ? "" : ", counting " + expected + " already submitted");
     }
 
     private String describe(int waiting) {

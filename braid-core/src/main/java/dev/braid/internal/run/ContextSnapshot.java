@@ -194,7 +194,7 @@ public final class ContextSnapshot {
             return Objects.requireNonNull(part.snapshot.set(), "set() returned null");
         } catch (Exception e) {
             throw Exceptions.fanOutException(
-                    "propagator " + SafeText.of(part.source) + " could not set the captured values; the task was not run with them: "
+                    "propagator " + SafeText.of(part.source) + " could not set the captured values; the task was not run: "
                             + SafeText.of(e),
                     e);
         }
