@@ -48,6 +48,11 @@ final class Secrets {
 
     private Secrets() {}
 
+    /** Returns whether a value whose name suggests a secret starts in the given range of {@code text}. */
+    static boolean hasNamedValue(String text, int from, int to) {
+        return NAMED_VALUE.matcher(text).region(from, to).useTransparentBounds(true).find();
+    }
+
     /**
      * Masks values whose name suggests a secret, card numbers, and tokens, and shortens the result to {@code length} characters. Stops as
      * soon as it has that many, so the cost does not depend on the rest of the text.

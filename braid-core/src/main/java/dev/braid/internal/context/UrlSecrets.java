@@ -3,7 +3,6 @@ package dev.braid.internal.context;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Removes the user information and the query from the URLs in a text.
@@ -11,30 +10,35 @@ import org.jspecify.annotations.Nullable;
  * <p>People write passwords into URLs without escaping them, so a password may contain {@code /}, {@code ?}, {@code #} or {@code @}. But
  * paths contain {@code @} too. What tells them apart is the text before the first slash: in {@code app:pa/ss@db} it cannot be a host and a
  * port, and in {@code shop.example:8443/@ada} it clearly is. If it could be either, as in {@code app:12/34@db}, the doubtful part is
- * masked, so that the reader does not take the rest for the whole address.
+ * masked, so that the reader does not take the rest for the whole address. And if the {@code @} may be inside a query or a secret value,
+ * what follows it is never shown as a host.
  */
 final class UrlSecrets {
 
-    private static final Pattern AUTHORITY = Pattern.compile("(?:(?<user>[^/?#\\s]*)@)?(?<host>[^/?#\\s]*+)");
-    private static final Pattern UP_TO_AT = Pattern.compile("(?:(?!://)[^@\\s\"])*+@");
+    /** User information that extends beyond this index is masked with the rest of the text, because an element may be a whole file. */
+    private static final int MAX_SEARCHED = 2_000;
+
+    private static final Pattern AUTHORITY = Pattern.compile("(?:[^/?#\\s]*@)?(?<host>[^/?#\\s]*+)");
+    private static final Pattern UP_TO_AT = Pattern.compile("(?:(?!://)[^@\\s\"])*+@?");
 
     /** Hosts that are separated by commas, with optional ports and JDBC options. */
-    private static final Pattern VALID_HOSTS = Pattern.compile("(?:(?:\\[[^]]*+]|[^:,;\"]++)(?::\\d{1,5}+)?(?:,|[;\"].*+|$))*+");
+    private static final Pattern VALID_HOSTS = Pattern.compile("(?:(?:\\[[\\w:.%]*+]|[^:,;\"]++)(?::\\d{1,5}+)?(?:,|[;\"].*+|$))*+");
 
-    private static final Pattern OBVIOUS_HOST = Pattern.compile("(?:localhost|\\[[^]]*+]|[\\w-]++(?:\\.[\\w-]++)++)(?::\\d++)?/");
-    private static final Pattern WEB_SERVER = Pattern.compile("(?<=https?://)[\\w-]++:(?:80|443|[3-9]\\d{3})/");
+    private static final Pattern OBVIOUS_HOST = Pattern.compile("(?:(?:localhost|\\[[\\w:.%]*+])(?::\\d++)?"
+            + "|[\\w-]++(?:\\.[\\w-]++)++(?::(?:80|443|\\d{4,5}))?"
+            + "|(?<=(?:https?|wss?|hdfs|docker)://)[\\w-]++:(?:80|443|[3-9]\\d{3}))/");
 
     private static final Pattern QUERY = Pattern.compile("[?#]");
     private static final Pattern QUERY_OF_PATH = Pattern.compile("\\?[^\\s?=]+=");
     private static final Pattern PARAMETER = Pattern.compile("[?#&;][\\w.%\\[\\]-]++=");
 
     // Database URLs, such as jdbc:oracle:thin:scott/tiger@//db1/orders and jdbc:sqlserver://db1;user=sa;password=secret
-    private static final Pattern DATABASE_USER = Pattern.compile("^(jdbc:\\w+:\\w+:)[^@]*@");
+    private static final Pattern DATABASE_USER = Pattern.compile("^(jdbc:\\w+:\\w+:)(?:\"[^\"]*+\"|[^@])*+@");
     private static final Pattern DATABASE_OPTIONS = Pattern.compile("[;?]");
 
     private UrlSecrets() {}
 
-    /** Returns at most {@code length} characters of the stripped text. Cutting it off earlier could hide the end of a password. */
+    /** Returns about {@code length} characters of the stripped text. Cutting it off earlier could hide the end of a password. */
     static String strip(String text, int length) {
         String shown = stripUsers(text, length);
         if (shown.startsWith("jdbc:")) {
@@ -63,6 +67,9 @@ final class UrlSecrets {
                 return shown.append(text, copied, end).toString();
             }
             shown.append(text, copied, authority);
+            if (authority >= MAX_SEARCHED) {
+                return shown + Secrets.MASK;
+            }
             copied = text.startsWith("file://", authority - "file://".length()) && text.startsWith(":/", authority + 1)
                     ? authority // a drive letter
                     : skipUser(text, authority, shown);
@@ -80,20 +87,27 @@ final class UrlSecrets {
         boolean hasColon = false;
         boolean inDoubt = false;
         int host = start;
-        for (MatchResult authority; (authority = matchAt(AUTHORITY, text, host)) != null; ) {
+        while (true) {
+            MatchResult authority = matchAt(AUTHORITY, text, host);
+            if (authority.end() == MAX_SEARCHED || Secrets.hasNamedValue(text, host, authority.start("host"))) {
+                return maskRest(text, shown);
+            }
             host = authority.start("host");
             hasColon |= authority.group().contains(":");
-            MatchResult rest = hasColon ? matchAt(UP_TO_AT, text, authority.end()) : null;
-            if (rest == null || matchAt(OBVIOUS_HOST, text, host) != null || matchAt(WEB_SERVER, text, host) != null) {
+            if (!hasColon || matchAt(OBVIOUS_HOST, text, host).hasMatch()) {
+                break;
+            }
+            MatchResult rest = matchAt(UP_TO_AT, text, authority.end());
+            if (!rest.group().endsWith("@") && rest.end() < MAX_SEARCHED) {
                 break;
             }
             boolean mayBeHost = VALID_HOSTS.matcher(authority.group("host")).matches();
-            if (PARAMETER.matcher(rest.group()).find()) {
-                if (mayBeHost) {
-                    break;
-                }
-                shown.append(Secrets.MASK); // what follows the @ may be the rest of a query
-                return text.length();
+            boolean hasValues = PARAMETER.matcher(text).region(host, rest.end()).find() || Secrets.hasNamedValue(text, host, rest.end());
+            if (mayBeHost && hasValues) {
+                break;
+            }
+            if (hasValues || (rest.group().contains("?") && (mayBeHost || rest.group().startsWith("/")))) {
+                return maskRest(text, shown);
             }
             inDoubt |= mayBeHost;
             host = rest.end();
@@ -102,9 +116,15 @@ final class UrlSecrets {
         return host;
     }
 
-    private static @Nullable MatchResult matchAt(Pattern pattern, String text, int index) {
-        Matcher matcher = pattern.matcher(text).region(index, text.length()).useTransparentBounds(true);
-        return matcher.lookingAt() ? matcher : null;
+    private static int maskRest(String text, StringBuilder shown) {
+        shown.append(Secrets.MASK);
+        return text.length();
+    }
+
+    private static MatchResult matchAt(Pattern pattern, String text, int index) {
+        Matcher matcher = pattern.matcher(text).region(index, Math.min(text.length(), MAX_SEARCHED)).useTransparentBounds(true);
+        boolean _ = matcher.lookingAt();
+        return matcher;
     }
 
     private static String cut(String text, int from, Pattern at) {

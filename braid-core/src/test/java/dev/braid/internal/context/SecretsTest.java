@@ -45,6 +45,7 @@ class SecretsTest {
             http://shop:{port}/a?mail=ada@shop.example&key=madeUp => http://***
             http://shop?mail=ada@shop.example&key=madeUp => http://shop
             jdbc:postgresql://db:5432/shop?user=ada@db&key=madeUp => jdbc:postgresql://db:5432/shop
+            postgres://ada.king:8/madeUp@db/orders => postgres://***@db/orders
             https://ada:madeUp@git.example/tools@v1 => https://git.example/tools@v1
             """)
     void a_password_is_removed_from_a_url_whatever_characters_it_contains(String url, String shown) {
@@ -52,12 +53,29 @@ class SecretsTest {
         assertThat(TaskNames.VERBATIM.brief(url)).isEqualTo(shown);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "jdbc:sqlserver://db.example:1433;user=sa;password=a#b@SECRET",
+        "jdbc:sqlserver://db.example:1433;user=sa;password=P@SECRET",
+        "jdbc:sqlserver://db:1433;key=a/b@SECRET",
+        "jdbc:oracle:thin:scott/\"P@SECRET\"@//db/orders",
+        "jdbc:db2://db:50000/orders:password=P@SECRET;",
+        "{'url':'redis://cache:6379/0','password':'P@SECRET'}",
+        "{'url':'redis://cache:6379','password':'a/b@SECRET'}",
+        "redis://cache:6379/0,password=P@SECRET",
+        "http://api:1080/odata?$filter=ada@shop.example&code=SECRET",
+        "https://u:p@api.example?ada@shop.example&key=SECRET",
+    })
+    void an_at_sign_in_a_query_or_a_secret_value_does_not_reveal_the_rest(String text) {
+        assertThat(NAMES.text(text)).doesNotContain("SECRET");
+    }
+
     @Test
     void no_part_of_a_random_password_is_shown() {
         for (int i = 0; i < 20_000; i++) {
             String url = "postgres://app:" + randomText(BASE_62 + (i % 2 == 0 ? "+/" : "/#?@:!$%&*_-"), 16) + "@db.example/orders";
 
-            assertThat(NAMES.brief(url)).as(url).isIn("postgres://db.example/orders", "postgres://***@db.example/orders");
+            assertThat(NAMES.brief(url)).as(url).isIn("postgres://db.example/orders", "postgres://***@db.example/orders", "postgres://***");
         }
     }
 
@@ -68,6 +86,7 @@ class SecretsTest {
         "http://users:8080/ada@shop.example",
         "http://[::1]:81/logo@2x.png",
         "hdfs://10.0.0.5:8020/logo@2x.png",
+        "docker://registry:5000/app@sha256:abcd",
         "s3://images/12:30/logo@2x.png",
         "file://C:/images/logo@2x.png",
         "amqp://mq:5672/jobs for ada@shop.example",
