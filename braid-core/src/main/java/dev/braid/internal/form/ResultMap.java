@@ -23,7 +23,6 @@ import java.util.Spliterators;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * which need not be {@code equals}.
  *
  * <p>A result may be the input of the next call. It then passes on its key comparison, because treating it as an opaque map would keep
- * every earlier result reachable. The spliterator of its keys carries the comparison through the JDK's wrappers.
+ * every earlier result reachable. See {@link ResultKeySet}.
  */
 public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<K, R> implements Serializable {
 
@@ -89,7 +88,13 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
      * @param results the results under its keys, not necessarily all
      */
     public static <K, R extends @Nullable Object> Map<K, R> of(Map<? extends K, ?> tasks, List<Map.Entry<K, R>> results) {
-        return Collections.unmodifiableMap(new ResultMap<>(results, finder(tasks, results)));
+        Finder<K, R> finder = finder(tasks, results);
+        if (finder == null) {
+            Map<K, R> map = new ResultHashMap<>();
+            results.forEach(entry -> map.put(entry.getKey(), entry.getValue()));
+            return Collections.unmodifiableMap(map);
+        }
+        return Collections.unmodifiableMap(new ResultMap<>(results, finder));
     }
 
     /** Like {@link #of}, given one result for each of the map's {@code entries}, in their order. */
@@ -102,16 +107,16 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
         return of(tasks, results);
     }
 
-    @SuppressWarnings("unchecked") // the earlier results have the same keys
-    private static <K, R extends @Nullable Object> Finder<K, R> finder(Map<? extends K, ?> tasks, List<Map.Entry<K, R>> results) {
-        if (COMPARING_BY_EQUALS.contains(tasks.getClass()) || tasks instanceof SortedMap || tasks instanceof IdentityHashMap) {
+    /** Returns null if the keys are compared by {@code equals}. */
+    private static <K, R extends @Nullable Object> @Nullable Finder<K, R> finder(Map<? extends K, ?> tasks, List<Map.Entry<K, R>> results) {
+        if (COMPARING_BY_EQUALS.contains(tasks.getClass())) {
+            return null;
+        }
+        if (tasks instanceof SortedMap || tasks instanceof IdentityHashMap) {
             return new IndexFinder<K, R>(ResultMap.<K, R>indexLike(tasks, results));
         }
-        boolean isJdkWrapper = tasks.getClass().getNestHost() == Collections.class; // another wrapper may compare keys differently
-        if (isJdkWrapper && tasks.keySet().spliterator() instanceof KeySpliterator<?> keys) {
-            return ((Finder<K, ?>) keys.finder).<R>forResults(results);
-        }
-        return OpaqueMapFinder.<K, R>of(tasks, results);
+        ResultKeySet<K> earlier = ResultKeySet.behind(tasks);
+        return earlier == null ? OpaqueMapFinder.<K, R>of(tasks, results) : earlier.<R>finderFor(results);
     }
 
     /** Indexes results in a map that compares keys as {@code model} does: by order, by identity or by {@code equals}. */
@@ -155,28 +160,7 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
 
     @Override
     public Set<K> keySet() {
-        Set<K> keys = super.keySet();
-        return new AbstractSet<>() {
-            @Override
-            public Iterator<K> iterator() {
-                return keys.iterator();
-            }
-
-            @Override
-            public Spliterator<K> spliterator() {
-                return new KeySpliterator<>(keys, finder);
-            }
-
-            @Override
-            public int size() {
-                return results.size();
-            }
-
-            @Override
-            public boolean contains(@Nullable Object key) {
-                return containsKey(key);
-            }
-        };
+        return new ResultKeySet<>(super.keySet(), finder);
     }
 
     @Override
@@ -228,20 +212,18 @@ public final class ResultMap<K, R extends @Nullable Object> extends AbstractMap<
         return new LinkedHashMap<>(this);
     }
 
-    private static final class KeySpliterator<K> extends Spliterators.AbstractSpliterator<K> {
+    /** The common case needs no separate list of results. */
+    private static final class ResultHashMap<K, R extends @Nullable Object> extends LinkedHashMap<K, R> {
 
-        private final Spliterator<K> keys;
-        private final Finder<K, ?> finder;
-
-        KeySpliterator(Set<K> keys, Finder<K, ?> finder) {
-            super(keys.size(), ORDERED | DISTINCT | SIZED);
-            this.keys = keys.spliterator();
-            this.finder = finder;
-        }
+        private static final long serialVersionUID = 1;
 
         @Override
-        public boolean tryAdvance(Consumer<? super K> action) {
-            return keys.tryAdvance(action);
+        public Set<K> keySet() {
+            return new ResultKeySet<>(super.keySet(), null);
+        }
+
+        private Object writeReplace() {
+            return new LinkedHashMap<>(this);
         }
     }
 }
