@@ -235,7 +235,7 @@ class AttemptTimeoutTest {
 
     /** The timer has cancelled the context of the attempt, but not yet interrupted its thread. */
     @Test
-    void P6_an_exception_thrown_before_the_time_out_interrupts_the_attempt_is_its_failure() throws Exception {
+    void P6_an_exception_thrown_between_the_timeout_and_its_interrupt_is_a_timeout() throws Exception {
         var attempt = new CompletableFuture<ContextNode>();
         var timerFired = new CountDownLatch(1);
         var ended = new CountDownLatch(1);
@@ -261,7 +261,7 @@ class AttemptTimeoutTest {
         }));
         ended.countDown();
 
-        assertThat(outcomes).containsExactly(new Outcome.Failure<>(failure));
+        assertThat(Outcomes.failures(outcomes).getFirst()).isInstanceOf(TaskTimeoutException.class).hasSuppressedException(failure);
     }
 
     private static void awaitUninterruptibly(CountDownLatch latch) {

@@ -270,9 +270,9 @@ class DeadlineTest {
         });
     }
 
-    /** After a deadline has passed and before a task is cancelled, the task can still fail by the deadline of a nested run. */
+    /** The task throws after the deadline has passed, but before the timer has cancelled it. */
     @Test
-    void P6_the_deadline_of_a_nested_run_is_a_failure_of_its_task_until_the_task_is_cancelled() throws Exception {
+    void P6_an_exception_thrown_between_the_deadline_and_its_interrupt_is_a_cancellation() throws Exception {
         var task = new CompletableFuture<ContextNode>();
         var passed = new CountDownLatch(1);
         var outcomeOfTask = new CompletableFuture<Outcome<?>>();
@@ -307,10 +307,9 @@ class DeadlineTest {
             throw nestedFailure;
         })));
 
-        assertThat(outcomeOfTask.join()).isInstanceOf(Outcome.Failure.class);
+        assertThat(outcomeOfTask.join()).isInstanceOf(Outcome.Cancelled.class);
+        assertThat(((Outcome.Cancelled<?>) outcomeOfTask.join()).thrown().orElseThrow()).hasMessageContaining("1 s");
         assertThat(thrown).isInstanceOf(DeadlineExceededException.class).hasMessageContaining("2 s");
-        assertThat(thrown.getSuppressed()).hasSize(1);
-        assertThat(thrown.getSuppressed()[0]).hasMessageContaining("1 s");
     }
 
     /**

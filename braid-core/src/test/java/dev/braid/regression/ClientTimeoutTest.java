@@ -5,18 +5,14 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
-import dev.braid.ManualHost;
-import dev.braid.Observer;
 import dev.braid.Outcome;
 import dev.braid.Permits;
 import dev.braid.Retry;
 import dev.braid.SkewedHost;
 import dev.braid.TaskCallable;
 import dev.braid.TaskTimeoutException;
-import dev.braid.internal.context.ContextNode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -83,47 +78,6 @@ class ClientTimeoutTest {
         assertThat(outcome(policy.withTimeout(TIMEOUT).withPartialOnDeadline(), () -> giveUpAfter(TIMEOUT)))
                 .isInstanceOfSatisfying(Outcome.Cancelled.class, cancelled ->
                         assertThat(cancelled.cause()).hasStackTraceContaining("the client gave up"));
-    }
-
-    @Test
-    void P6_an_exception_at_the_deadline_is_a_cancellation_before_the_timer_has_reached_the_task() throws InterruptedException {
-        var stalling = new StallingHost();
-        FanOut policy = FanOut.limit(1).withTimeout(TIMEOUT).withPartialOnDeadline().withObserver(new Observer() {
-            @Override
-            public void taskEnded(Task task, Outcome<?> outcome, Duration elapsed) {
-                stalling.resumed.complete(true);
-            }
-        });
-
-        var outcomes = stalling.call(() -> policy.outcomes(List.of("request"), _ -> {
-            stalling.startCancelling((ContextNode) Context.current());
-            return giveUpAfter(Duration.ZERO);
-        }));
-
-        assertThat(outcomes).singleElement().isInstanceOf(Outcome.Cancelled.class);
-    }
-
-    /** Stalls the timer after it has cancelled a context, when it reads the clock to cancel that context's tasks. */
-    private static final class StallingHost extends ManualHost {
-
-        private static final ScopedValue<ContextNode> CANCELLING = ScopedValue.newInstance();
-
-        private final CompletableFuture<Boolean> stalled = new CompletableFuture<>();
-        private final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
-
-        void startCancelling(ContextNode context) {
-            Thread.ofPlatform().start(() -> ScopedValue.where(CANCELLING, context).run(() -> advance(TIMEOUT)));
-            stalled.join();
-        }
-
-        @Override
-        public long nanoTime() {
-            if (CANCELLING.isBound() && CANCELLING.get().ownCause() != null) {
-                stalled.complete(true);
-                resumed.join();
-            }
-            return super.nanoTime();
-        }
     }
 
     @Test
