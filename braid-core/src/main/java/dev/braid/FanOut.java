@@ -212,15 +212,15 @@ public sealed interface FanOut extends CallForms permits Policy {
      *     {@code execute} still runs, in a cancelled context, so that any {@code CompletableFuture} that depends on it completes. Queued
      *     tasks are treated in the same way when the {@linkplain #withBaseContext base context} is cancelled. New submissions are then
      *     rejected until those tasks have finished and the policy supplies a new base context.
-     * <li><b>Load shedding.</b> {@code execute} throws {@link QueueFullException} if the command would overflow a
-     *     {@linkplain Permits#withMaxWaiting bounded permit queue}, counting the tasks that were accepted but have not reached it yet. A
-     *     command is accepted if it first has to wait for the concurrency limit, its key or another pool, or if the retry rule retries
-     *     that exception. For this check, the submitting thread calls the key function and, for a command, the permits' cost functions.
-     *     {@code submit} reports a full queue through its future instead.
-     * <li><b>Failures before a command starts.</b> An accepted command also runs in a cancelled context if another caller fills the queue
-     *     first, or if a key function, a cost function or a propagator throws. That exception is the context's cause, and goes to the
-     *     uncaught exception handler. The command then has no permits or tokens, and may lack the propagated state, so check for
-     *     cancellation before doing work that depends on them.
+     * <li><b>Load shedding.</b> {@code execute} throws {@link QueueFullException} if a {@linkplain Permits#withMaxWaiting bounded permit
+     *     queue} would overflow, counting the tasks that were accepted but have not reached it yet. Tasks that first have to wait for the
+     *     concurrency limit, their key or another pool do not count. For this check, the submitting threads call the key function, possibly
+     *     concurrently, and a command's cost functions; if a cost function throws, the command is rejected. A retry rule that lists
+     *     {@code QueueFullException} turns the check off. {@code submit} reports a full queue through its future instead.
+     * <li><b>Failures before a command starts.</b> An accepted command also runs in a cancelled context if it finds the queue full after
+     *     all, for example because of other callers or a shrinking pool, or if a key function, a cost function or a propagator throws. That
+     *     exception is the context's cause, and goes to the uncaught exception handler. The command then has no permits or tokens, and may
+     *     lack the propagated state, so check for cancellation before doing work that depends on them.
      * <li><b>Backpressure.</b> The queue is unbounded unless this policy has a {@linkplain #withWindow window}. With a window,
      *     {@code submit} and {@code execute} block while the queue is full, unless they are called from one of this executor's tasks. An
      *     interrupt, a cancellation or a shutdown aborts the wait with a {@link java.util.concurrent.RejectedExecutionException}, and the
@@ -498,7 +498,8 @@ public sealed interface FanOut extends CallForms permits Policy {
      * <p>If the key function throws, the task fails with that exception. If it does not accept the element's type, the task fails with a
      * descriptive {@link ClassCastException}. {@code all}, {@code race} and {@link Scope#fork(TaskCallable)} have no elements and pass the
      * callable itself, so they fail in the same way unless the function accepts it, as a function of {@code Object} does. An executor
-     * passes the submitted object. The limit does not apply to {@code call}, {@code run} and {@code parts}.
+     * passes the submitted object, and {@linkplain #executor() calls the function at submission} if it sheds load.
+     * The limit does not apply to {@code call}, {@code run} and {@code parts}.
      *
      * @param key the key function; it must be quick, since other tasks wait for it
      * @throws IllegalArgumentException if {@code limit} is less than 1

@@ -58,7 +58,10 @@ public sealed interface Parts permits PartsRun {
      */
     <R extends @Nullable Object> Optional<R> optional(String name, TaskCallable<? extends R, ?> call);
 
-    /** Waits for all optional parts, and returns the names of those that have no result, in the order in which they started. */
+    /**
+     * Waits for all optional parts, including any that start in the meantime, and returns the names of those that have no result, in the
+     * order in which they started. Does not wait for required parts, which may start further optional ones.
+     */
     List<String> missing() throws InterruptedException;
 
     /**

@@ -135,7 +135,7 @@ public final class Permits {
     /**
      * Returns a view of this pool with load shedding. An attempt that would have to queue behind {@code attempts} others fails immediately
      * with a {@link QueueFullException}. All of the pool's waiters count toward the bound, but only users of the returned view are
-     * rejected. An {@linkplain FanOut#executor() executor} throws the exception from {@code execute}.
+     * rejected. For commands passed to an executor, see {@link FanOut#executor()}.
      *
      * @throws IllegalArgumentException if {@code attempts} is negative
      */
