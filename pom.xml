@@ -124,13 +124,15 @@
     <errorprone.more/>
     <!-- The highest JIT tier in test JVMs. Most of them exit before tier 4 has paid off, and it more than doubles Lincheck's CPU time. -->
     <jit.tier>1</jit.tier>
+    <!-- The number of CPUs that test JVMs report, or -1 for the real number. testing/explore varies it. -->
+    <test.cpus>-1</test.cpus>
     <!-- Each further test JVM must load and compile the same classes again, so modules are built in parallel instead. -->
     <test.forks>1</test.forks>
     <!-- Whether the log has only failures and totals. What tests print, expected warnings included, then goes to the reports. -->
     <test.quiet>true</test.quiet>
 
     <!-- Virtual time needs java.lang opened, to run virtual threads on its own scheduler. The flags after that silence warnings about libraries. -->
-    <test.jvm.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${jit.tier} --add-opens java.base/java.lang=ALL-UNNAMED -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dslf4j.internal.verbosity=ERROR</test.jvm.flags>
+    <test.jvm.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${jit.tier} -XX:ActiveProcessorCount=${test.cpus} --add-opens java.base/java.lang=ALL-UNNAMED -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dslf4j.internal.verbosity=ERROR</test.jvm.flags>
 
     <!-- With -Pcoverage, JaCoCo sets this during the build, so Surefire must read it late, as @{jacoco.agent}. -->
     <jacoco.agent/>
