@@ -9,6 +9,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -130,7 +131,9 @@ class LivePageTest {
         try (var taken = new ServerSocket(0)) {
             assertThatThrownBy(() -> LivePage.open(taken.getLocalPort()))
                     .isInstanceOf(UncheckedIOException.class)
-                    .hasMessageContaining("LivePage.open(" + taken.getLocalPort() + "): Address already in use");
+                    .hasCauseInstanceOf(BindException.class)
+                    .satisfies(thrown -> assertThat(thrown).cause().message().satisfies(
+                            reason -> assertThat(thrown).hasMessage("LivePage.open(" + taken.getLocalPort() + "): " + reason)));
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.braid.fixtures.members.FreeAddresses;
+import dev.braid.fixtures.os.Errno;
 import dev.braid.fixtures.otlp.OtlpReceiver;
 import dev.braid.fixtures.shell.Shell;
 import dev.braid.fixtures.shell.Shell.Result;
@@ -64,7 +65,7 @@ class PackageIT {
         String dryRun = " setpriv --reuid=65534 --regid=65534 --clear-groups braid/bin/braid run --dry-run --cluster a:1 echo ::: a";
         run("mkdir -m 700 locked");
 
-        assertThat(run("XDG_CONFIG_HOME=$PWD/locked" + dryRun).err()).contains("locked/braid/cluster-secret: Permission denied");
+        assertThat(run("XDG_CONFIG_HOME=$PWD/locked" + dryRun).err()).contains("locked/braid/cluster-secret: " + Errno.EACCES.message());
         assertThat(run("XDG_CONFIG_HOME= HOME=$PWD/locked" + dryRun)).isEqualTo(new Result(0, "echo a\n", ""));
     }
 

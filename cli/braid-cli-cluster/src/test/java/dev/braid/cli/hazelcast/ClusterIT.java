@@ -6,6 +6,7 @@ import dev.braid.FanOut;
 import dev.braid.engine.ClusterSecret;
 import dev.braid.engine.RemoteFunction;
 import dev.braid.fixtures.members.FreeAddresses;
+import dev.braid.fixtures.os.Errno;
 import dev.braid.fixtures.shell.Shell;
 import dev.braid.fixtures.shell.Shell.Result;
 import dev.braid.hazelcast.HazelcastEngine;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -223,6 +225,7 @@ class ClusterIT {
         String address = FreeAddresses.find(1).getFirst();
 
         assertThat(run("braid run --cluster " + address + " echo ::: a")).isEqualTo(new Result(1, "",
-                "braid run: no member can be reached at " + address + ": connection refused; check the address, or start a member there with braid member\n"));
+                "braid run: no member can be reached at " + address + ": " + Errno.ECONNREFUSED.message().toLowerCase(Locale.ROOT)
+                        + "; check the address, or start a member there with braid member\n"));
     }
 }

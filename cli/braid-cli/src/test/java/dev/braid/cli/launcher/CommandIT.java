@@ -3,6 +3,7 @@ package dev.braid.cli.launcher;
 import static dev.braid.cli.run.Numbers.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.fixtures.os.Errno;
 import dev.braid.fixtures.shell.Shell;
 import dev.braid.fixtures.shell.Shell.Result;
 import java.io.IOException;
@@ -111,7 +112,8 @@ class CommandIT {
         Result result = shell.run("seq 20 | braid run -j 2 echo > /dev/full");
 
         assertThat(result.status()).isEqualTo(1);
-        assertThat(result.err()).startsWith("braid run: the output could not be written: No space left on device: ").containsOnlyOnce("No space").hasLineCount(1);
+        assertThat(result.err()).startsWith("braid run: the output could not be written: " + Errno.ENOSPC.message() + ": ")
+                .containsOnlyOnce(Errno.ENOSPC.message()).hasLineCount(1);
     }
 
     @Test

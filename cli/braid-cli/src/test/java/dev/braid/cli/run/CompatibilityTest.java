@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.run.Command.Result;
+import dev.braid.fixtures.os.Errno;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -106,7 +107,7 @@ class CompatibilityTest {
         assertThat(new Command().run("--workdir", folder + "/new/{}", "pwd", ":::", "a b").out()).as("created").isEqualTo(folder + "/new/a b\n");
         assertThat(new Command().run("--wd", folder + "/new/../ä", "printenv", ":::", "PWD").out()).isEqualTo(folder.toRealPath() + "/ä\n");
         assertThat(Command.reading("a\n1\n").run("--header", ":", "--wd", folder + "/{A}", "true").err()).contains("{A}: unknown column");
-        assertThat(new Command().run("--wd", "/dev/null/x", "pwd", ":::", "a").err()).contains("/dev/null/x: Not a directory");
+        assertThat(new Command().run("--wd", "/dev/null/x", "pwd", ":::", "a").err()).contains("/dev/null/x: " + Errno.ENOTDIR.message());
     }
 
     @Test

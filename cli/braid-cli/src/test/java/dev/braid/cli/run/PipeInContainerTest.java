@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.cli.os.MockContainer;
 import dev.braid.cli.run.Command.Result;
+import dev.braid.fixtures.os.Errno;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code --pipe} in a container so small that only 4 MB of blocks are in memory. A block that is never released stalls these runs. */
@@ -69,8 +73,12 @@ class PipeInContainerTest {
         assertCopied(command("tmpfs").run(arguments));
     }
 
+    static Stream<Arguments> unusableDirectories() {
+        return Stream.of(Arguments.of("tmpfs", "its file system is also memory-backed"), Arguments.of("ext4", Errno.ENOENT.message()));
+    }
+
     @ParameterizedTest
-    @CsvSource({"tmpfs, its file system is also memory-backed", "ext4, No such file or directory"})
+    @MethodSource("unusableDirectories")
     void a_block_that_fits_nowhere_is_reported(String fileSystem, String reason) throws Exception {
         Result result = command(fileSystem).with("TMPDIR", root.resolve("missing").toString()).run("--pipe", "--block", "6M", "cat");
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.run.Command.Result;
+import dev.braid.fixtures.os.Errno;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.SequenceInputStream;
@@ -98,7 +99,7 @@ class RecordsTest {
         assertThatThrownBy(() -> Command.reading("a\n").run("--joblog", log.toString(), "--resume", "echo")).isInstanceOf(UsageException.class)
                 .hasMessage("--joblog " + log + ": cannot be read: not a job log; expected a header with nine columns (Seq, Host, …)");
         assertThatThrownBy(() -> Command.reading("a\n").run("--joblog", "/no/such/folder/log", "echo")).isInstanceOf(UsageException.class)
-                .hasMessage("--joblog /no/such/folder/log: cannot be written: No such file or directory");
+                .hasMessage("--joblog /no/such/folder/log: cannot be written: " + Errno.ENOENT.message());
         assertThat(log).hasContent("precious");
     }
 
@@ -283,7 +284,7 @@ class RecordsTest {
     void a_log_can_be_a_device_and_a_full_disk_is_reported() throws Exception {
         assertThat(new Command().run("--joblog", "/dev/null", "echo", ":::", "a")).isEqualTo(new Result(0, "a\n", ""));
         assertThatThrownBy(() -> new Command().run("--joblog", "/dev/full", "echo", ":::", "a")).isInstanceOf(UsageException.class)
-                .hasMessage("--joblog /dev/full: cannot be written: No space left on device");
+                .hasMessage("--joblog /dev/full: cannot be written: " + Errno.ENOSPC.message());
     }
 
     @Test

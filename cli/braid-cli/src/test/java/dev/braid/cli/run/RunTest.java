@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.run.Command.Result;
+import dev.braid.fixtures.os.Errno;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PipedInputStream;
@@ -134,7 +135,7 @@ class RunTest {
 
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.out()).isEqualTo("a\nb\n");
-        assertThat(result.err()).contains("line 2 (\"xxx").contains("exit status 126").contains("Argument list too long");
+        assertThat(result.err()).contains("line 2 (\"xxx").contains("exit status 126").contains(Errno.E2BIG.message());
         assertThat(result.err().length()).isLessThan(2_000);
     }
 
@@ -236,7 +237,7 @@ class RunTest {
         assertThat(result.err())
                 .contains("line 2 (\"2\"): failed: its output could not be stored: "
                         + "cannot create a temporary directory in " + folder.resolve("none")
-                        + " (set TMPDIR to change the location): No such file or directory\n")
+                        + " (set TMPDIR to change the location): " + Errno.ENOENT.message() + "\n")
                 .contains("2 done, 1 failed in ");
     }
 

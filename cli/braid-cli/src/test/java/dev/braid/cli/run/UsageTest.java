@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.braid.cli.admin.MemberCommand;
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.text.Bytes;
+import dev.braid.fixtures.os.Errno;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -131,10 +132,11 @@ class UsageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"/no/such/file, No such file or directory", "/tmp, Is a directory"})
-    void an_input_that_cannot_be_read_ends_with_status_1(String file, String reason) throws UsageException {
+    @CsvSource({"/no/such/file, ENOENT", "/tmp, EISDIR"})
+    void an_input_that_cannot_be_read_ends_with_status_1(String file, Errno reason) throws UsageException {
         for (String option : new String[] {"--tag", "--pipe", "--pipe-part", "--dry-run"}) {
-            assertThat(new Command().run(option, "-a", file, "echo")).isEqualTo(new Command.Result(1, "", "braid run: " + file + ": cannot be read: " + reason + "\n"));
+            assertThat(new Command().run(option, "-a", file, "echo"))
+                    .isEqualTo(new Command.Result(1, "", "braid run: " + file + ": cannot be read: " + reason.message() + "\n"));
         }
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.braid.cli.console.ExitStatus;
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.text.Bytes;
+import dev.braid.fixtures.os.Errno;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -166,12 +167,12 @@ class ViewsTest {
         for (String option : List.of("--report", "--trace")) {
             assertThatThrownBy(() -> Command.reading("1\n").run(option, folder + "/missing/run", "touch", touched.toString()))
                     .isInstanceOf(UsageException.class)
-                    .hasMessage(option + " " + folder + "/missing/run: cannot be written: No such file or directory");
+                    .hasMessage(option + " " + folder + "/missing/run: cannot be written: " + Errno.ENOENT.message());
         }
         try (var taken = new ServerSocket(0)) {
             assertThatThrownBy(() -> Command.reading("1\n").run("--ui=" + taken.getLocalPort(), "touch", touched.toString()))
                     .isInstanceOf(UsageException.class)
-                    .hasMessage("--ui=" + taken.getLocalPort() + ": cannot start the dashboard: Address already in use; "
+                    .hasMessage("--ui=" + taken.getLocalPort() + ": cannot start the dashboard: " + Errno.EADDRINUSE.message() + "; "
                             + "use just --ui for any free port");
         }
         assertThat(touched).doesNotExist();
@@ -375,7 +376,8 @@ class ViewsTest {
         Path empty = store("", StandardCharsets.UTF_8);
 
         assertThatThrownBy(() -> report(empty)).hasMessageStartingWith(empty + ": contains no jobs");
-        assertThatThrownBy(() -> report(folder.resolve("other"))).hasMessage(folder + "/other: cannot be read: No such file or directory");
+        assertThatThrownBy(() -> report(folder.resolve("other")))
+                .hasMessage(folder + "/other: cannot be read: " + Errno.ENOENT.message());
         assertThatThrownBy(ViewsTest::report).hasMessageStartingWith("expected a file written by braid run --jsonl");
     }
 }
