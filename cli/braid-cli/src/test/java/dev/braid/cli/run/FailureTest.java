@@ -76,8 +76,8 @@ class FailureTest {
         assertThat(result.status()).isZero();
         assertThat(result.out()).isEqualTo(numbers(1, 3));
         assertThat(result.err()).contains("line 2 (\"2\"): exit status 1").doesNotContain("stopped");
-        assertThat(new Command().run("--halt", "now,success=1", "sh", "-c", "[ $1 = quick ] || sleep 1000", "_", ":::", "slow", "quick")).as("the others are ended")
-                .isEqualTo(new Result(0, "", ""));
+        assertThat(new Command().run("-j2", "--halt", "now,success=1", "sh", "-c", "[ $1 = quick ] || sleep 1000", "_", ":::", "slow", "quick"))
+                .as("the others are ended").isEqualTo(new Result(0, "", ""));
         assertThat(Command.reading(numbers(1, 3)).run("-k", "--halt", "now,success=1", "false").status()).as("no success").isEqualTo(1);
         assertThat(Command.reading(numbers(1, 9)).atTerminal().run("-j1", "--halt", "soon,success=2", "sh", "-c", "[ $1 != 1 ]", "_", "{}").err())
                 .contains("no more jobs started after 2 successes, most recently line 3 (\"3\"): 2 done, 1 failed, 6 not started");
