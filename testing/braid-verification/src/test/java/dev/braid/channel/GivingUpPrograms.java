@@ -12,8 +12,8 @@ import org.jetbrains.lincheck.datastructures.CTestConfiguration;
 import org.jetbrains.lincheck.datastructures.RandomProvider;
 
 /**
- * Random programs for two threads: one queues and gives up, while the other makes any calls. They are as short as possible, so that the
- * model checker covers almost all interleavings.
+ * Random programs for two threads: one queues and gives up, while the other makes any calls. They are as short as possible, because the
+ * model checker tries only a fixed number of interleavings of each.
  */
 public final class GivingUpPrograms extends ExecutionGenerator {
 

@@ -21,13 +21,13 @@ public final class Linearizability {
         return count * FACTOR;
     }
 
-    /** Checks all orders of events that the model checker reaches, and those that occur on real threads. */
+    /** Checks a bounded number of interleavings with the model checker, and those that occur on real threads. */
     public static void check(Class<?> concurrent, Class<?> sequential) {
         checkModel(concurrent, sequential);
         check(new StressOptions().invocationsPerIteration(300), concurrent, sequential);
     }
 
-    /** Checks all orders of events that the model checker reaches. */
+    /** Checks a bounded number of interleavings with the model checker. */
     public static void checkModel(Class<?> concurrent, Class<?> sequential) {
         check(modelChecking().invocationsPerIteration(200), concurrent, sequential);
     }
