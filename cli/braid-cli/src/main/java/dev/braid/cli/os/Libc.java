@@ -3,6 +3,8 @@ package dev.braid.cli.os;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.Linker;
@@ -10,6 +12,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.lang.ref.Reference;
+import java.nio.charset.Charset;
 
 /**
  * Calls functions of the C library. Results are those of the kernel: the value of the function or the negated {@code errno}. For use by one
@@ -362,9 +365,11 @@ public final class Libc {
         return call(function("getenv"), name.address(), 0, 0, 0, 0, 0);
     }
 
-    /** Returns the message for a negated {@code errno}. */
+    /** Returns the message for a negated {@code errno}, in the locale's language. */
     public String describe(int result) {
-        return MemorySegment.ofAddress(call(function("strerror"), -result, 0, 0, 0, 0, 0)).reinterpret(1024).getString(0);
+        MemorySegment message = MemorySegment.ofAddress(call(function("strerror"), -result, 0, 0, 0, 0, 0)).reinterpret(1024);
+        byte[] bytes = message.getString(0, ISO_8859_1).getBytes(ISO_8859_1); // getString supports only the standard charsets
+        return new String(bytes, Charset.forName(System.getProperty("native.encoding"), UTF_8));
     }
 
     /** Calls a function that returns an int, or an address. */
