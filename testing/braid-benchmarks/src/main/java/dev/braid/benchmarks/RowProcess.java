@@ -12,6 +12,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -68,6 +69,7 @@ final class RowProcess {
 
     /** The main method of the process. Arguments: size, row, warm-up rounds, number of the first round, rounds. */
     public static void main(String[] args) throws Exception {
+        Locale.setDefault(Locale.ROOT); // candidate names must match those in SideBySide
         PrintStream out = System.out;
         System.setOut(System.err); // for peers that print something
         Row row = Sections.row(Size.valueOf(args[0]), args[1]);

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -62,6 +63,7 @@ public final class SideBySide {
 
     /** Arguments: see {@code --help}. */
     public static void main(String[] args) throws Exception {
+        Locale.setDefault(Locale.ROOT); // titles and candidate names contain numbers, and are written to the manual
         try {
             CommandLine line = new DefaultParser().parse(OPTIONS, args);
             if (line.hasOption("help")) {

@@ -1,6 +1,7 @@
 package dev.braid.benchmarks.measure;
 
 import dev.braid.benchmarks.peer.Braid;
+import java.util.Locale;
 
 /** A target for Braid in a row. */
 public sealed interface Target {
@@ -21,7 +22,8 @@ public sealed interface Target {
 
         @Override
         public String toString() {
-            return max < 0.5 ? "at least %.0f × faster".formatted(1 / max) : max == AHEAD ? "ahead" : "at most %.2f ×".formatted(max);
+            return max < 0.5 ? String.format(Locale.ROOT, "at least %.0f × faster", 1 / max)
+                    : max == AHEAD ? "ahead" : String.format(Locale.ROOT, "at most %.2f ×", max);
         }
     }
 
@@ -35,7 +37,7 @@ public sealed interface Target {
 
         @Override
         public String toString() {
-            return "at most %.2f × %s".formatted(max, peer);
+            return String.format(Locale.ROOT, "at most %.2f × %s", max, peer);
         }
     }
 
@@ -49,7 +51,7 @@ public sealed interface Target {
 
         @Override
         public String toString() {
-            return "at most %,.0f".formatted(max);
+            return String.format(Locale.ROOT, "at most %,.0f", max);
         }
     }
 
@@ -63,7 +65,7 @@ public sealed interface Target {
 
         @Override
         public String toString() {
-            return "at least %,.0f".formatted(min);
+            return String.format(Locale.ROOT, "at least %,.0f", min);
         }
     }
 
