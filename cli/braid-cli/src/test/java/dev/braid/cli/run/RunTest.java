@@ -336,7 +336,8 @@ class RunTest {
 
         Result result = Command.reading("1\n2\n3\n4\n").createWhenPrinted(seen, "line 2 (").run(
                 "-j", "2", "--halt", "soon", "--unordered", "--", "sh", "-c",
-                "if [ $1 = 1 ]; then while [ ! -e " + seen + " ]; do sleep 0.01; done; echo whole; else exit 9; fi", "_", "{}");
+                "if [ $1 = 1 ]; then touch $0; while [ ! -e " + seen + " ]; do sleep 0.01; done; echo whole; "
+                        + "else while [ ! -e $0 ]; do sleep 0.01; done; exit 9; fi", folder.resolve("started").toString(), "{}");
 
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.out()).isEqualTo("whole\n");
