@@ -118,13 +118,13 @@ public final class ChildProcess implements AutoCloseable {
      * started the process.
      *
      * @param onLeaderEnd receives the leader's status while other processes of the group may still run; not called if the process was
-     *     stopped
+     *     stopped or a sink has thrown
      * @throws IOException if a sink threw it; the process was then stopped and is done
      */
     public TerminationStatus await(Consumer<? super TerminationStatus> onLeaderEnd) throws IOException {
         try {
             awaitLeader();
-            if (!isLeaderStopped) {
+            if (!isLeaderStopped && problem == null) { // after a problem, the closed pipes may have killed the leader before stop() did
                 onLeaderEnd.accept(group.termination());
             }
             awaitGroup();

@@ -264,6 +264,11 @@ public final class RunCommand {
             if (!(e.getCause() instanceof HaltException)) {
                 return RunResult.of(e);
             }
+            // A job whose output cannot be written counts as cancelled, even if its failure has halted the run.
+            Optional<RunResult> unwritable = RunResult.ofSuppressedOutputFailure(e);
+            if (unwritable.isPresent() && !tally.hasFailures()) {
+                return unwritable.get();
+            }
         } catch (OutputException e) {
             return RunResult.of(e);
         } catch (InputException e) {

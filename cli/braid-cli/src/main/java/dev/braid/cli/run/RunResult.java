@@ -43,12 +43,17 @@ record RunResult(int exitStatus, End end, String reason, String detail, Optional
 
     /** Returns the result for an output failure that a timed-out task threw; rethrows {@code timeout} if it has none. */
     static RunResult of(TaskTimeoutException timeout) {
-        for (Throwable thrown : timeout.getSuppressed()) {
+        return ofSuppressedOutputFailure(timeout).orElseThrow(() -> timeout);
+    }
+
+    /** Returns the result for an output failure that a task threw after it was cancelled, if there is one. */
+    static Optional<RunResult> ofSuppressedOutputFailure(RuntimeException cancellation) {
+        for (Throwable thrown : cancellation.getSuppressed()) {
             if (thrown instanceof OutputException failure) {
-                return of(failure);
+                return Optional.of(of(failure));
             }
         }
-        throw timeout;
+        return Optional.empty();
     }
 
     static RunResult timedOut(Optional<Duration> timeout) {

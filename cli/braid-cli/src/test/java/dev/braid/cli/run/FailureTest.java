@@ -8,14 +8,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.run.Command.Result;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Failure limits, the moment at which a failure counts, and retries. */
 class FailureTest {
+
+    private static final OutputStream FULL_DISK = new OutputStream() {
+        @Override
+        public void write(int b) throws IOException {
+            throw new IOException("disk full");
+        }
+    };
 
     /** Shell code for a line that records its start in the file {@code $0}, and creates {@code $0.stopped} when it is terminated. */
     private static final String UNTIL_STOPPED = "trap 'touch $0.stopped; exit' TERM; echo $1 >> $0; while :; do sleep 0.01; done";
@@ -155,6 +165,26 @@ class FailureTest {
         new Command().out(Command.CLOSED_OUTPUT).run("--line-buffer", "--retries", "3", "sh", "-c", "echo x >> $0; echo hi", started.toString(), ":::", "a");
 
         assertThat(Files.readAllLines(started)).hasSize(1);
+    }
+
+    @Test
+    void an_output_error_is_reported_if_its_job_has_already_halted_the_run() throws UsageException {
+        String printsWhenStopped = "(trap 'echo late; exit' TERM; : > $0; while :; do sleep 0.01; done) 2>/dev/null &"
+                + " until [ -e $0 ]; do sleep 0.01; done; exit 3";
+
+        Result result = Command.reading("a\n").out(FULL_DISK).run(
+                "--line-buffer", "--grace", "1h", "sh", "-c", printsWhenStopped, folder.resolve("ready").toString());
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.err()).contains("the output could not be written: disk full");
+    }
+
+    @RepeatedTest(20)
+    void an_output_error_is_reported_if_it_kills_the_job_with_SIGPIPE() throws UsageException {
+        Result result = Command.reading("a\n").out(FULL_DISK).run("--line-buffer", "yes");
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.err()).contains("the output could not be written: disk full");
     }
 
     @Test
