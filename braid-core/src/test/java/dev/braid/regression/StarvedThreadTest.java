@@ -19,8 +19,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class StarvedThreadTest {
 
-    private static final List<Integer> TASKS =
-            IntStream.range(0, 16 * Runtime.getRuntime().availableProcessors()).boxed().toList();
+    private static final int CARRIERS = Runtime.getRuntime().availableProcessors();
+
+    /** Many carriers get fewer tasks each. With {@code -Dtest.cpus} they may share a few cores, on which 1,000 tasks would take minutes. */
+    private static final List<Integer> TASKS = IntStream.range(0, Math.clamp(128, 2 * CARRIERS, 16 * CARRIERS)).boxed().toList();
 
     private static final FanOut LIMITED = FanOut.limit(TASKS.size());
     private static final int NEW_THREADS = 20;
