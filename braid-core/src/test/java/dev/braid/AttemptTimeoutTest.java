@@ -279,7 +279,7 @@ class AttemptTimeoutTest {
         var waiting = new CompletableFuture<Long>();
         Thread.ofVirtual().start(() -> {
             while (attempts.get() == 0 || host.nextTimer() != ofSeconds(60).toNanos()) {
-                Thread.onSpinWait();
+                Polling.pause();
             }
             waiting.complete(host.nextTimer());
             host.advance(ofSeconds(60));

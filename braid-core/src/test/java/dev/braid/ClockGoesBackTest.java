@@ -82,7 +82,7 @@ class ClockGoesBackTest {
             public void taskRetried(Task task, Outcome<?> attempt, Duration backOff) {
                 Thread.ofVirtual().start(() -> {
                     while (host.nextTimer() == Long.MAX_VALUE) {
-                        Thread.onSpinWait();
+                        Polling.pause();
                     }
                     host.skew(ofDays(-300));
                     host.advance(ofSeconds(10));
@@ -118,7 +118,7 @@ class ClockGoesBackTest {
         host.run(() -> {
             Thread.ofVirtual().start(() -> {
                 while (host.nextTimer() == Long.MAX_VALUE) {
-                    Thread.onSpinWait();
+                    Polling.pause();
                 }
                 host.skew(ofDays(-300));
                 host.advance(ofSeconds(10));

@@ -151,7 +151,7 @@ class ContextTest {
                 FanOut.limit(1).withoutInterrupts().forEach(List.of(1), innerTask -> {
                     inside.countDown();
                     while (!Context.current().isCancelled()) {
-                        Thread.yield();
+                        Polling.pause();
                     }
                     assertThat(Context.current().cause()).containsSame(reason);
                 });

@@ -115,7 +115,7 @@ class FirstCauseTest {
                     default -> {}
                 }
                 while (child.cause().isEmpty()) {
-                    Thread.onSpinWait();
+                    Polling.pause();
                 }
                 return child.cause().orElseThrow();
             });

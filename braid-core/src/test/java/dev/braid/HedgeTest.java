@@ -283,7 +283,7 @@ class HedgeTest {
                                 () -> {
                                     host.advance(ofSeconds(1));
                                     while (secondEnded.getCount() > 0) {
-                                        Thread.onSpinWait(); // is cancelled meanwhile, and ignores it
+                                        Polling.pause(); // is cancelled meanwhile, and ignores it
                                     }
                                     host.advance(ofSeconds(5));
                                     return "first";

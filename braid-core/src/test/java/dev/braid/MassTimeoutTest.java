@@ -45,7 +45,7 @@ class MassTimeoutTest {
         var threads = new ConcurrentLinkedQueue<Thread>();
         Thread.ofPlatform().daemon().start(() -> {
             while (never.getQueueLength() < tasks.size() || threads.stream().anyMatch(each -> each.getState() != Thread.State.WAITING)) {
-                Thread.yield();
+                Polling.pause();
             }
             host.advance(ofSeconds(1));
         });

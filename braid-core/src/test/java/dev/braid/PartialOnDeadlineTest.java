@@ -228,7 +228,7 @@ class PartialOnDeadlineTest {
                 Throwable thrown = catchThrowable(() -> host.call(() -> interruption.apply(PARTIAL).outcomes(List.of(0), task -> {
                     started.countDown();
                     while (passed.getCount() > 0 || !Context.current().isCancelled()) {
-                        Thread.onSpinWait();
+                        Polling.pause();
                     }
                     while (caller.isInterrupted()) {
                         Thread.onSpinWait(); // until the caller has noticed the interrupt
@@ -297,7 +297,7 @@ class PartialOnDeadlineTest {
             Fork<Integer> done = scope.fork(() -> 7);
             Fork<Integer> late = scope.fork(() -> {
                 while (!done.state().isEnded()) {
-                    Thread.onSpinWait();
+                    Polling.pause();
                 }
                 host.advance(ofSeconds(3));
                 new CountDownLatch(1).await();

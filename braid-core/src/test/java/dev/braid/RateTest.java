@@ -166,7 +166,7 @@ class RateTest {
 
     private static void awaitWaiting(Rate rate, int number) {
         while (limiter(rate).waiting() != number) {
-            Thread.onSpinWait();
+            Polling.pause();
         }
     }
 
@@ -198,7 +198,7 @@ class RateTest {
         Thread clock = Thread.ofVirtual().start(() -> {
             awaitWaiting(rate, 999);
             while (begunAt.isEmpty()) {
-                Thread.onSpinWait();
+                Polling.pause();
             }
             host.advance(ofMillis(500));
         });

@@ -258,7 +258,7 @@ class RunInfoTest {
             }
             ignoringCancel.countDown();
             while (!Thread.interrupted()) {
-                Thread.onSpinWait();
+                Polling.pause();
             }
             RunInfo run = only("deaf");
             shown.set(run.tasks().stream().anyMatch(task -> task.index() == 0 && task.cancelled())
@@ -482,7 +482,7 @@ class RunInfoTest {
                 () -> permits.call(() -> {
                     taken.countDown();
                     while (permits.waiting() == 0) {
-                        Thread.onSpinWait();
+                        Polling.pause();
                     }
                     return text.add(only("waits").toString());
                 }),

@@ -97,7 +97,7 @@ class ScopeBlockWaitTest {
 
     private static void untilWaiting(Thread thread) {
         while (thread.getState() != Thread.State.WAITING && thread.getState() != Thread.State.TIMED_WAITING) {
-            Thread.onSpinWait();
+            Polling.pause();
         }
     }
 

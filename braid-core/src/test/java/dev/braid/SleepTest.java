@@ -17,8 +17,7 @@ class SleepTest {
     private void whenAsleep(Runnable action) {
         Thread.ofVirtual().start(() -> {
             while (host.pendingTimers() == 0) {
-                Thread.onSpinWait();
-                Thread.yield();
+                Polling.pause();
             }
             action.run();
         });

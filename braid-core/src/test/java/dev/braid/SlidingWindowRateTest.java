@@ -135,7 +135,7 @@ class SlidingWindowRateTest {
 
     private static void awaitWaiting(Rate rate, int number) {
         while (limiter(rate).waiting() != number) {
-            Thread.onSpinWait();
+            Polling.pause();
         }
     }
 

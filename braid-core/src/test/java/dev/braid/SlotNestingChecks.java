@@ -65,7 +65,7 @@ final class SlotNestingChecks {
         Permits permits = Permits.of(1);
         simulation.runConcurrently(() -> permits.run(() -> sleep(10)));
         while (permits.available() > 0) {
-            Thread.yield();
+            Polling.pause();
         }
         return permits;
     }

@@ -3,6 +3,7 @@ package dev.braid.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -194,7 +195,7 @@ class CloseSpecTest {
                     sent.add(i);
                 }
                 while (!channel.isClosed()) {
-                    Thread.yield();
+                    Polling.pause();
                 }
                 channel.send(-1);
             });

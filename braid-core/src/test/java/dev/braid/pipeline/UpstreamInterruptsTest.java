@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.Polling;
 import dev.braid.Simulation;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -115,7 +116,7 @@ class UpstreamInterruptsTest {
                             Context.current().onCancel(_ -> cancelled.countDown()); // runs after the workers were cancelled
                             reading.countDown();
                             while (cancelled.getCount() > 0) {
-                                Thread.yield();
+                                Polling.pause();
                             }
                             database.read(ByteBuffer.allocate(4), 0);
                         }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.Polling;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -52,7 +53,7 @@ class ForeignDeadlineTest {
                     thrownByNestedRun.set(catchThrowable(() -> ANY.withoutInterrupts().forEach(List.of(1), inner -> {
                         nestedStarted.countDown();
                         while (!Context.current().isCancelled()) {
-                            Thread.onSpinWait();
+                            Polling.pause();
                         }
                         thrownByContext.set(catchThrowable(Context.current()::throwIfCancelled));
                     })));

@@ -9,6 +9,7 @@ import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Outcome;
+import dev.braid.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -118,7 +119,7 @@ class GoIdiomTest {
                     running.incrementAndGet();
                     siblingStarted.countDown();
                     while (release.getCount() > 0) {
-                        Thread.onSpinWait();
+                        Polling.pause();
                     }
                     running.decrementAndGet();
                     return task;

@@ -8,6 +8,7 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Outcome;
+import dev.braid.Polling;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -191,7 +192,7 @@ class PeersTest {
         Throwable thrown = catchThrowable(() -> FanOut.limit(4).forEach(source, task -> {
             if (task == 2) {
                 while (inSource.get() == 0) {
-                    Thread.onSpinWait(); // another thread waits for a third task
+                    Polling.pause(); // another thread waits for a third task
                 }
                 throw new IOException("disk on fire");
             }
@@ -291,6 +292,7 @@ class PeersTest {
                     throw new IllegalStateException("no");
                 }
                 while (!Context.current().isCancelled()) {
+                    Polling.pause(); // before the read, so that the read would see an interrupt
                     channel.read(ByteBuffer.allocate(10), task);
                     reading.countDown();
                 }

@@ -9,6 +9,7 @@ import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Outcome;
+import dev.braid.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +64,7 @@ class CancelSpecTest {
                 catchThrowable(() -> parent.run(() -> combination.run(combination.policy().withoutInterrupts(), 8, task -> {
                     started.countDown();
                     while (!Context.current().isCancelled()) {
-                        Thread.yield();
+                        Polling.pause();
                     }
                     if (Thread.currentThread().isInterrupted()) {
                         interrupted.set(true);

@@ -10,6 +10,7 @@ import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Outcome;
 import dev.braid.Permits;
+import dev.braid.Polling;
 import dev.braid.Retry;
 import dev.braid.Scope;
 import java.io.IOException;
@@ -115,7 +116,7 @@ class PermitsSpecTest {
         policy.withHedge(ofNanos(1)).run(() -> {
             if (began.incrementAndGet() == 1) {
                 while (one.waiting() == 0) {
-                    Thread.onSpinWait();
+                    Polling.pause();
                 }
             }
         });

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.Context;
+import dev.braid.Polling;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -64,7 +65,7 @@ class ShortTasksSpecTest {
                     }
                     if (task == 0) {
                         while (!Context.current().isCancelled()) {
-                            Thread.onSpinWait();
+                            Polling.pause();
                         }
                         startedBefore.set(started.get());
                     } else if (task == 1) {

@@ -10,6 +10,7 @@ import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Outcome;
+import dev.braid.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -129,7 +130,7 @@ class SuppressedSpecTest {
                 (sum, result) -> {
                     accumulating.countDown();
                     while (!Context.current().isCancelled()) {
-                        Thread.yield();
+                        Polling.pause();
                     }
                     throw late;
                 },

@@ -10,6 +10,7 @@ import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.ManualHost;
 import dev.braid.Observer;
+import dev.braid.Polling;
 import dev.braid.TaskTimeoutException;
 import java.io.IOException;
 import java.time.Duration;
@@ -177,10 +178,10 @@ class CancellationEnforcerTest {
                 return FanOut.limit(1).map(List.of(1), inner -> {
                     host.advance(ofSeconds(1));
                     while (!Thread.interrupted()) {
-                        Thread.onSpinWait(); // until it comes: the thread around this run may notice the deadline first, and cancel the run
+                        Polling.pause(); // until it comes: the thread around this run may notice the deadline first, and cancel the run
                     }
                     while (around.isInterrupted()) {
-                        Thread.onSpinWait(); // until it notices
+                        Polling.pause(); // until it notices
                     }
                     interrupts.add(interruptAfter(ofMillis(900)));
                     return inner;
@@ -327,10 +328,10 @@ class CancellationEnforcerTest {
             }
             deafStarted.countDown();
             while (!Context.current().isCancelled()) {
-                Thread.onSpinWait();
+                Polling.pause();
             }
             while (host.pendingTimers() == 0) {
-                Thread.onSpinWait(); // until the canceller, which has cancelled the context, has also set a timer for this task
+                Polling.pause(); // until the canceller, which has cancelled the context, has also set a timer for this task
             }
             host.advance(ofSeconds(5));
             assertThat(release.getCount()).isZero();

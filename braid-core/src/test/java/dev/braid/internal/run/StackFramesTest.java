@@ -3,6 +3,7 @@ package dev.braid.internal.run;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
@@ -82,6 +83,7 @@ class StackFramesTest {
 
     @Test
     void P9_a_task_that_waits_for_a_class_that_another_task_initialises_names_the_initialiser() throws Exception {
+        assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "the initializer pins one carrier, and the other task needs a second");
         var host = new ManualHost();
         FanOut policy = FanOut.limit(2).withName("load").withTimeout(ofSeconds(1)).withoutInterrupts();
         Thread clock = Thread.ofPlatform().start(() -> { // a platform thread, because the tasks hold their carriers meanwhile

@@ -353,7 +353,7 @@ class ChildProcessTest {
     void killAll_also_kills_background_processes() throws Exception {
         setGrace(Duration.ofHours(1));
         try (ChildProcess child = start("(trap '' TERM; exec sleep 1000) & exit 7")) {
-            Thread.ofVirtual().start(() -> {
+            Thread.ofPlatform().start(() -> {
                 while (children().anyMatch(process -> process.info().command().orElse("").endsWith("sh"))) {
                     Thread.onSpinWait();
                 }
