@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
@@ -56,6 +57,7 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     /** The SQL function {@code SEEN} of the endless query. */
     public static long seen(long number) {
         running.countDown();
+        LockSupport.parkNanos(100_000); // H2 runs on this thread, and the cancellation may need its carrier
         return number;
     }
 

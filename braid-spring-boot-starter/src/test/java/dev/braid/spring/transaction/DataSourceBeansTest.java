@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -384,7 +385,7 @@ class DataSourceBeansTest {
 
         public static int cancel() {
             RUN.get().cancel();
-            Thread.yield(); // the cancel request may need this carrier thread
+            LockSupport.parkNanos(100_000); // the cancel request may need this carrier thread
             return 1;
         }
     }
