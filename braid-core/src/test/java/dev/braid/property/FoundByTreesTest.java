@@ -253,4 +253,10 @@ class FoundByTreesTest {
 
         assertThat(Player.play(tree(new Run(Form.COLLECT, 0, hedged, COLLECTION, false, tasks), -27_718)).violations()).isEmpty();
     }
+
+    /** An overdue attempt interrupted its own thread before its failure was recorded, and another thread read the source meanwhile. */
+    @Test
+    void P3_nothing_is_taken_from_the_source_after_an_overdue_attempt_has_thrown() {
+        RandomTreesTest.play(-3_089_966_116_949_633_042L, 1);
+    }
 }

@@ -2,6 +2,7 @@ package dev.braid.property;
 
 import dev.braid.FanOutException;
 import dev.braid.Outcome;
+import dev.braid.internal.context.Exceptions;
 import dev.braid.property.AttemptPolicy.RetryCondition;
 import dev.braid.property.AttemptPolicy.RetryPolicy;
 import java.io.IOException;
@@ -240,10 +241,11 @@ final class TaskAttempts {
         if (bare instanceof InterruptedException || failure instanceof CancellationException) {
             return false;
         }
+        Throwable original = Objects.requireNonNullElse(Exceptions.originalFailureOf(failure), failure);
         return switch (condition) {
             case ALL -> !(failure instanceof Error);
-            case ON_CHECKED -> failure instanceof IOException;
-            case UNLESS_UNCHECKED -> !(failure instanceof Error) && !(failure instanceof IllegalArgumentException);
+            case ON_CHECKED -> original instanceof IOException;
+            case UNLESS_UNCHECKED -> !(failure instanceof Error) && !(original instanceof IllegalArgumentException);
             case ON_ERRORS -> true;
         };
     }

@@ -45,6 +45,15 @@ final class TimedAttempt extends CancellableTask implements Expiring {
         return own == null || own.ownCause() == null ? null : own;
     }
 
+    /** Like {@link #finish}, but first cancels the attempt if its timeout has elapsed. */
+    @Nullable ContextNode finishByClock() {
+        if (nanosLeft(worker.run().context().host().nanoTime()) <= 0) {
+            detach(worker, outer); // the function has thrown, so interrupting its thread would only delay recording the failure
+            expire();
+        }
+        return finish();
+    }
+
     @Override
     public long nanosLeft(long now) {
         return Math.min(due - now, Durations.nanos(timeout)); // the clock may have been set back

@@ -58,10 +58,7 @@ public final class TimeoutLayer extends WorkerFunction {
     /** Finishes an attempt that threw. Returns the timeout exception if the timeout caused the failure, otherwise {@code thrown}. */
     private static Throwable failure(TaskWorker worker, TimedAttempt attempt, Throwable thrown) {
         boolean wasCancelled = worker.isCancelled();
-        if (!(thrown instanceof Error) && attempt.nanosLeft(worker.run().context().host().nanoTime()) <= 0) {
-            attempt.expire();
-        }
-        ContextNode cancelled = attempt.finish();
+        ContextNode cancelled = thrown instanceof Error ? attempt.finish() : attempt.finishByClock();
         if (cancelled == null) {
             return thrown;
         }
