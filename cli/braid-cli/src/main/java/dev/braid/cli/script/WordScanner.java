@@ -194,7 +194,9 @@ final class WordScanner {
         new CommandScanner(inner, findings).scanScript();
         findings.leave();
         String script = inner.copy().toString();
-        if (Markers.occurIn(script) && !findings.isUnbalanced) {
+        // If a word contains a brace, as a substituted value does, bash 5.2 parses any $( inside "`…`" as code, even in single quotes.
+        boolean misleadsBash = context != Quoting.BARE && script.contains("$(");
+        if ((Markers.occurIn(script) || misleadsBash) && !findings.isUnbalanced) {
             cursor.copy().setLength(start);
             cursor.copy().append("$( ").append(script).append(script.contains("#") || script.contains("\n") ? "\n)" : " )");
         }

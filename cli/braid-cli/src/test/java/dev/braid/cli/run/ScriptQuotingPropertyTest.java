@@ -45,6 +45,12 @@ class ScriptQuotingPropertyTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"echo \"{}`echo '$('`\"", "echo {}\"`echo '$('`\"", "echo \"${none:-{}}`echo '$('`\""})
+    void a_placeholder_does_not_make_bash_misread_backquotes_in_the_same_word(String script) throws Exception {
+        assertThat(Command.reading("a b\n").run("--shell", "bash", script)).isEqualTo(new Result(0, "a b$(\n", ""));
+    }
+
     private static String input(Random random) {
         return random.ints(random.nextInt(4), 0, FRAGMENTS.size()).mapToObj(FRAGMENTS::get).collect(Collectors.joining());
     }
