@@ -1,0 +1,21 @@
+package dev.braid.benchmarks.overload;
+
+import dev.braid.test.VirtualTime;
+import java.util.function.Consumer;
+
+/**
+ * A program that uses a limit near or beyond its capacity.
+ *
+ * @param setup creates the limits and starts the load
+ */
+record Workload(String name, Consumer<Trial> setup) {
+
+    /** Returns the percentage of requests that are answered. */
+    double run(long seed) throws Exception {
+        return VirtualTime.withSeed(seed).call(() -> {
+            var trial = new Trial(seed);
+            setup.accept(trial);
+            return trial.finish();
+        });
+    }
+}
