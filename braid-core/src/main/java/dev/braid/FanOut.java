@@ -312,8 +312,8 @@ public sealed interface FanOut extends CallForms permits Policy {
 
     /**
      * Like {@link #withPermits(Permits)}, with several pools, such as connections and bytes. Together they replace any earlier
-     * ones. Whatever the order of the arguments, an attempt takes the pools in the order in which they were created, so policies cannot
-     * deadlock each other. It holds the permits of the earlier pools while it waits for a later one.
+     * ones. Their order does not matter, and policies cannot deadlock each other. While an attempt waits for one pool or for a rate limit,
+     * other policies can use its permits of the other pools. It reserves them, for a limited time, only if those pools are busy too.
      *
      * @throws IllegalArgumentException if two arguments belong to the same pool
      */

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Fairness.</b> Permits are granted in arrival order, and a small request never overtakes a larger one. A waiter leaves the queue
  * without any permits when its context is cancelled or its thread is interrupted. If permits are granted just as it leaves, they go back
- * to the pool.
+ * to the pool. Attempts that are delayed by {@linkplain FanOut#withPermits(Permits, Permits...) another limit} let others pass.
  *
- * <p><b>Overload</b> is the one exception to that order. While attempts are missing their deadlines, the pool skips waiters that have too
+ * <p><b>Overload</b> also changes that order. While attempts are missing their deadlines, the pool skips waiters that have too
  * little time left to finish, so that its permits go to those that can. A skipped attempt keeps waiting until its deadline, and one without
  * a deadline is never skipped. To fail fast instead, {@linkplain #withMaxWaiting bound the queue}.
  *
@@ -69,8 +69,8 @@ public final class Permits {
      * start to queue at the service. The first adjustment comes after 16 attempts. To shorten the ramp-up, set {@code least} close to
      * what the service can always handle.
      *
-     * <p>Latency is measured as the time that an attempt or call holds its permits, including any wait for a {@linkplain FanOut#withRate
-     * rate limit}. Failures, timeouts and results that {@link Retry#onResult} rejects shrink the pool, while cancelled attempts are
+     * <p>Latency is measured as the time that an attempt or call runs. Failures, task timeouts and results that {@link Retry#onResult}
+     * rejects shrink the pool. Missed deadlines do so only if most attempts time out and the rest are slow, and other cancellations are
      * ignored. An underused pool does not grow. After every 50 adjustments, and whenever its size has halved, the pool briefly runs at half
      * its size to measure the latency without queueing.
      *
@@ -136,6 +136,10 @@ public final class Permits {
      * Returns a view of this pool with load shedding. An attempt that would have to queue behind {@code attempts} others fails immediately
      * with a {@link QueueFullException}. All of the pool's waiters count toward the bound, but only users of the returned view are
      * rejected. For commands passed to an executor, see {@link FanOut#executor()}.
+     *
+     * <p>Once the queue has overflowed, it rejects new requests before those that are half done. If the pool has already served an attempt
+     * under the same deadline, a waiter whose request has not started gets the exception instead. Only a waiter that uses a bounded view
+     * and has a deadline can be displaced, and never an executor's task.
      *
      * @throws IllegalArgumentException if {@code attempts} is negative
      */
@@ -215,7 +219,7 @@ public final class Permits {
         Objects.requireNonNull(block, "block");
         ContextNode context = CurrentContext.node();
         request.requireNoneHeld(context);
-        return request.acquire(context, block, block.getClass()); // without a policy, durations are estimated per call site
+        return request.acquire(context, block, block::getClass); // without a policy, durations are estimated per call site
     }
 
     private static <R extends @Nullable Object, X extends Exception> R callWith(PermitContext held, TaskCallable<? extends R, X> block)

@@ -111,9 +111,9 @@ public final class Rate {
      * static final Rate TOKENS = Rate.of(30_000, ofMinutes(1)).burst(30_000).weighing(Prompt::maxTokens);
      * }</pre>
      *
-     * <p>Cheap attempts do not overtake an expensive one, except that an attempt that costs 0 waits only for a {@linkplain #pause pause}.
-     * An attempt that costs more than the burst or the whole sliding window waits until all tokens are available, and its excess delays
-     * later attempts.
+     * <p>Cheap attempts do not overtake an expensive one, unless its tokens cannot be available before its deadline. An attempt that costs
+     * 0 waits only for a {@linkplain #pause pause}. One that costs more than the burst or the whole sliding window waits until all tokens
+     * are available, and its excess delays later attempts.
      *
      * @param cost computes an attempt's cost, as described in {@link Permits#weighing(ToLongFunction)}
      */
@@ -149,13 +149,15 @@ public final class Rate {
      * {@link RetryAfterHeader Retry-After} header, for example. Running attempts continue, and this method does not block.
      *
      * <p>After the pause, attempts resume evenly spaced at the average rate, and the burst capacity has to build up again. Pause a
-     * per-second or per-minute rate rather than a daily quota: 10,000 per day would resume at one attempt every 8.6 seconds.
+     * per-second or per-minute rate rather than a daily quota: 10,000 per day would resume at one attempt every 8.6 seconds. Refunds from
+     * attempts that were already running speed up the recovery, except from rejected ones, which call this method or settle with 0.
      *
      * <p>Pause before you {@linkplain #settle settle}, or the refund may let more attempts start. If pauses overlap, the one that expires
      * last applies. A zero or negative duration has no effect.
      */
     public void pause(Duration duration) {
         if (Objects.requireNonNull(duration, "duration").isPositive()) {
+            RateContext.markRejected(request.limiter());
             request.limiter().pause(CurrentContext.host(), Durations.nanos(duration));
         }
     }
@@ -185,7 +187,7 @@ public final class Rate {
         var tokens = new RateAcquisition(List.of(request), Objects.requireNonNull(block, "block"), CurrentContext.node());
         R result;
         try {
-            tokens.acquire(block.getClass()); // without a policy, durations are estimated per call site
+            tokens.acquire(block::getClass); // without a policy, durations are estimated per call site
             Context context = tokens.settlementContext();
             result = context == null ? function.call() : context.<R, X>call(function);
         } catch (Throwable thrown) {

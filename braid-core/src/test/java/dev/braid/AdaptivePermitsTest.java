@@ -1,9 +1,11 @@
 package dev.braid;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -56,12 +58,52 @@ class AdaptivePermitsTest {
     @Test
     void cancelled_attempts_do_not_count() {
         Simulation.inOrder(1, simulation -> {
+            calls.forEach(IntStream.range(0, 500).boxed(), this::request);
+            int before = permits.total();
+
             for (int i = 0; i < 100; i++) {
-                assertThatThrownBy(() -> calls.withTimeout(ofMillis(50)).forEach(List.of(1, 2, 3), this::request))
+                FanOut.unlimited().withTimeout(ofSeconds(1)).firstSuccess(List.of(true, false), usesPool -> {
+                    if (usesPool) {
+                        calls.forEach(List.of(1, 2, 3), this::request);
+                    }
+                    Context.sleep(ofMillis(50));
+                    return usesPool;
+                });
+            }
+
+            assertThat(permits.total()).isEqualTo(before).isGreaterThan(3);
+            assertThat(permits.inUse()).isZero();
+        });
+    }
+
+    @Test
+    void an_outage_shrinks_even_an_underused_pool_until_a_call_succeeds_at_the_usual_speed() {
+        Simulation.inOrder(1, simulation -> {
+            calls.forEach(IntStream.range(0, 500).boxed(), this::request);
+            int before = permits.total();
+
+            for (int i = 0; i < 128; i++) {
+                assertThatThrownBy(() -> calls.withTimeout(ofSeconds(1)).run(() -> Simulation.sleep(2)))
                         .isInstanceOf(DeadlineExceededException.class);
             }
             assertThat(permits.total()).isEqualTo(1);
-            assertThat(permits.inUse()).isZero();
+
+            calls.run(() -> request(0));
+            assertThat(permits.total()).isEqualTo(before).isGreaterThan(1);
+        });
+    }
+
+    @Test
+    void quick_failures_do_not_shrink_an_underused_pool() {
+        Simulation.inOrder(1, simulation -> {
+            calls.forEach(IntStream.range(0, 500).boxed(), this::request);
+            int before = permits.total();
+
+            calls.withLimit(1).toleratingAll().forEach(IntStream.range(0, 200).boxed(), _ -> {
+                throw new IOException("connection refused");
+            });
+
+            assertThat(permits.total()).isGreaterThan(before / 2);
         });
     }
 

@@ -214,14 +214,14 @@ final class AttemptNestingChecks {
 
     // Permits and rate around
 
-    static void an_attempt_that_waits_for_its_turn_holds_its_permits(Simulation simulation) throws Exception {
+    static void an_attempt_that_waits_for_its_turn_yields_its_permits(Simulation simulation) throws Exception {
         Permits permits = Permits.of(2);
         Rate rate = usedRate();
 
         simulation.noteAt(3, permits::available);
         ANY.withPermits(permits).withRate(rate).forEach(List.of(1), task -> simulation.note(permits.available()));
 
-        assertThat(simulation.notes()).containsExactly("1 at 3", "1 at 5");
+        assertThat(simulation.notes()).containsExactly("2 at 3", "1 at 5");
         assertFree(permits, 2);
     }
 

@@ -25,7 +25,7 @@ class GoodputTest {
     private static final int CAPACITY = 200;
     private static final FanOut REQUESTS = FanOut.unlimited().withTimeout(ofSeconds(1));
 
-    /** Long enough for the strict admission rule to expire once. */
+    /** Long enough for the samples from the onset of the overload to be replaced. */
     private static final int SECONDS = 25;
 
     /** Calls that need half of their deadline or more have little slack, and each one that fails wastes more capacity. */

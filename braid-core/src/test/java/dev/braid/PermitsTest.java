@@ -171,7 +171,7 @@ class PermitsTest {
     void P4_a_permit_given_to_a_waiter_that_is_being_cancelled_is_returned() throws InterruptedException {
         Permits permits = Permits.of(1);
         var context = new CancellableContextNode(CurrentContext.node());
-        PermitContext held = AttemptAccess.PERMITS.get().apply(permits).acquire(CurrentContext.node(), "task", "policy");
+        PermitContext held = AttemptAccess.PERMITS.get().apply(permits).acquire(CurrentContext.node(), "task", () -> "policy");
         // Runs in the cancelling thread when the context has its cause and before any wait has ended.
         Context.Registration given = context.onCancelled(held::close);
 

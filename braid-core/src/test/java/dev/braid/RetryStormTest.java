@@ -57,4 +57,16 @@ class RetryStormTest {
 
         assertThat(budget.available()).isEqualTo(10);
     }
+
+    @Test
+    void three_levels_of_retries_multiply_the_calls_by_64_unless_they_share_a_budget() throws InterruptedException {
+        assertThat(callsThroughThreeLevels(Retry.times(3))).isEqualTo(6_400);
+        assertThat(callsThroughThreeLevels(Retry.times(3).within(RetryBudget.of(0.1, 10)))).isEqualTo(139);
+    }
+
+    private int callsThroughThreeLevels(Retry retry) throws InterruptedException {
+        FanOut level = FanOut.limit(1).withRetry(retry);
+        level.outcomes(TASKS, request -> level.call(() -> level.call(() -> fail(request))));
+        return attempts.getAndSet(0);
+    }
 }

@@ -125,7 +125,7 @@ class ArchitectureTest {
                 "TimedPark.park", "TimerQueue.sortNewEntries", "UninterruptibleWait.await");
         List<String> release = List.of(
                 "KeyedSource.resolveKey", "PipelineCloser.closeWithRetry", "Segment.tryRunOnEnd", "ShieldedBlock.run",
-                "UndeliveredResults.add", "WaitQueue.select");
+                "UndeliveredResults.add", "WaitQueue.trySelect");
         List<String> reports = List.of(
                 "Failures.suppress", "PipelineSubscription.toSignalledFailure", "RunTermination.addThrownByCancelled",
                 "RunTermination.fail", "RunTermination.withFailures", "WorkerLoop.nameAfterTask");

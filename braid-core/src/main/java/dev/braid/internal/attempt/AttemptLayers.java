@@ -1,17 +1,23 @@
 package dev.braid.internal.attempt;
 
+import dev.braid.Hedge;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.context.InternalAccess;
+import dev.braid.internal.limit.LimitSet;
 import dev.braid.internal.limit.PermitRequest;
-import dev.braid.internal.limit.RateRequest;
+import dev.braid.internal.limit.Requester;
 import dev.braid.internal.plan.AttemptOptions;
+import dev.braid.internal.plan.PolicyIdentity;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.plan.SharedLimitOptions;
+import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.Wrapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -52,23 +58,54 @@ public final class AttemptLayers {
         return (TaskFunction<? super T, ? extends R, ?>) layered;
     }
 
+    /** Returns the pools and rates of a policy. */
+    public static LimitSet limitsOf(SharedLimitOptions shared) {
+        return LimitSet.of(requests(shared.permits(), AttemptAccess.PERMITS), requests(shared.rates(), AttemptAccess.RATE));
+    }
+
     private static TaskFunction<Object, @Nullable Object, Exception> limited(
             TaskFunction<Object, @Nullable Object, Exception> function, RunPlan plan, ContextNode parent) {
         SharedLimitOptions shared = plan.attempts().shared();
-        Object policy = shared.identity().keyForCall(plan.name());
+        var requester = new PolicyRequester(shared.identity().keyForCall(plan.name()), plan.attempts().hedge());
         UnaryOperator<Object> elementOf = task -> Objects.requireNonNull(Wrapper.unwrap(shared.elementOf().apply(task)));
-        var layered = function;
-        if (!shared.rates().isEmpty()) {
-            List<RateRequest> rates = new ArrayList<>(shared.rates().size());
-            shared.rates().forEach(rate -> rates.add(AttemptAccess.RATE.get().apply(rate)));
-            layered = new RateLayer(rates, elementOf, policy, layered);
-        }
-        for (int i = shared.permits().size() - 1; i >= 0; i--) {
-            PermitRequest permits = AttemptAccess.PERMITS.get().apply(shared.permits().get(i));
+        LimitSet limits = limitsOf(shared);
+        for (PermitRequest permits : limits.permits()) {
             permits.requireNoneHeld(parent);
             permits.requireNoneHeld(CurrentContext.node()); // may differ from the parent when the calling code reads a stream
-            layered = new PermitsLayer(permits, elementOf, policy, layered);
         }
-        return layered;
+        if (limits.permits().isEmpty()) {
+            return new RateLayer(limits.rates(), elementOf, requester, function);
+        }
+        return limits.permits().size() == 1 && limits.rates().isEmpty()
+                ? new PermitsLayer(limits.permits().getFirst(), elementOf, requester, function)
+                : new JointLimitsLayer(limits, elementOf, requester, function);
+    }
+
+    private static <L, R> List<R> requests(List<L> limits, InternalAccess<Function<L, R>> access) {
+        if (limits.size() < 2) {
+            return limits.isEmpty() ? List.of() : List.of(access.get().apply(limits.getFirst()));
+        }
+        List<R> requests = new ArrayList<>(limits.size());
+        for (L limit : limits) {
+            requests.add(access.get().apply(limit));
+        }
+        return requests;
+    }
+
+    private record PolicyRequester(Object policy, @Nullable Hedge hedge) implements Requester {
+
+        @Override
+        public boolean isNewPolicy() {
+            return !(policy instanceof PolicyIdentity);
+        }
+
+        @Override
+        public boolean isHedge() {
+            if (hedge == null) {
+                return false;
+            }
+            TaskWorker worker = TaskWorker.requireCurrent();
+            return worker.index() == 1 && worker.run().source() instanceof HedgeSource;
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.braid.internal.context.ContextSupplier;
 import dev.braid.internal.limit.PermitContext;
 import dev.braid.internal.limit.PermitDemand;
 import dev.braid.internal.limit.PermitRequest;
+import dev.braid.internal.limit.Requester;
 import dev.braid.internal.plan.AttemptOptions;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.WorkerFunction;
@@ -16,25 +17,25 @@ public final class PermitsLayer extends WorkerFunction {
 
     private final PermitRequest permits;
     private final UnaryOperator<Object> elementOf;
-    private final Object policy;
+    private final Requester requester;
     private final TaskFunction<Object, @Nullable Object, Exception> function;
 
     PermitsLayer(
             PermitRequest permits,
             UnaryOperator<Object> elementOf,
-            Object policy,
+            Requester requester,
             TaskFunction<Object, @Nullable Object, Exception> function) {
         this.permits = permits;
         this.elementOf = elementOf;
-        this.policy = policy;
+        this.requester = requester;
         this.function = function;
     }
 
     @Override
     public @Nullable Object apply(TaskWorker worker, Object task) throws Exception {
         worker.setQueued(true); // also creates what holding needs, so that the permits are not lost for lack of memory
-        var forecast = task instanceof PermitDemand.ExpectedTask expected ? expected.forecastFor(permits.pool()) : null;
-        PermitContext held = permits.acquire(worker.context(), elementOf.apply(task), policy, forecast);
+        var expected = task instanceof PermitDemand.ExpectedTask submitted ? submitted : null;
+        PermitContext held = permits.acquire(worker.context(), elementOf.apply(task), requester, expected);
         worker.setQueued(false);
         ContextSupplier outer = worker.innermostContext();
         worker.enter(held);
@@ -44,7 +45,6 @@ public final class PermitsLayer extends WorkerFunction {
             return result;
         } finally {
             worker.leave(outer);
-            held.adopt(worker.takeHeld());
             worker.releaseWhenRecorded(held);
             held.end();
         }

@@ -4,6 +4,7 @@ import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextSupplier;
 import dev.braid.internal.limit.RateAcquisition;
 import dev.braid.internal.limit.RateRequest;
+import dev.braid.internal.limit.Requester;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.WorkerFunction;
 import java.util.List;
@@ -15,17 +16,17 @@ public final class RateLayer extends WorkerFunction {
 
     private final List<RateRequest> rates;
     private final UnaryOperator<Object> elementOf;
-    private final Object policy;
+    private final Requester requester;
     private final TaskFunction<Object, @Nullable Object, Exception> function;
 
     RateLayer(
             List<RateRequest> rates,
             UnaryOperator<Object> elementOf,
-            Object policy,
+            Requester requester,
             TaskFunction<Object, @Nullable Object, Exception> function) {
         this.rates = rates;
         this.elementOf = elementOf;
-        this.policy = policy;
+        this.requester = requester;
         this.function = function;
     }
 
@@ -36,7 +37,7 @@ public final class RateLayer extends WorkerFunction {
         ContextSupplier outer = worker.innermostContext();
         Object result;
         try {
-            tokens.acquire(policy);
+            tokens.acquire(requester);
             worker.setQueued(false);
             if (tokens.settlementContext() != null) {
                 worker.enter(tokens.settlementContext());

@@ -83,6 +83,16 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
         return node;
     }
 
+    /** Returns what this context's timeout is a part of: the owner of the enclosing deadline, or else a task's run; null if neither. */
+    public @Nullable ContextNode enclosingCall() {
+        return around == null || around.deadlineNanos() == NO_DEADLINE ? null : around.deadlineOwner();
+    }
+
+    /** Returns a key that is equal for all {@linkplain #deadlineOwner owners} of the same deadline. */
+    public Object deadlineKey() {
+        return this;
+    }
+
     /** Returns whether this context's deadline derives from its parent's. */
     protected boolean inheritsDeadline() {
         return deadlineNanos() == parentDeadlineNanos();

@@ -3,10 +3,12 @@ package dev.braid.internal.executor;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.Retry;
 import dev.braid.internal.attempt.AttemptAccess;
+import dev.braid.internal.attempt.AttemptLayers;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.SafeText;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.limit.Cost;
+import dev.braid.internal.limit.LimitSet;
 import dev.braid.internal.limit.PermitDemand;
 import dev.braid.internal.limit.PermitDemand.DemandGroup;
 import dev.braid.internal.limit.PermitDemand.Forecast;
@@ -49,12 +51,12 @@ final class LoadShedder {
     @GuardedBy("this")
     private final Map<HashedKey, KeyGroup> groups = new HashMap<>();
 
-    private LoadShedder(RunPlan policy, List<PermitRequest> permits) {
-        this.permits = permits;
+    private LoadShedder(RunPlan policy, LimitSet limits) {
+        this.permits = limits.permits();
         Retry retry = policy.attempts().retry();
         Outlook ofFirstPool = retry == null ? Outlook.IMMINENT : Outlook.BEHIND_RETRIES;
         this.demands = IntStream.range(0, permits.size())
-                .mapToObj(i -> new PermitDemand(permits.get(i), i == 0 ? ofFirstPool : Outlook.BEHIND_ANOTHER_POOL))
+                .mapToObj(i -> new PermitDemand(permits.get(i), limits, i == 0 ? ofFirstPool : Outlook.BEHIND_ANOTHER_POOL))
                 .toList();
         this.limit = policy.limits().limit();
         this.keyLimit = policy.elements().limitPerKey();
@@ -64,8 +66,8 @@ final class LoadShedder {
 
     /** Returns null if none of the policy's permits has a bounded queue. */
     static @Nullable LoadShedder of(RunPlan policy) {
-        List<PermitRequest> permits = policy.attempts().shared().permits().stream().map(AttemptAccess.PERMITS.get()).toList();
-        return permits.stream().anyMatch(PermitRequest::isBounded) ? new LoadShedder(policy, permits) : null;
+        LimitSet limits = AttemptLayers.limitsOf(policy.attempts().shared());
+        return limits.permits().stream().anyMatch(PermitRequest::isBounded) ? new LoadShedder(policy, limits) : null;
     }
 
     /** Returns the per-key limit for the executor's run. */

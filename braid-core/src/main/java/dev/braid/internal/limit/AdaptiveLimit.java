@@ -24,20 +24,33 @@ package dev.braid.internal.limit;
  * <p><b>The latency without a queue</b> changes when the service does. So it is measured again in a round under half of the limit, which
  * drains the queue: after {@value #ROUNDS_TO_PROBE} rounds, and when the limit has halved. The latter tells a service whose attempts take
  * longer, but which still works on as many, from one that works on fewer.
+ *
+ * <p>A <b>{@linkplain CollapseDetector collapse}</b> halves the permits in use. If the next successes are as fast as ever, it was an
+ * outage rather than overload, and the earlier limit is restored.
  */
 final class AdaptiveLimit {
 
     /** In place of a latency: the attempt was cancelled, and says nothing about the service. */
     static final long CANCELLED = -1;
 
-    /** In place of a latency: the attempt failed, or exceeded its time-out. */
+    /** In place of a latency: the attempt failed. */
     static final long FAILED = -2;
+
+    /** In place of a latency: the attempt failed after an unusually long time, as with a task timeout. */
+    static final long FAILED_SLOWLY = -3;
+
+    /** In place of a latency: the attempt ran into its deadline. Only the {@link CollapseDetector} counts it. */
+    static final long MISSED_DEADLINE = -4;
 
     private static final int MIN_SAMPLES = 16;
     private static final int ROUNDS_TO_PROBE = 50;
+    private static final int ROUNDS_TO_RELAPSE = 3;
 
     /** Latencies that differ by less are the same. */
     private static final double TOLERANCE = Math.log(1.05);
+
+    /** An attempt is slow if it takes this much longer than without a queue. */
+    private static final double SLOW = Math.log(1.5);
 
     /**
      * By how many standard errors latencies must differ in addition. With one, the limit of a service with exponential latencies sometimes
@@ -47,8 +60,15 @@ final class AdaptiveLimit {
 
     private final int least;
     private final int most;
+    private final CollapseDetector collapse = new CollapseDetector();
 
     private double limit;
+
+    /** The limit before a collapse, until a round has had successes; otherwise 0. */
+    private double limitBeforeCollapse;
+
+    /** Counts only rounds with successes. */
+    private long roundsSinceCollapse = ROUNDS_TO_RELAPSE;
 
     /** Whether no queue was seen yet: until then the limit doubles in each round. */
     private boolean starting = true;
@@ -88,25 +108,39 @@ final class AdaptiveLimit {
         return (int) Math.max(least, probing ? limit / 2 : limit);
     }
 
+    boolean isSlow(long nanos) {
+        return Math.log((double) nanos) > unqueued + SLOW;
+    }
+
     /**
      * Records the end of an attempt.
      *
-     * @param latency in nanoseconds, or {@link #FAILED}
+     * @param latency in nanoseconds, or a value in place of that
      * @param held the permits that were held until then, those of this attempt included
      * @param waiting the number of requests that wait
      */
     void record(long latency, int weight, int held, int waiting) {
+        if (latency != FAILED && collapse.record(latency, weight, held)) {
+            onCollapse(held);
+            return;
+        }
+        if (latency == MISSED_DEADLINE) {
+            return;
+        }
         if (toSkip > 0) {
             toSkip -= weight;
             return;
         }
-        if (latency == FAILED) {
+        if (latency < 0) {
             failures++;
         } else {
             double logarithm = Math.log((double) Math.max(1, latency));
             successes++;
             sum += logarithm;
             sumOfSquares += logarithm * logarithm;
+        }
+        if (successes > 0 && sum / successes <= unqueued + TOLERANCE) {
+            undoCollapse();
         }
         weights += weight;
         exhausted |= waiting > 0 || held >= permits();
@@ -116,10 +150,33 @@ final class AdaptiveLimit {
         }
     }
 
+    private void onCollapse(int held) {
+        if (roundsSinceCollapse > 0) { // a quick relapse shows that the earlier limit was too high
+            limitBeforeCollapse = roundsSinceCollapse > ROUNDS_TO_RELAPSE ? limit : 0;
+        }
+        roundsSinceCollapse = 0;
+        limit = Math.max(least, Math.min(limit, held / 2.0));
+        limitAtProbe = limit;
+        starting = true;
+        toSkip = 0;
+        startRound();
+    }
+
+    private void undoCollapse() {
+        limit = Math.max(limit, limitBeforeCollapse);
+    }
+
     private void endRound() {
         double latency = successes == 0 ? unqueued : sum / successes;
         double variance = successes == 0 ? unqueuedVariance : Math.max(0, sumOfSquares / successes - latency * latency) / successes;
         double noise = TOLERANCE + STANDARD_ERRORS * Math.sqrt(variance + unqueuedVariance);
+        if (successes > 0) {
+            if (latency <= unqueued + SLOW) {
+                undoCollapse();
+            }
+            limitBeforeCollapse = 0;
+            roundsSinceCollapse++;
+        }
         if (probing || latency < unqueued - noise) {
             unqueued = latency;
             unqueuedVariance = variance;
@@ -135,6 +192,10 @@ final class AdaptiveLimit {
             roundsSinceProbe++;
             probing = roundsSinceProbe >= ROUNDS_TO_PROBE || limit < limitAtProbe / 2;
         }
+        startRound();
+    }
+
+    private void startRound() {
         weights = 0;
         successes = 0;
         failures = 0;

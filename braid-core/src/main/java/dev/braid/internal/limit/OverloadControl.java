@@ -3,8 +3,10 @@ package dev.braid.internal.limit;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.host.Host;
+import dev.braid.internal.limit.DurationEstimate.Pricing;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,13 +15,16 @@ import org.jspecify.annotations.Nullable;
  * <p>Under sustained overload, a FIFO queue grows until every attempt reaches its head just before the deadline. The attempt then uses the
  * resource and is cancelled, so goodput falls to zero. Skipping those attempts leaves the resource to others that can finish.
  *
- * <p><b>Episodes.</b> An episode starts when an attempt that had to wait misses its deadline, and ends when none has for a while. Outside
- * an episode, nothing is estimated, stored or skipped.
+ * <p><b>Episodes.</b> An episode starts when an attempt that had to wait misses its deadline or is rejected, and ends when none has for a
+ * while. Outside an episode, nothing is estimated, stored or skipped.
+ *
+ * <p><b>Pressure.</b> Skipping pays only if the capacity goes to a call that would otherwise fail. In a long but stable queue, such as that
+ * of a batch, it just turns a likely answer into a certain failure. So the demands on a waiter grow with the share of all calls that miss
+ * their deadlines.
  *
  * <p><b>Calls.</b> All attempts under one deadline succeed or fail together, whether they are the tasks of one run or the successive
- * queries of a request. So they are admitted together: once one has been selected, the others are never skipped, and under the strict
- * {@link AdmissionRule} they move to the front of the queue. For the same reason, a duration is measured from the start of the call. Hold
- * times alone would admit a call with enough time for its first task, but not for those that follow.
+ * queries of a request, with or without timeouts of their own. So they are admitted together: once one has been selected, the others are
+ * never skipped, and under full pressure they move to the front of the queue. For the same reason, a duration is that of a whole call.
  */
 final class OverloadControl {
 
@@ -29,11 +34,10 @@ final class OverloadControl {
     /** A client that derives its own timeout from the deadline gives up a little earlier: within this fraction of its budget. */
     private static final double DEADLINE_TOLERANCE = 0.02;
 
-    /** Later attempts of a call queue at the back, so that one long batch cannot monopolize the limit. */
-    private static final int MAX_PROMOTIONS_PER_CALL = 128;
+    /** The share of calls that miss their deadlines at which the pressure reaches its maximum of 1. */
+    static final double FULL_PRESSURE = 0.2;
 
-    /** Later attempts of a call are not sampled, so that one long batch does not replace all samples of its policy. */
-    private static final int MAX_SAMPLES_PER_CALL = 64;
+    private final Pricing pricing;
 
     /** The clock of the current episode; null if there is no episode. Written under the lock, and read without it as a quick check. */
     private volatile @Nullable Host episodeHost;
@@ -41,49 +45,21 @@ final class OverloadControl {
     @GuardedBy("this")
     private long episodeEnd;
 
-    /** The keys are {@link QueueEntry#policy} values. */
     @GuardedBy("this")
-    private final Map<Object, AdmissionRule> rules = new WeakHashMap<>(1);
+    private MovingShare missing = new MovingShare();
 
-    /** The keys are the contexts that set the deadlines. */
+    /** The keys are {@link Requester#policy} values and {@link PolicyGroup}s. */
     @GuardedBy("this")
-    private final Map<ContextNode, CallState> calls = new WeakHashMap<>(1);
+    private final Map<Object, CallHistory> histories = new WeakHashMap<>(1);
 
-    /** How an attempt ended. Only {@code FINISHED}, with a result or a failure of its own, gives a true duration. */
-    private enum Ending { FINISHED, CANCELLED, MISSED_DEADLINE }
+    /** The keys are {@link ContextNode#deadlineKey} values. */
+    @GuardedBy("this")
+    private final Map<Object, CallState> calls = new WeakHashMap<>(1);
 
-    /** The attempts that share a deadline. Used under the lock of the enclosing class. */
-    static final class CallState {
+    private enum PolicyGroup { ALL_POLICIES, NEW_POLICIES }
 
-        private final long arrivedAt;
-        private final long deadline;
-
-        /** The rule of the policy whose attempt started the call; until then, whose attempt was seen first. */
-        private AdmissionRule rule;
-
-        private boolean started;
-        private long startedAt;
-        private int unfinishedAttempts;
-        private int samples;
-        private int promotions;
-        private boolean wasSkipped;
-        private boolean missed;
-
-        private CallState(QueueEntry first, AdmissionRule rule) {
-            this.arrivedAt = first.arrivedAt;
-            this.deadline = first.deadline();
-            this.rule = rule;
-        }
-
-        private void onMissed() {
-            if (!missed) {
-                missed = true;
-                rule.onMissed(arrivedAt, deadline);
-                if (started) {
-                    rule.onWasted();
-                }
-            }
-        }
+    OverloadControl(Pricing pricing) {
+        this.pricing = pricing;
     }
 
     /** Returns whether an episode is in progress on this clock. */
@@ -91,135 +67,209 @@ final class OverloadControl {
         return episodeHost == host && !endEpisodeIfOver(host, host.nanoTime());
     }
 
-    /** An empty queue shows that the overload was only a burst. */
-    synchronized void onFoundQueueEmpty(QueueEntry entry) {
-        ruleFor(entry, entry.arrivedAt).relax(entry.arrivedAt);
-    }
-
-    /** Returns whether a new entry belongs to a call that has started, and should overtake the calls that have not. */
-    synchronized boolean tryPromote(QueueEntry entry) {
-        CallState call = callOf(entry);
-        return call.started && call.rule.isStrict(entry.arrivedAt) && call.promotions++ < MAX_PROMOTIONS_PER_CALL;
-    }
-
-    /**
-     * Returns whether {@code entry} should be skipped, because it has too little time left.
-     *
-     * @param fractionWithDeadline how much of the queue could be skipped. If that is the smaller part, a strict rule would not shorten the
-     *     queue, but only hand the capacity to the others
-     */
-    synchronized boolean isHopeless(QueueEntry entry, double fractionWithDeadline) {
-        if (entry.selected || !entry.hasDeadline() || callOf(entry).started) {
+    /** Counts a new entry, and returns whether it should overtake the calls that have not started. */
+    synchronized boolean onQueued(QueueEntry entry) {
+        if (!entry.hasDeadline()) {
+            missing.countCall();
             return false;
         }
-        long now = entry.host().nanoTime();
-        AdmissionRule rule = ruleFor(entry, now);
-        boolean strict = rule.isStrict(now) && fractionWithDeadline > 0.5;
-        boolean hopeless = entry.deadline() - now < (strict ? rule.strictNanos(entry.budget()) : rule.lenientNanos(entry.budget()));
-        callOf(entry).wasSkipped |= hopeless;
+        callOf(entry);
+        return pressure() == 1 && continuesCall(entry, Integer.MAX_VALUE);
+    }
+
+    /** Returns whether a call depends on {@code entry}, has started, and has at most this many attempts waiting or running. */
+    synchronized boolean continuesCall(QueueEntry entry, int maxUnfinished) {
+        CallState call = entry.call != null || !entry.hasDeadline() ? entry.call : calls.get(ownerOf(entry).deadlineKey());
+        return call != null && call.hasStarted() && !call.isBatch() && call.unfinishedAttempts() <= maxUnfinished && !entry.isHedge;
+    }
+
+    /** Returns whether the call of a queued entry with a deadline has started. A hedge does not count as part of it. */
+    synchronized boolean hasStarted(QueueEntry entry) {
+        return callOf(entry).hasStarted() && !entry.isHedge;
+    }
+
+    /** Returns whether {@code entry} should be skipped, because it has too little time left. */
+    synchronized boolean isHopeless(QueueEntry entry) {
+        if (entry.selected || !entry.hasDeadline() || callOf(entry).hasStarted()) {
+            return false;
+        }
+        CallState call = callOf(entry);
+        boolean hopeless = isTooLate(entry, call.history);
+        call.wasSkipped |= hopeless;
         return hopeless;
     }
 
     /** Starts the call of a selected entry, unless it has started. Returns whether it has skipped entries that need to be restored. */
     synchronized boolean startCall(QueueEntry entry) {
         CallState call = entry.hasDeadline() ? callOf(entry) : null;
-        if (call == null || call.started) {
+        if (call == null || call.hasStarted()) {
             return false;
         }
-        long now = entry.host().nanoTime();
-        call.rule = ruleFor(entry, now);
-        call.rule.onStarted(now);
-        call.started = true;
-        call.startedAt = entry.selectedAt;
+        call.start(entry);
+        updateHistories(call, CallHistory::onStarted);
         entry.context.deadlineOwner().watchExpiry(() -> onExpired(call));
         return call.wasSkipped;
+    }
+
+    /** Starts an episode, so that started calls can be told from new ones the next time that the queue is full. */
+    synchronized void onQueueFull(QueueEntry entry) {
+        if (entry.hasDeadline()) {
+            extendEpisode(entry.host(), entry.arrivedAt, entry.budget());
+        }
     }
 
     /** Records that the attempt of {@code entry} has returned a result. */
     void onSucceeded(QueueEntry entry) {
         if (entry.hasDeadline() && (episodeHost != null || entry.context.ownCause() != null)) {
-            long now = entry.host().nanoTime();
-            record(entry, now, entry.deadline() - now <= 0 ? Ending.MISSED_DEADLINE : Ending.FINISHED);
+            entry.succeeded = true;
+            onFinished(entry, 0);
         }
     }
 
     /** Records that the attempt of {@code entry} has thrown, in the queue or later. */
     void onThrew(QueueEntry entry) {
-        if (entry.hasDeadline() && entry.ticket != 0) { // rejected calls never queued, and would dilute the fraction that times out
-            long now = entry.host().nanoTime();
-            if (entry.deadline() - now <= (long) (DEADLINE_TOLERANCE * entry.budget())) {
-                record(entry, now, Ending.MISSED_DEADLINE);
-            } else if (episodeHost != null) {
-                record(entry, now, entry.context.isCancelledHereOrAbove() ? Ending.CANCELLED : Ending.FINISHED);
+        if (entry.hasDeadline() && entry.ticket != 0) { // rejected calls never queued, and would dilute the share that times out
+            onFinished(entry, (long) (DEADLINE_TOLERANCE * entry.budget()));
+        }
+    }
+
+    /** Records that the attempt of {@code entry} has had to queue again, with a new entry. */
+    void onReplaced(QueueEntry entry) {
+        if (entry.call != null) {
+            synchronized (this) {
+                entry.call.removeAttempt();
             }
         }
     }
 
-    private synchronized void record(QueueEntry entry, long now, Ending ending) {
-        boolean over = endEpisodeIfOver(entry.host(), now);
-        if (ending == Ending.MISSED_DEADLINE) {
-            long end = now + Math.max(LINGER_NANOS, 2 * ((entry.selected ? entry.selectedAt : now) - entry.arrivedAt));
-            episodeEnd = over || end - episodeEnd > 0 ? end : episodeEnd;
-            episodeHost = entry.host();
-        } else if (over) {
+    private void onFinished(QueueEntry entry, long tolerance) {
+        long now = entry.host().nanoTime();
+        boolean missed = entry.deadline() - now <= tolerance;
+        if (!missed && episodeHost == null) {
             return;
         }
-        if (entry.selected) {
-            startCall(entry); // it may have been selected before the episode
-        }
-        CallState call = callOf(entry);
-        call.unfinishedAttempts--;
-        if (ending == Ending.MISSED_DEADLINE) {
-            call.onMissed();
-        }
-        if (call.started && call.samples < MAX_SAMPLES_PER_CALL) {
-            call.samples++;
-            if (ending == Ending.FINISHED) {
-                call.rule.durations.addFinished(now - call.startedAt);
-            } else {
-                call.rule.durations.addCutOff(now - call.startedAt);
+        synchronized (this) {
+            if (missed) {
+                extendEpisode(entry.host(), now, 2 * ((entry.selected ? entry.selectedAt : now) - entry.arrivedAt));
+            } else if (endEpisodeIfOver(entry.host(), now)) {
+                return;
             }
+            if (entry.selected) {
+                startCall(entry); // it may have been selected before the episode
+            }
+            CallState call = callOf(entry);
+            call.finishAttempt(entry, now);
+            if (missed) {
+                onMissed(call, now);
+            }
+            if (call.hasStarted() && call.isIdle()) {
+                updateHistories(call, history -> history.add(call));
+            }
+        }
+    }
+
+    @GuardedBy("this")
+    private void onMissed(CallState call, long now) {
+        boolean first = call.markMissed();
+        if (first || call.isBatch()) {
+            missing.countHit();
+        }
+        if (first && !call.hasStarted()) {
+            updateHistories(call, history -> history.onTimedOutInQueue(now));
         }
     }
 
     /** Notices a call that misses its deadline outside its attempts, where nothing else would report it. */
     private synchronized void onExpired(CallState call) {
-        if (call.unfinishedAttempts == 0 && !call.missed) {
-            call.onMissed();
-            call.rule.onFailedLate(call.deadline - call.startedAt);
+        if (call.isIdle() && call.isAnswered()) {
+            missing.countHit();
+            updateHistories(call, history -> history.onFailedLate(call.nanosLeftAtStart()));
         }
+    }
+
+    @GuardedBy("this")
+    private boolean isTooLate(QueueEntry entry, CallHistory history) {
+        long now = entry.host().nanoTime();
+        long own = history.nanosNeeded(now, entry.budget(), pressure());
+        // The policy with the lowest threshold starves the others. So only what all policies need gets a margin, which gives those with
+        // similar durations the same threshold. A young policy's estimate is too noisy to ask for more than that.
+        long common = Math.min(own, historyOf(PolicyGroup.ALL_POLICIES).nanosNeeded(now, entry.budget(), pressure()));
+        long threshold = Math.max(history.isYoung() ? 0 : own, (long) (common * Math.min(2, 1 + 2 * missing.value())));
+        // Any call may spend a third of its slack in the queue. One with a tight deadline would otherwise be skipped in any queue.
+        return entry.deadline() - now < threshold && now - entry.arrivedAt > (entry.budget() - history.median()) / 3;
+    }
+
+    @GuardedBy("this")
+    private double pressure() {
+        return Math.min(1, missing.value() / FULL_PRESSURE);
+    }
+
+    @GuardedBy("this")
+    private void extendEpisode(Host host, long now, long nanos) {
+        long end = now + Math.max(LINGER_NANOS, nanos);
+        episodeEnd = endEpisodeIfOver(host, now) || end - episodeEnd > 0 ? end : episodeEnd;
+        episodeHost = host;
     }
 
     /** Returns true if no episode is in progress afterward. */
     private synchronized boolean endEpisodeIfOver(Host host, long now) {
         if (episodeHost != null && (episodeHost != host || now - episodeEnd >= 0)) {
             episodeHost = null;
-            rules.clear();
+            histories.clear();
             calls.clear();
+            missing = new MovingShare();
         }
         return episodeHost == null;
     }
 
     @GuardedBy("this")
     private CallState callOf(QueueEntry entry) {
-        if (entry.call == null) {
-            entry.call = calls.computeIfAbsent(entry.context.deadlineOwner(), _ -> {
-                AdmissionRule rule = ruleFor(entry, entry.host().nanoTime());
-                rule.onArrived();
-                return new CallState(entry, rule);
-            });
-            entry.call.unfinishedAttempts++;
+        if (entry.call != null) {
+            return entry.call;
         }
-        return entry.call;
+        Object key = ownerOf(entry).deadlineKey();
+        CallState known = calls.get(key);
+        CallState call = known != null ? known : new CallState(historyFor(entry.requester));
+        calls.put(key, call);
+        updateHistories(call, known == null ? CallHistory::onArrived : history -> history.remove(call));
+        if (known == null || call.isBatch()) {
+            missing.countCall();
+        }
+        call.addAttempt();
+        entry.call = call;
+        return call;
+    }
+
+    /** Returns the context of the entry's call: the outermost one, unless its parts have turned out to be independent. */
+    @GuardedBy("this")
+    private ContextNode ownerOf(QueueEntry entry) {
+        ContextNode owner = entry.context.deadlineOwner();
+        for (ContextNode outer = owner.enclosingCall(); outer != null; outer = owner.enclosingCall()) {
+            CallState call = calls.get(outer.deadlineKey());
+            if (call != null && (call.isBatch() || call.hasMissed())) {
+                break;
+            }
+            owner = outer;
+        }
+        return owner;
     }
 
     @GuardedBy("this")
-    private AdmissionRule ruleFor(QueueEntry entry, long now) {
-        AdmissionRule rule = rules.get(entry.policy);
-        if (rule == null || rule.isStale(now, entry.budget())) {
-            rule = new AdmissionRule(now);
-            rules.put(entry.policy, rule);
-        }
-        return rule;
+    private void updateHistories(CallState call, Consumer<CallHistory> update) {
+        update.accept(call.history);
+        update.accept(historyOf(PolicyGroup.ALL_POLICIES));
+    }
+
+    /** A policy with an ID in its name never gets a second call, so the first calls under all new names share one history. */
+    @GuardedBy("this")
+    private CallHistory historyFor(Requester requester) {
+        boolean isFirst = requester.isNewPolicy() && !histories.containsKey(requester.policy());
+        CallHistory own = historyOf(requester.policy());
+        return isFirst ? historyOf(PolicyGroup.NEW_POLICIES) : own;
+    }
+
+    @GuardedBy("this")
+    private CallHistory historyOf(Object key) {
+        return histories.computeIfAbsent(key, _ -> new CallHistory(pricing));
     }
 }

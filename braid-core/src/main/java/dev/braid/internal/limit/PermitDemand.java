@@ -1,6 +1,7 @@
 package dev.braid.internal.limit;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ public final class PermitDemand {
 
     private final PermitRequest request;
     private final PermitPool pool;
+    private final List<Object> laneKeys;
     private final Outlook outlook;
 
     /** How many tasks can be active at once, as of the last submission. */
@@ -68,9 +70,10 @@ public final class PermitDemand {
         BEHIND_ANOTHER_POOL
     }
 
-    public PermitDemand(PermitRequest request, Outlook outlook) {
+    public PermitDemand(PermitRequest request, LimitSet limits, Outlook outlook) {
         this.request = request;
         this.pool = request.pool();
+        this.laneKeys = limits.laneKeysAt(pool);
         this.outlook = outlook;
     }
 
@@ -134,7 +137,8 @@ public final class PermitDemand {
             synchronized (pool) {
                 int self = tasks < limit && eligible < concurrency ? 1 : 0;
                 int unannounced = arriving() - expected;
-                if (pool.predictWaiting(unannounced + self, weightOf(unannounced) + (long) self * weight) <= request.maxWaiting()) {
+                long totalWeight = weightOf(unannounced) + (long) self * weight;
+                if (pool.predictWaiting(unannounced + self, totalWeight, laneKeys) <= request.maxWaiting()) {
                     return add(weight, concurrency);
                 }
                 pool.countRejection();
@@ -215,15 +219,16 @@ public final class PermitDemand {
         }
 
         @Override
-        boolean tryTake(int weight) {
+        boolean tryTake(int weight, @Nullable LimitSet limits) {
             synchronized (pool) {
-                return arriveIf(pool.tryTake(weight));
+                return arriveIf(pool.tryTake(weight, limits));
             }
         }
 
         @Override
         boolean tryEnqueue(QueueEntry entry, int maxWaiting) {
             synchronized (pool) {
+                entry.displaceable = false; // the executor has accepted the task
                 return arriveIf(pool.tryEnqueue(entry, maxWaiting));
             }
         }
@@ -232,6 +237,14 @@ public final class PermitDemand {
         void abandon(QueueEntry entry) {
             synchronized (pool) {
                 pool.abandon(entry);
+                leave();
+            }
+        }
+
+        @Override
+        void forfeit(int weight, Object lane) {
+            synchronized (pool) {
+                pool.forfeit(weight, lane);
                 leave();
             }
         }

@@ -150,6 +150,15 @@ public final class PermitLoans {
             }
         }
 
+        /** Returns borrowed permits before the attempt has started. It may borrow again. */
+        void repay() {
+            synchronized (PermitLoans.this) {
+                close();
+                lender = null;
+                closed = false;
+            }
+        }
+
         private void onRepaid() {
             lent = false;
             for (Waiter waiter = reclaimers.poll(); waiter != null; waiter = reclaimers.poll()) {

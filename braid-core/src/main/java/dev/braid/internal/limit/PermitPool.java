@@ -1,8 +1,10 @@
 package dev.braid.internal.limit;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.braid.internal.host.IntrusiveList;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PermitPool extends PermitSource {
 
-    /** Set in {@link #state} while requests wait. */
+    /** Set in {@link #state} while requests wait or permits are yielded. */
     private static final long QUEUED = 1L << 62;
+
+    private static final long SEVERAL_COMBINATIONS = -1;
 
     private static final AtomicLong IDS = new AtomicLong();
     private static final VarHandle STATE;
@@ -33,7 +37,13 @@ public final class PermitPool extends PermitSource {
     }
 
     private final long id = IDS.incrementAndGet();
-    private final OverloadControl overload = new OverloadControl();
+    private final OverloadControl overload = new OverloadControl(DurationEstimate.Pricing.BY_TIME);
+
+    /** See {@link #recordCombination}; 0 at first. Written by any thread, because a lost update only affects a heuristic. */
+    private volatile long combination;
+
+    /** How long attempts have recently waited to take back their permits. Written by those attempts, also without a lock. */
+    private volatile long nanosToTakeBack;
 
     /** Finds the size; null if users set it. Guarded by this. */
     private final @Nullable AdaptiveLimit adaptive;
@@ -46,6 +56,13 @@ public final class PermitPool extends PermitSource {
 
     @GuardedBy("this")
     private final WaitQueue waiting = new WaitQueue(overload);
+
+    @GuardedBy("this")
+    private final PoolLanes lanes = new PoolLanes(waiting.main());
+
+    /** The attempts that wait to take back yielded permits. They go before the queue, and do not count toward its length. */
+    @GuardedBy("this")
+    private final IntrusiveList<QueueEntry> returning = new IntrusiveList<>();
 
     @GuardedBy("this")
     private long lastTicket;
@@ -80,8 +97,21 @@ public final class PermitPool extends PermitSource {
         return new PermitPool(new AdaptiveLimit(least, most));
     }
 
-    /** Returns the position in creation order. Attempts that need several pools take them in this order, so they cannot deadlock. */
+    /** Returns the position in creation order. */
     public long id() {
+        return id;
+    }
+
+    /** Records that the pool is used in a combination of pools with this hash, and returns whether it has been used in no other. */
+    boolean recordCombination(long hash) {
+        if (combination != hash && combination != SEVERAL_COMBINATIONS) {
+            combination = combination == 0 ? hash : SEVERAL_COMBINATIONS;
+        }
+        return combination == hash;
+    }
+
+    /** Returns the key of the lanes for attempts that wait to take back this pool's permits, rather than in its queue. */
+    Object returnKey() {
         return id;
     }
 
@@ -91,6 +121,11 @@ public final class PermitPool extends PermitSource {
 
     public boolean isAdaptive() {
         return adaptive != null;
+    }
+
+    /** Returns whether an adaptive pool's attempts usually take much less than {@code nanos}. */
+    synchronized boolean isSlow(long nanos) {
+        return adaptive != null && adaptive.isSlow(nanos);
     }
 
     /** Returns the largest size that the pool has had, or that an adaptive one may find. */
@@ -146,43 +181,136 @@ public final class PermitPool extends PermitSource {
         expectedWeight += weight;
     }
 
-    /** Returns how many attempts would be waiting once the expected ones and these further ones have arrived. */
-    synchronized long predictWaiting(int attempts, long weight) {
+    /** Returns the length of the queue once the expected attempts and these further ones have arrived; 0 if none of them has to wait. */
+    synchronized long predictWaiting(int attempts, long weight, List<Object> laneKeys) {
         long arriving = expected + (long) attempts;
-        long served = 0;
-        if (waiting.isEmpty() && arriving > 0) {
-            int held = held();
-            served = Math.clamp(arriving * (total - held) / (expectedWeight + weight), held == 0 ? 1 : 0, arriving);
+        if (isAnyoneAhead(laneKeys)) {
+            return waiting.size() + arriving;
         }
-        return waiting.size() + arriving - served;
+        long used = held() + lanes.yielded(laneKeys);
+        long served = arriving == 0 ? 0 : Math.clamp(arriving * (total - used) / (expectedWeight + weight), used == 0 ? 1 : 0, arriving);
+        return served == arriving ? 0 : waiting.size() + arriving - served;
     }
 
     @Override
-    boolean tryTake(int weight) {
-        while (true) {
-            long now = state;
-            if (now >= QUEUED || !hasRoomFor(held(now), weight)) {
-                return false;
-            }
+    boolean tryTake(int weight, @Nullable LimitSet limits) {
+        return tryTakeUnqueued(weight)
+                || (hasRoomFor(held(), weight) && tryPass(weight, limits == null ? List.of() : limits.laneKeysAt(this)));
+    }
+
+    private boolean tryTakeUnqueued(int weight) {
+        for (long now = state; now < QUEUED && hasRoomFor(held(now), weight); now = state) {
             if (STATE.compareAndSet(this, now, now + weight)) {
                 return true;
             }
         }
+        return false;
+    }
+
+    /** Takes permits that none of the waiting attempts can use. */
+    private synchronized boolean tryPass(int weight, List<Object> laneKeys) {
+        if (state < QUEUED) {
+            return tryTakeUnqueued(weight);
+        }
+        if (isAnyoneAhead(laneKeys) || !hasRoomFor(held() + lanes.yielded(laneKeys), weight)) {
+            return false;
+        }
+        STATE.getAndAdd(this, (long) weight);
+        return true;
     }
 
     @Override
     synchronized boolean tryEnqueue(QueueEntry entry, int maxWaiting) {
-        if (waiting.isEmpty() || waiting.size() < maxWaiting) {
-            waiting.add(entry, ++lastTicket);
-            STATE.getAndBitwiseOr(this, QUEUED);
-            serve(); // permits may have been released meanwhile
-            if (entry.granted || maxWaiting > 0) {
-                return true;
+        if (waiting.size() < maxWaiting) {
+            enqueue(entry);
+        } else if (tryPass((int) entry.cost, entry.laneKeys)) { // permits may have been released meanwhile
+            entry.granted = true;
+            entry.waiter.signal();
+        } else {
+            rejected++;
+            QueueEntry victim = victimFor(entry, maxWaiting);
+            if (victim == null) {
+                return false;
             }
-            abandon(entry);
+            waiting.remove(victim);
+            victim.displaced = true;
+            victim.waiter.signal();
+            enqueue(entry);
         }
-        rejected++;
-        return false;
+        return true;
+    }
+
+    /**
+     * Returns a waiter to reject instead of {@code entry}, because that wastes no work; null if there is none. A call that fills much of
+     * the queue by itself displaces nobody, because it would probably be rejected anyway.
+     */
+    @GuardedBy("this")
+    private @Nullable QueueEntry victimFor(QueueEntry entry, int maxWaiting) {
+        overload.onQueueFull(entry);
+        return waiting.size() == maxWaiting && overload.continuesCall(entry, maxWaiting / 4)
+                ? lanes.last(other -> other.displaceable && !other.selected && !overload.hasStarted(other))
+                : null;
+    }
+
+    @GuardedBy("this")
+    private void enqueue(QueueEntry entry) {
+        waiting.add(entry, ++lastTicket);
+        STATE.getAndBitwiseOr(this, QUEUED);
+        serve(); // permits may have been released meanwhile
+    }
+
+    /** Lets others use the permits of an attempt that waits for another limit. It must take them back or {@link #forfeit} them. */
+    synchronized void yieldPermits(int weight, Object lane) {
+        lanes.addYielded(lane, weight);
+        STATE.getAndBitwiseOr(this, QUEUED);
+        STATE.getAndAdd(this, (long) -weight);
+        serve();
+    }
+
+    /** Records that an attempt that has yielded its permits now waits for another limit. */
+    synchronized void changeLane(int weight, Object from, Object to) {
+        lanes.addYielded(to, weight);
+        forfeit(weight, from);
+    }
+
+    void recordTakeBack(long nanos) {
+        nanosToTakeBack = Math.max(nanos, nanosToTakeBack);
+    }
+
+    /** Returns how long it may take to get yielded permits back. The estimate decays with each use, unless it is confirmed. */
+    long expectedTakeBackNanos() {
+        long nanos = nanosToTakeBack;
+        nanosToTakeBack = nanos - Math.ceilDiv(nanos, 32);
+        return nanos;
+    }
+
+    synchronized boolean tryTakeBack(int weight, Object lane) {
+        if (!returning.isEmpty() || !hasRoomFor(held(), weight)) {
+            return false;
+        }
+        STATE.getAndAdd(this, (long) weight);
+        forfeit(weight, lane);
+        return true;
+    }
+
+    /** Signals the waiter of {@code entry} once it has its yielded permits back. */
+    synchronized void requestBack(QueueEntry entry) {
+        returning.add(entry);
+        serve();
+    }
+
+    /** Finishes a {@link #requestBack}, and returns whether the attempt has its permits back. */
+    synchronized boolean finishRequest(QueueEntry entry) {
+        if (returning.remove(entry)) {
+            serve();
+        }
+        return entry.granted;
+    }
+
+    @Override
+    synchronized void forfeit(int weight, Object lane) {
+        lanes.removeYielded(lane, weight);
+        serve();
     }
 
     @Override
@@ -197,7 +325,7 @@ public final class PermitPool extends PermitSource {
 
     private synchronized void releaseInOrder(int weight, long latency) {
         if (adaptive != null && latency != AdaptiveLimit.CANCELLED) {
-            adaptive.record(latency, weight, held(), waiting.size());
+            adaptive.record(latency, weight, held(), next() == null ? 0 : waiting.size());
             total = adaptive.permits();
         }
         STATE.getAndAdd(this, (long) -weight);
@@ -215,22 +343,38 @@ public final class PermitPool extends PermitSource {
 
     @GuardedBy("this")
     private void serve() {
-        while (!waiting.isEmpty() && hasRoomFor(held(), 1)) {
-            QueueEntry next = waiting.select();
+        for (QueueEntry next = next(); next != null && hasRoomFor(held(), 1); next = next()) {
+            if (returning.isEmpty() && !waiting.trySelect(next)) {
+                continue;
+            }
             if (!hasRoomFor(held(), next.cost)) {
                 break;
             }
             STATE.getAndAdd(this, next.cost);
-            waiting.remove(next);
+            if (returning.remove(next)) {
+                lanes.removeYielded(next.laneKeys.getFirst(), next.cost);
+            } else {
+                waiting.remove(next);
+            }
             next.granted = true;
             next.waiter.signal();
         }
-        if (waiting.isEmpty()) {
+        if (waiting.size() == 0 && lanes.isEmpty()) {
             STATE.getAndBitwiseAnd(this, ~QUEUED);
         }
     }
 
-    private boolean hasRoomFor(int held, long weight) {
+    @GuardedBy("this")
+    private @Nullable QueueEntry next() {
+        return returning.isEmpty() ? lanes.first(free(), total) : returning.first();
+    }
+
+    @GuardedBy("this")
+    private boolean isAnyoneAhead(List<Object> laneKeys) {
+        return next() != null || lanes.hasWaiters(laneKeys);
+    }
+
+    private boolean hasRoomFor(long held, long weight) {
         return held == 0 || weight <= total - held;
     }
 }

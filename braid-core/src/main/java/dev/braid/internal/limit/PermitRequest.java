@@ -44,25 +44,24 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
      * Waits for the permits and takes them. Returns a child of {@code outer} for the code that holds them; closing it releases them.
      *
      * @param element the argument of the cost function
-     * @param policy see {@link QueueEntry#policy}
      */
-    public PermitContext acquire(ContextNode outer, Object element, Object policy) throws InterruptedException {
-        return acquire(outer, element, policy, null);
+    public PermitContext acquire(ContextNode outer, Object element, Requester requester) throws InterruptedException {
+        return acquire(outer, element, requester, null);
     }
 
-    /** Like {@link #acquire(ContextNode, Object, Object)}, for a task that the pool may be expecting. */
-    public PermitContext acquire(ContextNode outer, Object element, Object policy, PermitDemand.@Nullable Forecast forecast)
+    /** Like {@link #acquire(ContextNode, Object, Requester)}, for a task that the pool may be expecting. */
+    public PermitContext acquire(ContextNode outer, Object element, Requester requester, PermitDemand.@Nullable ExpectedTask task)
             throws InterruptedException {
-        PermitSource source = forecast == null ? pool : forecast.newAttempt();
-        var holder = new PermitContext(outer, this, source, element); // first: if this failed afterward, nothing would release the permits
-        holder.acquire(outer, policy);
+        // Created first: if this failed afterward, nothing would release the permits.
+        var holder = new PermitContext(outer, this, sourceFor(task), element, null);
+        holder.acquire(outer, requester);
         return holder;
     }
 
     /** Takes the permits as {@link #acquire} does if they can be granted at once; otherwise returns null. */
     public @Nullable PermitContext tryAcquire(ContextNode outer, Object element) throws InterruptedException {
         TaskWorker.releaseHeldByCaller();
-        var holder = new PermitContext(outer, this, pool, element);
+        var holder = new PermitContext(outer, this, pool, element, null);
         return holder.tryAcquire(outer) ? holder : null;
     }
 
@@ -81,6 +80,11 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
                         + " Acquire them either in that task or in this call, or use a separate pool for this call");
             }
         }
+    }
+
+    PermitSource sourceFor(PermitDemand.@Nullable ExpectedTask task) {
+        PermitDemand.Forecast forecast = task == null ? null : task.forecastFor(pool);
+        return forecast == null ? pool : forecast.newAttempt();
     }
 
     String describeWait(QueueEntry entry) {

@@ -4,6 +4,7 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.IntrusiveList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One wait of the calling thread for permits or tokens. Its mutable fields are written under the lock of the limit that it waits for. */
@@ -12,8 +13,8 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
     final Waiter waiter;
     final ContextNode context;
 
-    /** Identifies the attempts that are expected to take about as long as this one. */
-    final Object policy;
+    final Requester requester;
+    final boolean isHedge;
 
     final long cost;
 
@@ -31,7 +32,11 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
 
     long selectedAt;
 
-    /** Whether the entry has ever been considered hopeless. */
+    /** Null unless the entry is in a {@link WaitQueue}. */
+    @Nullable WaitLine line;
+
+    // Whether the entry is considered hopeless now, and whether it ever was.
+    boolean hopeless;
     boolean skipped;
 
     /** Whether the limit has set aside the entry's cost for it. */
@@ -40,13 +45,24 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
     /** Whether the attempt has further rates to check once this one has served it. */
     boolean needsOtherRates;
 
-    /** The call that the attempt belongs to; known only under overload. */
-    OverloadControl.@Nullable CallState call;
+    /** See {@link LimitSet#laneKeysAt}. For an attempt that waits to take back its permits, only the lane that they were yielded in. */
+    List<Object> laneKeys = List.of();
 
-    QueueEntry(ContextNode context, Object policy, long cost) {
+    // Whether a full queue may reject the entry in favor of a later one, and whether it has.
+    boolean displaceable;
+    boolean displaced;
+
+    /** Whether the attempt has returned a result; written and read by its own thread. */
+    boolean succeeded;
+
+    /** The call that the attempt belongs to; known only under overload. */
+    @Nullable CallState call;
+
+    QueueEntry(ContextNode context, Requester requester, long cost) {
         this.waiter = new Waiter(context);
         this.context = context;
-        this.policy = policy;
+        this.requester = requester;
+        this.isHedge = requester.isHedge();
         this.cost = cost;
         this.arrivedAt = hasDeadline() ? host().nanoTime() : 0;
     }

@@ -3,6 +3,7 @@ package dev.braid.internal.limit;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Waiter;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,8 @@ public final class RateAcquisition {
     private final @Nullable RateContext settlement;
 
     private long ticket = NO_TICKET;
+    private @Nullable RateClaim bottleneck;
+    private boolean missedTurn;
 
     /**
      * Computes the costs of an attempt that runs in {@code context}.
@@ -66,26 +69,61 @@ public final class RateAcquisition {
     /**
      * Waits until the attempt may start, and charges it. Throws as {@link Waiter#await()} does; then it has used no tokens. Either way,
      * the caller must finish with {@link #onSucceeded} or {@link #onThrew}.
-     *
-     * @param policy see {@link QueueEntry#policy}
      */
-    public void acquire(Object policy) throws InterruptedException {
+    public void acquire(Requester requester) throws InterruptedException {
         Waiter.throwIfCancelled(context);
-        for (RateClaim bottleneck = lockAndCharge(0); bottleneck != null; bottleneck = lockAndCharge(0)) {
-            for (RateClaim claim : claims) {
-                if (claim != bottleneck) {
-                    claim.startLease(bottleneck);
-                }
-            }
-            var entry = new QueueEntry(context, policy, bottleneck.cost());
-            entry.needsOtherRates = claims.length > 1;
-            bottleneck.await(entry, ticket);
+        while (!tryCharge()) {
+            awaitBottleneck(requester);
             Waiter.throwIfCancelled(context); // it may have been cancelled at the moment of the signal
+        }
+    }
+
+    /** Charges all rates, or none if the attempt may not start now. */
+    boolean tryCharge() {
+        bottleneck = lockAndCharge(0);
+        if (bottleneck != null) {
+            return false;
         }
         long threshold = context.host().nanoTime() - DESCHEDULED_NANOS;
         for (RateClaim claim : claims) {
             claim.postponeIfBefore(threshold);
         }
+        return true;
+    }
+
+    /** Waits for a reservation at the rate that made {@link #tryCharge} fail. */
+    void awaitBottleneck(Requester requester) throws InterruptedException {
+        RateClaim awaited = Objects.requireNonNull(bottleneck);
+        for (RateClaim claim : claims) {
+            if (claim != awaited) {
+                claim.startLease(awaited);
+            }
+        }
+        var entry = new QueueEntry(context, requester, awaited.cost());
+        entry.needsOtherRates = claims.length > 1;
+        awaited.await(entry, ticket);
+    }
+
+    /** Limits how long the attempt keeps its reservations while it waits for permits. */
+    void onBlockedByPool() {
+        missedTurn = ticket != NO_TICKET;
+        for (RateClaim claim : claims) {
+            claim.startShortLease();
+        }
+    }
+
+    /** Returns the rate that made {@link #tryCharge} fail. */
+    RateLimiter bottleneck() {
+        return Objects.requireNonNull(bottleneck).limiter;
+    }
+
+    boolean expectsTokensWithin(long nanos) {
+        return Objects.requireNonNull(bottleneck).expectedWait() < nanos && !bottleneck().isPaused(context.host());
+    }
+
+    /** Returns whether the attempt has missed a turn for lack of permits, and will be the next to get tokens. */
+    boolean isReturningToFront() {
+        return missedTurn && bottleneck().wouldServeNext(context.host(), ticket);
     }
 
     /** Called when the function has returned. */
@@ -115,27 +153,33 @@ public final class RateAcquisition {
 
     /** Charges all rates and returns null, or charges none and returns the claim with the longest wait. */
     private @Nullable RateClaim chargeOrFindBottleneck() {
-        RateClaim bottleneck = null;
+        RateClaim slowest = null;
         long longest = 0;
         for (RateClaim claim : claims) {
             long wait = claim.check(ticket);
             if (wait > longest) {
                 longest = wait;
-                bottleneck = claim;
+                slowest = claim;
             }
         }
-        if (bottleneck == null) {
+        if (slowest == null) {
             for (RateClaim claim : claims) {
                 claim.charge();
+                if (settlement != null) {
+                    claim.expectSettlement();
+                }
             }
         } else if (ticket == NO_TICKET) {
             ticket = TICKETS.incrementAndGet();
         }
-        return bottleneck;
+        return slowest;
     }
 
     private void completeContext() {
         if (settlement != null) {
+            for (RateClaim claim : claims) {
+                claim.markSettled();
+            }
             settlement.complete();
         }
     }

@@ -19,6 +19,15 @@ final class RateClaim {
     private long cost;
     private @Nullable Charge charge;
 
+    /** The tokens that the attempt may still refund; 0 once it has settled or finished. */
+    private long unsettled;
+
+    /** The pause that has counted the charge; null if none has. */
+    private @Nullable RatePause countedBy;
+
+    /** Whether the attempt has paused the rate, which means that the service has rejected it. */
+    private boolean rejected;
+
     /** The last wait; null if there was none. */
     private @Nullable QueueEntry entry;
 
@@ -41,6 +50,10 @@ final class RateClaim {
         return cost;
     }
 
+    long expectedWait() {
+        return expectedWait;
+    }
+
     /** Returns 0 if this rate lets the attempt start now, and otherwise an estimate of the wait. */
     long check(long ticket) {
         checkedAt = limiter.now(host);
@@ -52,8 +65,21 @@ final class RateClaim {
     void charge() {
         if (cost > 0) {
             charge = limiter.charge(checkedAt, cost);
+            countedBy = limiter.currentPause();
         }
         withdraw();
+    }
+
+    /** Called after {@link #charge}, under the same lock, if the function is able to settle. */
+    void expectSettlement() {
+        unsettled = cost;
+        limiter.addUnsettled(cost);
+    }
+
+    void markRejected() {
+        synchronized (limiter) {
+            rejected = true;
+        }
     }
 
     /** Moves the charge to the current time if it was made before {@code threshold}. */
@@ -73,6 +99,9 @@ final class RateClaim {
             }
             limiter.enqueue(next, ticket);
             withdraw(); // only now, or a later attempt could take the place of this one
+            if (entry != null) {
+                limiter.overload().onReplaced(entry);
+            }
             entry = next;
             next.waiter.await();
         } finally {
@@ -90,9 +119,20 @@ final class RateClaim {
         if (bottleneck.expectedWait > leaseNanos) {
             limiter.withdraw(reservation);
         } else {
-            lease = host.schedule(leaseNanos, () -> limiter.withdraw(reservation));
-            limiter.onBlockedElsewhere(reservation);
+            reserveFor(leaseNanos, reservation);
         }
+    }
+
+    /** Like {@link #startLease}, for a wait of unknown length. This lease costs the other users one token at most. */
+    void startShortLease() {
+        if (entry != null && lease == null) {
+            reserveFor(limiter.nanosFor(1), entry);
+        }
+    }
+
+    private void reserveFor(long nanos, QueueEntry reservation) {
+        lease = host.schedule(nanos, () -> limiter.withdraw(reservation));
+        limiter.onBlockedElsewhere(reservation);
     }
 
     /** Gives up the place in the queue or the reservation, if any. */
@@ -113,9 +153,22 @@ final class RateClaim {
                 Charge debit = limiter.charge(limiter.now(host), actual - cost);
                 charge = Objects.requireNonNullElse(charge, debit);
             } else if (charge != null) {
-                limiter.refund(host, charge, cost - actual);
+                RatePause pause = limiter.currentPause();
+                if (pause != null && pause != countedBy && !rejected && actual > 0) {
+                    pause.credit(limiter.now(host), cost - actual);
+                }
+                limiter.refund(host, charge, cost - actual, unsettled);
             }
             cost = actual;
+            markSettled();
+        }
+    }
+
+    /** Records that no refund is to be expected anymore. */
+    void markSettled() {
+        synchronized (limiter) {
+            limiter.removeUnsettled(unsettled);
+            unsettled = 0;
         }
     }
 

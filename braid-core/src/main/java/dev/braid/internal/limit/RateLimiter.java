@@ -24,13 +24,24 @@ public final class RateLimiter {
     private static final AtomicLong IDS = new AtomicLong();
 
     private final long id = IDS.incrementAndGet();
-    private final OverloadControl overload = new OverloadControl();
+    private final OverloadControl overload = new OverloadControl(DurationEstimate.Pricing.PER_CALL);
 
     /** Its state is used only under this object's lock. */
     private final RateAlgorithm algorithm;
 
     @GuardedBy("this")
     private final WaitQueue waiting = new WaitQueue(overload);
+
+    /** The waiting entries whose tokens cannot be available before their deadlines. Saving up for them would only block the others. */
+    @GuardedBy("this")
+    private final WaitLine unreachable = new WaitLine();
+
+    /** The tokens that running attempts may still refund. They are counted on only if some attempt has made a refund before. */
+    @GuardedBy("this")
+    private long unsettled;
+
+    @GuardedBy("this")
+    private boolean getsRefunds;
 
     /** The granted entries whose attempts have not started, oldest first. */
     @GuardedBy("this")
@@ -107,7 +118,7 @@ public final class RateLimiter {
         if (cost == 0) {
             return pauseNanosLeft(now);
         }
-        QueueEntry first = waiting.peek();
+        QueueEntry first = waiting.main().first();
         long rank = last == null ? ticket : last.position;
         boolean outranked = isCheckingBefore(rank) || (first != null && first.rank() < rank);
         if (last != null && last.granted && !(outranked && last.needsOtherRates)) {
@@ -123,9 +134,32 @@ public final class RateLimiter {
         return pause == null ? charge : pause.charge(now, tokens, charge);
     }
 
-    synchronized void refund(Host clock, Charge charge, long tokens) {
+    /** Returns tokens early; {@code announced} is what the attempt has {@linkplain #addUnsettled announced} as refundable. */
+    synchronized void refund(Host clock, Charge charge, long tokens, long announced) {
         charge.refund(now(clock), tokens);
+        if (!getsRefunds || tokens > announced) { // otherwise isUnreachable has allowed for it
+            for (QueueEntry entry = unreachable.first(); entry != null; entry = unreachable.first()) {
+                waiting.main().place(entry);
+            }
+        }
+        getsRefunds = true;
         serve();
+    }
+
+    synchronized void addUnsettled(long tokens) {
+        unsettled += tokens;
+    }
+
+    synchronized void removeUnsettled(long tokens) {
+        unsettled -= tokens;
+        if (tokens > 0 && getsRefunds) {
+            serve(); // the first waiter may have counted on them
+        }
+    }
+
+    /** Returns the pause that is in progress, or from which the rate is recovering; null if there is none. */
+    synchronized @Nullable RatePause currentPause() {
+        return pause;
     }
 
     synchronized void postpone(Host clock, long supposed, long tokens) {
@@ -137,14 +171,14 @@ public final class RateLimiter {
     /** Queues {@code entry}, whose waiter is signalled once it has a reservation. */
     synchronized void enqueue(QueueEntry entry, long ticket) {
         waiting.add(entry, ticket);
-        if (waiting.peek() == entry) {
+        if (waiting.main().first() == entry) {
             serve();
         }
     }
 
     /** Removes {@code entry} from the queue, or cancels its reservation. Has no effect if it has neither. */
     synchronized void withdraw(QueueEntry entry) {
-        boolean blocksOthers = entry.granted || waiting.peek() == entry;
+        boolean blocksOthers = entry.granted || waiting.main().first() == entry;
         waiting.remove(entry);
         if (reservations.remove(entry)) {
             reservedTokens -= entry.cost;
@@ -164,6 +198,16 @@ public final class RateLimiter {
         }
     }
 
+    synchronized boolean isPaused(Host clock) {
+        return pauseNanosLeft(now(clock)) > 0;
+    }
+
+    /** Returns whether an attempt with this ticket would wait only for its own tokens, and not for other attempts or a pause. */
+    synchronized boolean wouldServeNext(Host clock, long ticket) {
+        QueueEntry first = waiting.main().first();
+        return !isPaused(clock) && (first == null || first.rank() > ticket);
+    }
+
     synchronized String describeWait(QueueEntry entry) {
         String paused = pauseNanosLeft(entry.host().nanoTime()) > 0 ? "paused, " : "";
         return "waiting for " + this + " (" + paused + entry.countedIn(waiting.size()) + " waiting)";
@@ -175,12 +219,18 @@ public final class RateLimiter {
             timer.cancel();
             timer = null;
         }
-        for (QueueEntry next = waiting.peek(); next != null && timer == null; next = waiting.peek()) {
+        for (QueueEntry next = waiting.main().first(); next != null && timer == null; next = waiting.main().first()) {
             try {
                 long now = now(next.host());
                 long wait = nanosUntil(now, 1, reservedBefore(next.rank()));
                 if (wait == 0) {
-                    next = waiting.select();
+                    if (isUnreachable(next, now)) {
+                        unreachable.place(next);
+                        continue;
+                    }
+                    if (!waiting.trySelect(next)) {
+                        continue;
+                    }
                     wait = nanosUntil(now, next.cost, reservedBefore(next.rank()));
                 }
                 if (wait == 0) {
@@ -198,9 +248,15 @@ public final class RateLimiter {
     }
 
     @GuardedBy("this")
+    private boolean isUnreachable(QueueEntry entry, long now) {
+        long tokens = Math.min(entry.cost, algorithm.capacity()) - (getsRefunds ? unsettled : 0);
+        return entry.hasDeadline() && tokens > 1 && nanosUntil(now, tokens, 0) >= entry.deadline() - now;
+    }
+
+    @GuardedBy("this")
     private void grant(QueueEntry entry) {
         waiting.remove(entry);
-        reservations.addSorted(entry, WaitQueue.BY_POSITION);
+        reservations.addSorted(entry, WaitLine.BY_POSITION);
         reservedTokens += entry.cost;
         entry.granted = true;
         checking = entry.needsOtherRates ? entry : checking;
@@ -240,7 +296,7 @@ public final class RateLimiter {
         return pause == null ? 0 : pause.nanosLeft(now);
     }
 
-    private long nanosFor(double tokens) {
+    long nanosFor(double tokens) {
         return Math.clamp((long) (tokens * algorithm.nanosPerToken()), 1, Durations.MAX_NANOS);
     }
 

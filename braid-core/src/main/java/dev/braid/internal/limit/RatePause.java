@@ -29,6 +29,14 @@ final class RatePause {
         return nanosLeft(now) > 0 ? nanosLeft(now) : pace.nanosUntil(now, tokens);
     }
 
+    /**
+     * Counts the refund of an attempt that started before the pause and was answered, because the service has released those tokens too.
+     * A rejected attempt's refund must not count: the service never had those tokens, so the next attempt would be rejected as well.
+     */
+    void credit(long now, long tokens) {
+        pace.refund(now + nanosLeft(now), tokens);
+    }
+
     boolean hasRecovered(long now) {
         return nanosUntil(now, pace.capacity()) == 0;
     }

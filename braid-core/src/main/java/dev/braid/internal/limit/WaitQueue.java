@@ -1,40 +1,33 @@
 package dev.braid.internal.limit;
 
-import dev.braid.internal.host.IntrusiveList;
 import java.util.Objects;
-import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The attempts that wait for a pool or a rate. They are served in arrival order, except for those that {@link OverloadControl} promotes
- * or considers hopeless. Hopeless ones move to a second list, so that each is examined only once, and are served only while no other
- * attempt waits, the one with the most time first. Not thread-safe.
+ * or considers hopeless. The limit may also move entries from the main line to lines of its own, where they do not block the others. Not
+ * thread-safe.
  */
 final class WaitQueue {
 
-    static final ToLongFunction<QueueEntry> BY_POSITION = entry -> entry.position;
-
-    private static final ToLongFunction<QueueEntry> BY_DEADLINE = QueueEntry::deadline;
-
     private final OverloadControl overload;
-    private final IntrusiveList<QueueEntry> inOrder = new IntrusiveList<>();
-    private final IntrusiveList<QueueEntry> hopeless = new IntrusiveList<>();
+    private final WaitLine main = new WaitLine();
 
+    private int size;
     private long highestSelectedPosition;
     private long highestTicketWithoutDeadline;
-    private int withoutDeadline;
     private long skipped;
 
     WaitQueue(OverloadControl overload) {
         this.overload = overload;
     }
 
-    int size() {
-        return inOrder.size() + hopeless.size();
+    WaitLine main() {
+        return main;
     }
 
-    boolean isEmpty() {
-        return inOrder.isEmpty() && hopeless.isEmpty();
+    /** Returns the number of entries in all lines. */
+    int size() {
+        return size;
     }
 
     /** Returns how many attempts have left the queue unserved after a later one overtook them. */
@@ -47,88 +40,67 @@ final class WaitQueue {
         entry.ticket = ticket;
         entry.position = ticket;
         if (!entry.hasDeadline()) {
-            withoutDeadline++;
             highestTicketWithoutDeadline = Math.max(highestTicketWithoutDeadline, ticket);
-        } else if (overload.isActive(entry.host())) {
-            if (isEmpty()) {
-                overload.onFoundQueueEmpty(entry);
-            } else if (overload.tryPromote(entry)) {
-                entry.position = Math.min(ticket, Math.max(highestSelectedPosition, highestTicketWithoutDeadline));
-            }
         }
-        inOrder.addSorted(entry, BY_POSITION);
+        if (overload.isActive(entry.host()) && overload.onQueued(entry) && size > 0) {
+            entry.position = Math.min(ticket, Math.max(highestSelectedPosition, highestTicketWithoutDeadline));
+        }
+        main.place(entry);
+        size++;
     }
 
     /** Removes {@code entry} if it is in the queue. */
     void remove(QueueEntry entry) {
-        if (inOrder.remove(entry)) {
-            withoutDeadline -= entry.hasDeadline() ? 0 : 1;
-        } else if (hopeless.remove(entry) && entry.position < highestSelectedPosition) {
-            skipped++;
+        if (entry.line != null) {
+            entry.line.remove(entry);
+            size--;
+            skipped += entry.hopeless && entry.position < highestSelectedPosition ? 1 : 0;
         }
     }
 
-    /** Returns the first candidate for {@link #select}; null if the queue is empty. */
-    @Nullable QueueEntry peek() {
-        return inOrder.isEmpty() ? hopeless.last() : inOrder.first();
-    }
-
     /**
-     * Chooses the entry to serve next, and leaves it in the queue, which must not be empty. Called as soon as any capacity is free. The
-     * choice stands while the entry waits for the rest of its cost, because otherwise small attempts would starve a large one.
+     * Chooses the first entry of a line to be served next, and leaves it in the queue. Called as soon as any capacity is free. The choice
+     * stands while the entry waits for the rest of its cost, because otherwise small attempts would starve a large one.
+     *
+     * @return false if the order has changed instead, so that the caller has to look for the first entry again
      */
-    QueueEntry select() {
+    boolean trySelect(QueueEntry first) {
+        WaitLine line = Objects.requireNonNull(first.line);
         try {
-            if (overload.isActive(Objects.requireNonNull(peek()).host())) {
-                return selectViable();
+            if (overload.isActive(first.host())) {
+                return trySelectViable(first, line);
             }
         } catch (OutOfMemoryError _) {
             // Capacity must be passed on however full the heap is, and arrival order needs no memory.
         }
-        for (QueueEntry entry = hopeless.last(); entry != null; entry = hopeless.last()) {
-            restore(entry);
+        line.restoreAll();
+        if (line.first() != first) {
+            return false;
         }
-        return markSelected(Objects.requireNonNull(inOrder.first()));
+        markSelected(first);
+        return true;
     }
 
-    private QueueEntry selectViable() {
-        double withDeadline = 1 - (double) withoutDeadline / size();
-        for (QueueEntry first = inOrder.first(); first != null && overload.isHopeless(first, withDeadline); first = inOrder.first()) {
-            inOrder.remove(first);
+    private boolean trySelectViable(QueueEntry first, WaitLine line) {
+        if (!first.hopeless && overload.isHopeless(first)) {
+            first.hopeless = true;
             first.skipped = true;
-            hopeless.addSorted(first, BY_DEADLINE);
+            line.place(first);
+            return false;
         }
-        QueueEntry next = Objects.requireNonNull(peek());
-        restore(next);
-        if (overload.startCall(markSelected(next))) {
-            restoreSiblings(next);
+        line.restore(first);
+        markSelected(first);
+        if (overload.startCall(first)) {
+            line.restoreSiblings(first);
         }
-        return next;
+        return true;
     }
 
-    /** Gives the other attempts of a call that has just started their places back. */
-    private void restoreSiblings(QueueEntry started) {
-        for (QueueEntry entry = hopeless.last(); entry != null && entry.deadline() - started.deadline() >= 0; ) {
-            QueueEntry previous = hopeless.previous(entry);
-            if (entry.call == started.call) {
-                restore(entry);
-            }
-            entry = previous;
-        }
-    }
-
-    private void restore(QueueEntry entry) {
-        if (hopeless.remove(entry)) {
-            inOrder.addSorted(entry, BY_POSITION);
-        }
-    }
-
-    private QueueEntry markSelected(QueueEntry entry) {
+    private void markSelected(QueueEntry entry) {
         if (!entry.selected && entry.hasDeadline()) {
             entry.selectedAt = entry.host().nanoTime();
         }
         entry.selected = true;
         highestSelectedPosition = Math.max(highestSelectedPosition, entry.position);
-        return entry;
     }
 }

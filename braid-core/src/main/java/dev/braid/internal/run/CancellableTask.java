@@ -144,6 +144,15 @@ public abstract class CancellableTask implements ContextSupplier {
         }
 
         @Override
+        public @Nullable ContextNode enclosingCall() {
+            ContextNode call = super.enclosingCall();
+            for (ContextNode node = around(); call == null && node != null; node = node.around()) {
+                call = node instanceof RunContext ? node : null;
+            }
+            return call;
+        }
+
+        @Override
         protected boolean belongsToTasks() {
             return true;
         }

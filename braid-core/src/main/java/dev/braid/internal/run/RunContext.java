@@ -7,6 +7,7 @@ import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.host.PartialResult;
 import dev.braid.internal.observe.RunObservation;
+import dev.braid.internal.plan.RunOptions;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -104,6 +105,13 @@ final class RunContext extends ContextNode implements LiveRun.Member {
     @Override
     protected boolean belongsToTasks() {
         return true;
+    }
+
+    /** Successive runs under {@code withDeadline} share it, although no context encloses them. */
+    @Override
+    public Object deadlineKey() {
+        RunOptions options = progress.plan().run();
+        return options.deadline() != null && options.timeout() == null ? options.deadline() : this;
     }
 
     @Override

@@ -141,7 +141,7 @@ public final class PermitStress {
         static boolean acquire(PermitPool pool, int weight, Context context) {
             try {
                 PermitRequest request = PermitRequest.of(pool).withCost(new Cost.Fixed(weight));
-                context.run(() -> request.acquire(CurrentContext.node(), "task", "policy"));
+                context.run(() -> request.acquire(CurrentContext.node(), "task", () -> "policy"));
                 return true;
             } catch (CancelledException e) {
                 return false;

@@ -1,0 +1,95 @@
+package dev.braid.internal.limit;
+
+import dev.braid.internal.host.IntrusiveList;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Waiting attempts in the order in which they are served: by position, followed by the hopeless ones, of which the one with the most time
+ * comes first. Hopeless ones have their own list, so that each is examined only once. Allocates nothing. Not thread-safe.
+ */
+final class WaitLine {
+
+    static final ToLongFunction<QueueEntry> BY_POSITION = entry -> entry.position;
+
+    private static final ToLongFunction<QueueEntry> BY_DEADLINE = QueueEntry::deadline;
+
+    private final IntrusiveList<QueueEntry> inOrder = new IntrusiveList<>();
+    private final IntrusiveList<QueueEntry> hopeless = new IntrusiveList<>();
+
+    /** Returns whichever entry is served first. */
+    static @Nullable QueueEntry firstOf(@Nullable QueueEntry a, @Nullable QueueEntry b) {
+        if (a == null || b == null) {
+            return a == null ? b : a;
+        }
+        if (a.hopeless != b.hopeless) {
+            return a.hopeless ? b : a;
+        }
+        return (a.hopeless ? a.deadline() - b.deadline() >= 0 : a.position <= b.position) ? a : b;
+    }
+
+    @Nullable QueueEntry first() {
+        return inOrder.isEmpty() ? hopeless.last() : inOrder.first();
+    }
+
+    /** Moves {@code entry} to its place in this line, from wherever it is. */
+    void place(QueueEntry entry) {
+        if (entry.line != null) {
+            entry.line.remove(entry);
+        }
+        entry.line = this;
+        if (entry.hopeless) {
+            hopeless.addSorted(entry, BY_DEADLINE);
+        } else {
+            inOrder.addSorted(entry, BY_POSITION);
+        }
+    }
+
+    void remove(QueueEntry entry) {
+        inOrder.remove(entry);
+        hopeless.remove(entry);
+        entry.line = null;
+    }
+
+    /** Gives all hopeless entries their places back. */
+    void restoreAll() {
+        for (QueueEntry entry = hopeless.last(); entry != null; entry = hopeless.last()) {
+            restore(entry);
+        }
+    }
+
+    /** Gives the other attempts of a call that has just started their places back. */
+    void restoreSiblings(QueueEntry started) {
+        for (QueueEntry entry = hopeless.last(); entry != null; ) {
+            QueueEntry previous = hopeless.previous(entry);
+            if (entry.call == started.call) {
+                restore(entry);
+            } else if (entry.deadline() - started.deadline() < 0) {
+                return;
+            }
+            entry = previous;
+        }
+    }
+
+    void restore(QueueEntry entry) {
+        if (entry.hopeless) {
+            entry.hopeless = false;
+            place(entry);
+        }
+    }
+
+    /** Returns the matching entry that would be served last; null if there is none. */
+    @Nullable QueueEntry last(Predicate<QueueEntry> condition) {
+        for (QueueEntry entry = hopeless.first(); entry != null; entry = hopeless.next(entry)) {
+            if (condition.test(entry)) {
+                return entry;
+            }
+        }
+        QueueEntry entry = inOrder.last();
+        while (entry != null && !condition.test(entry)) {
+            entry = inOrder.previous(entry);
+        }
+        return entry;
+    }
+}
