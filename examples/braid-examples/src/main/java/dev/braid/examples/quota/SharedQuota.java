@@ -1,0 +1,51 @@
+package dev.braid.examples.quota;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+
+import dev.braid.FanOut;
+import dev.braid.Rate;
+import dev.braid.examples.quota.Model.Answer;
+import dev.braid.examples.quota.Model.Prompt;
+import java.io.IOException;
+import java.util.List;
+
+/** Shares a token quota between batches and chat requests, and keeps a fifth of it free for the chat. */
+public final class SharedQuota {
+
+    private final Rate tokens = tokensPerMinute(30_000);
+    private final Rate batchTokens = tokensPerMinute(24_000);
+
+    private final FanOut chat = FanOut.unlimited().withRate(tokens).withTimeout(ofSeconds(30));
+    private final FanOut batch = FanOut.limit(32).withRate(tokens, batchTokens);
+
+    private final Model model;
+
+    /** Creates a client of {@code model}. */
+    public SharedQuota(Model model) {
+        this.model = model;
+    }
+
+    /** Answers a user who is waiting. */
+    public Answer ask(Prompt question) throws IOException, InterruptedException {
+        return chat.map(List.of(question), prompt -> {
+            Answer answer = model.ask(prompt);
+            tokens.settle(answer.usedTokens());
+            return answer;
+        }).getFirst();
+    }
+
+    /** Answers a batch, in input order. */
+    public List<Answer> askAll(List<Prompt> prompts) throws IOException, InterruptedException {
+        return batch.map(prompts, prompt -> {
+            Answer answer = model.ask(prompt);
+            tokens.settle(answer.usedTokens());
+            batchTokens.settle(answer.usedTokens());
+            return answer;
+        });
+    }
+
+    private static Rate tokensPerMinute(int quota) {
+        return Rate.of(quota, ofMinutes(1)).burst(quota).weighing((Prompt prompt) -> prompt.inputTokens() + prompt.maxOutputTokens());
+    }
+}
