@@ -40,6 +40,7 @@ class HalfDoneRequestsTest {
                     case EXECUTOR -> {
                         try (var executor = REQUESTS.withPermits(bounded).executor()) {
                             executor.execute(() -> {});
+                            sleep(5); // close() would wait for the command in real time
                         }
                     }
                 }
