@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Calls.</b> All attempts under one deadline succeed or fail together, whether they are the tasks of one run or the successive
  * queries of a request, with or without timeouts of their own. So they are admitted together: once one has been selected, the others are
- * never skipped, and under full pressure they move to the front of the queue. For the same reason, a duration is that of a whole call.
+ * never skipped, and under full pressure they move to the front of the queue. For the same reason, durations cover whole calls.
  */
 final class OverloadControl {
 

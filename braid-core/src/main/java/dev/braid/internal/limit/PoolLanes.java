@@ -20,7 +20,7 @@ final class PoolLanes {
 
     private final WaitLine main;
 
-    /** The keys are those of {@link LimitSet#laneKeysAt}. A lane exists while it has yielded permits or waiters. */
+    /** The keys come from {@link LimitSet#laneKeysAt}. A lane exists while it has yielded permits or waiters. */
     private final Map<Object, PoolLane> lanes = new HashMap<>(0);
 
     private final IntrusiveList<PoolLane> withWaiters = new IntrusiveList<>();
