@@ -2,6 +2,7 @@ package dev.braid.internal.context;
 
 import dev.braid.DeadlineExceededException;
 import java.io.InterruptedIOException;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileLockInterruptionException;
@@ -24,8 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CancellationReports {
 
+    /** The JDK's message when an interrupt closes the socket on which a virtual thread is blocked. */
+    private static final String CLOSED_BY_INTERRUPT = "Closed by interrupt";
+
     /** The complete messages that libraries use to report an interrupt or a cancelled request in a generic exception type. */
-    private static final String KNOWN_MESSAGES = "Closed by interrupt" // the JDK's sockets
+    private static final String KNOWN_MESSAGES = CLOSED_BY_INTERRUPT
             + "|(?:sleep |operation |request |thread )?(?:interrupted|cancell?ed)\\.?" // HTTP clients, among others
             + "|(?:ERROR: )?canceling statement due to user request(?:\\n  \\w.*)*" // PostgreSQL; the driver adds lines of details
             + "|Statement cancelled due to client request" // MySQL's driver
@@ -64,6 +68,10 @@ public final class CancellationReports {
      * Returns the real failures in what a cancelled task has thrown. That is the exception itself, unless it only reports the cancellation.
      * In that case each exception that is suppressed in it, or in one of its causes, is judged in the same way.
      *
+     * <p>After an interrupt has closed a socket, the client's cleanup often fails on it. So "Socket closed" only reports the cancellation
+     * if it accompanies the interrupt's exception. A {@code finally} block may have replaced that exception, but the JDK leaves the
+     * interrupt pending, so that counts as evidence too. Otherwise, other code closed the socket, which may be a bug.
+     *
      * @param reason why the task was cancelled. It is reported anyway, so the search skips it
      */
     public static List<Throwable> failuresIn(Throwable thrown, @Nullable Throwable reason) {
@@ -80,7 +88,10 @@ public final class CancellationReports {
             }
             List<Throwable> chain = withCauses(next, reason);
             boolean causedByReason = reason != null && SafeText.cause(chain.getLast()) == reason;
-            if (!causedByReason && chain.stream().noneMatch(CancellationReports::isReport)) {
+            boolean onlyReports = causedByReason
+                    || chain.stream().anyMatch(CancellationReports::isReport)
+                    || (isClosedSocket(chain.getLast()) && wasClosedByInterrupt(thrown, reason));
+            if (!onlyReports) {
                 failures.add(next);
             } else {
                 chain.stream()
@@ -108,6 +119,20 @@ public final class CancellationReports {
             case CancellationException _, DeadlineExceededException _ -> true;
             default -> knownMessages().matcher(Objects.requireNonNullElse(SafeText.message(thrown), "")).matches();
         };
+    }
+
+    private static boolean isClosedSocket(Throwable thrown) {
+        return switch (SafeText.message(thrown)) {
+            case "Socket closed", "Socket is closed" -> thrown instanceof SocketException;
+            case "Attempting to read from a broken connection." -> true; // Jedis, when it closes a pipeline
+            case null, default -> false;
+        };
+    }
+
+    private static boolean wasClosedByInterrupt(Throwable thrown, @Nullable Throwable reason) {
+        RunningTask task = CurrentContext.task();
+        return (task != null && task.threwWithInterruptPending() && Thread.currentThread().isVirtual())
+                || Failures.reachable(thrown, reason).stream().map(SafeText::message).anyMatch(CLOSED_BY_INTERRUPT::equals);
     }
 
     private static Pattern knownMessages() {

@@ -82,7 +82,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         try {
             claim = source.claim(worker, maxTasks);
         } catch (Throwable thrown) {
-            onSourceThrew(worker, thrown);
+            onSourceThrew((TaskWorker) worker, thrown);
         }
         if (claim != Claim.TASK && !sized && context.ownCause() == null) {
             reportTaskCount();
@@ -90,7 +90,8 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         return claim;
     }
 
-    private void onSourceThrew(Worker worker, Throwable thrown) {
+    private void onSourceThrew(TaskWorker worker, Throwable thrown) {
+        worker.recordPendingInterrupt();
         if (worker.isCancelled() || context.isOverdue(thrown) || context.isCauseOf(thrown)) {
             termination.addThrownByCancelled(thrown);
         } else if (thrown instanceof InterruptedException) {
@@ -181,6 +182,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
     private void onThrew(TaskWorker worker, Object task, long index, Throwable thrown) {
         worker.restoreThread();
+        worker.recordPendingInterrupt();
         worker.setFailing(true);
         try {
             boolean overdue = context.isOverdue(thrown);

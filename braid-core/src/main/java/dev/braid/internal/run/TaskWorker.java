@@ -67,12 +67,25 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
      */
     private volatile boolean failing;
 
+    /** Used by the worker's thread only. */
+    private boolean threwWithInterruptPending;
+
     TaskWorker(EnclosingRun run) {
         this.run = run;
     }
 
     void setFailing(boolean now) {
         failing = now;
+    }
+
+    /** Called when the task or the source has thrown, before {@link #end()} clears the interrupt. */
+    void recordPendingInterrupt() {
+        threwWithInterruptPending = Thread.currentThread().isInterrupted() && isInterrupted();
+    }
+
+    @Override
+    public boolean threwWithInterruptPending() {
+        return threwWithInterruptPending;
     }
 
     /** Returns whether a task is running, or has a failure that is not yet recorded. */
