@@ -206,8 +206,8 @@ public sealed interface FanOut extends CallForms permits Policy {
      *     {@code invokeAny}, so that their callers stop waiting. The other tasks that it returns complete their futures if you run them.
      * <li><b>Failures.</b> Exceptions from commands passed to {@code execute} go to the worker thread's uncaught exception handler. The
      *     executor can {@linkplain #withRetry retry} only the failures it sees. It sees failures from {@code submit}, {@code invokeAll} and
-     *     {@code invokeAny}, but a {@code CompletableFuture} catches its own. Commands passed to {@code execute} are not
-     *     {@linkplain #withHedge hedged}.
+     *     {@code invokeAny}, but a {@code CompletableFuture} or another library's {@code FutureTask} catches its own. Commands passed to
+     *     {@code execute} are not {@linkplain #withHedge hedged}.
      * <li><b>Deadlines.</b> If a submitted task's deadline passes while it is queued, the task fails without running. A command passed to
      *     {@code execute} still runs, in a cancelled context, so that any {@code CompletableFuture} that depends on it completes. Queued
      *     tasks are treated in the same way when the {@linkplain #withBaseContext base context} is cancelled. New submissions are then
@@ -225,6 +225,9 @@ public sealed interface FanOut extends CallForms permits Policy {
      *     {@code submit} and {@code execute} block while the queue is full, unless they are called from one of this executor's tasks. An
      *     interrupt, a cancellation or a shutdown aborts the wait with a {@link java.util.concurrent.RejectedExecutionException}, and the
      *     interrupt status is preserved. {@code invokeAll} and {@code invokeAny} wait only for their tasks, not for space in the queue.
+     *     Do not give such an executor to a library, which may deadlock by submitting while it holds a lock. If submissions are blocked for
+     *     the {@linkplain #withGrace grace period} while no task finishes, a warning is logged. It is not repeated until the executor has
+     *     been idle.
      * <li><b>Closing.</b> {@code close()} joins all tasks. If it is interrupted, it cancels them first, and queued tasks never run. An
      *     executor without tasks has no threads and need not be closed. Its threads do not keep the JVM running: without {@code close()},
      *     tasks that have not finished when {@code main} returns are lost.
@@ -352,7 +355,8 @@ public sealed interface FanOut extends CallForms permits Policy {
 
     /**
      * Returns a policy with the given grace period for cancelled tasks. If a task is still running this long after it was cancelled, Braid
-     * logs a warning and calls {@link Observer#taskStuck}. The default is five seconds.
+     * logs a warning and calls {@link Observer#taskStuck}. An {@linkplain #executor() executor} also logs a warning if its window blocks
+     * submissions this long while no task finishes. The default is five seconds.
      *
      * @throws IllegalArgumentException if the period is not positive
      */

@@ -59,6 +59,10 @@ public final class Waiter extends IntrusiveList.Node<Waiter> {
         signal();
     }
 
+    public Thread thread() {
+        return thread;
+    }
+
     public Host host() {
         return context.host();
     }

@@ -9,7 +9,6 @@ import dev.braid.internal.context.SafeText;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.ContextClassLoader;
 import dev.braid.internal.host.Interrupts;
-import dev.braid.internal.host.IntrusiveList;
 import dev.braid.internal.plan.LimitOptions;
 import dev.braid.internal.plan.RunPlan;
 import java.util.List;
@@ -39,9 +38,9 @@ final class SubmissionGate {
     @GuardedBy("this")
     private int runs;
 
-    /** The threads that wait for room. */
+    /** Used under the lock, so that no wakeup is lost between checking for room and waiting. */
     @GuardedBy("this")
-    private final IntrusiveList<Waiter> submitters = new IntrusiveList<>();
+    private final BlockedSubmitters submitters;
 
     /**
      * The parent of all tasks' contexts. From outside the executor, only the policy's base context can cancel it. Replaced only while
@@ -54,6 +53,7 @@ final class SubmissionGate {
         this.plan = policy.sharedPlan();
         this.window = policy.queueCapacity();
         this.context = new CancellableContextNode(policy.baseContext());
+        this.submitters = new BlockedSubmitters(policy, context.host());
     }
 
     /** Returns the parent of all tasks' contexts. */
@@ -140,7 +140,7 @@ final class SubmissionGate {
             throw shutdownException();
         }
         if (context.isCancelledHereOrAbove()) {
-            wakeSubmitter(); // pass the wakeup on, because this submitter will not use the room
+            submitters.wakeFirst(); // pass the wakeup on, because this submitter will not use the room
             throw new BaseCancelledException(context);
         }
     }
@@ -166,27 +166,20 @@ final class SubmissionGate {
         } catch (Throwable thrown) {
             synchronized (this) {
                 if (!submitters.remove(waiter)) {
-                    wakeSubmitter(); // pass the wakeup on, because this submitter will not use the room
+                    submitters.wakeFirst(); // pass the wakeup on, because this submitter will not use the room
                 }
             }
             throw thrown;
         }
     }
 
-    @GuardedBy("this")
-    private void wakeSubmitter() {
-        Waiter waiting = submitters.poll();
-        if (waiting != null) {
-            waiting.signal();
-        }
-    }
-
-    /** Called when a queued task has started or was removed. */
+    /** Called when a task has started, has finished or was removed from the queue. */
     void onRoom() {
         if (window != UNBOUNDED) {
             synchronized (this) {
+                submitters.onProgress();
                 if (hasRoom()) {
-                    wakeSubmitter();
+                    submitters.wakeFirst();
                 }
             }
         }
@@ -200,9 +193,7 @@ final class SubmissionGate {
         synchronized (this) {
             shutdown = true;
             current = run;
-            while (!submitters.isEmpty()) {
-                wakeSubmitter();
-            }
+            submitters.wakeAll();
             endIfShutDown();
         }
         if (current != null) {
@@ -226,6 +217,7 @@ final class SubmissionGate {
         runs--;
         if (run == closed) {
             run = null;
+            submitters.onIdle();
         }
         endIfShutDown();
     }

@@ -2,6 +2,7 @@ package dev.braid.internal.executor;
 
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.Durations;
 import dev.braid.internal.crew.ListSource;
 import dev.braid.internal.fanin.ListFanIn;
 import dev.braid.internal.flight.Flight;
@@ -57,6 +58,10 @@ final class TaskPolicy {
     /** Returns how many tasks may wait in the queue; {@link LimitOptions#DEFAULT_WINDOW} if unbounded. */
     int queueCapacity() {
         return policy.limits().window();
+    }
+
+    long graceNanos() {
+        return Durations.nanos(policy.threads().interruption().grace());
     }
 
     ContextNode baseContext() {

@@ -43,7 +43,7 @@ public final class StackFrames {
      * its own: Braid's frame that calls the function is on top. If the initializer itself has called the run, it waits forever. The
      * description therefore identifies the initializer.
      */
-    static String place(StackTraceElement[] stack, Stream<StackTraceElement[]> others) {
+    public static String place(StackTraceElement[] stack, Stream<StackTraceElement[]> others) {
         if (stack.length == 0) {
             return "";
         }
