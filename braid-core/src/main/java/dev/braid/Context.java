@@ -284,6 +284,19 @@ public sealed interface Context permits CancellableContext, ContextNode {
     CancellableContext withCancel();
 
     /**
+     * Returns a child context that adds {@code propagator} to every call made inside its {@link #run} or {@link #call}, whatever the call's
+     * policy. This lets a server interceptor propagate its framework's state. Applications usually use {@link FanOut#withPropagator}.
+     *
+     * <p>The propagator is applied before the policy's own. Tasks, executor tasks and all derived contexts inherit it, so it also applies
+     * to nested calls. It does not apply to tasks on a cluster.
+     *
+     * <p>A {@linkplain #shielded() shield} or a {@linkplain #detached() detached} context calls {@link Propagator#captureDetached()} when
+     * it is created, and sets that state on each thread that enters it. So does the shield of an {@link #onCancel} action. If the
+     * propagator throws there, the exception is logged and the block still runs.
+     */
+    Context withPropagator(Propagator propagator);
+
+    /**
      * Runs {@code block} on the calling thread with this context as the {@linkplain #current() current} context. The block runs even if
      * this context is already cancelled.
      */

@@ -2,6 +2,7 @@ package dev.braid.spec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Propagator;
 import java.util.Collections;
@@ -40,5 +41,23 @@ class PropagationSpecTest {
         }
 
         assertThat(found).containsExactly("ada local");
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void P11_a_propagator_of_the_context_reaches_each_task_and_its_nested_calls(Combination combination) throws Exception {
+        Set<String> found = Collections.synchronizedSet(new HashSet<>());
+
+        LOCAL.set("local");
+        try {
+            Context.current().withPropagator(Propagator.of(LOCAL)).call(() -> combination.run(combination.policy(), 10, task -> {
+                found.add(LOCAL.get() + " " + FanOut.unlimited().call(() -> String.valueOf(LOCAL.get())));
+                return task;
+            }));
+        } finally {
+            LOCAL.remove();
+        }
+
+        assertThat(found).containsExactly("local local");
     }
 }

@@ -4,6 +4,7 @@ import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
+import dev.braid.Propagator;
 import dev.braid.TaskCallable;
 import dev.braid.TaskTimeoutException;
 import dev.braid.internal.host.Cancellation;
@@ -22,6 +23,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
 
     private final @Nullable ContextNode around;
     private final boolean shielding;
+    private final ContextPropagators propagators;
 
     /** The innermost enclosing context whose code holds a resource and waits for the code in this one. */
     private final @Nullable HoldingContext enclosingHolder;
@@ -31,7 +33,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
 
     /** Creates a context that nothing cancels, on the given host. */
     public ContextNode(Host host) {
-        this(null, null, host, NO_DEADLINE, false);
+        this(null, null, host, NO_DEADLINE, false, ContextPropagators.NONE);
     }
 
     /** Creates a child with its parent's deadline and shield. */
@@ -41,20 +43,36 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
 
     /** Creates a child; {@code deadline} is its own or its parent's, whichever is sooner. */
     public ContextNode(ContextNode parent, long deadline, boolean shielding) {
-        this(parent, parent, parent.host(), deadline, shielding);
+        this(parent, deadline, shielding, parent.propagators);
+    }
+
+    /** Creates a child with its own propagators. */
+    protected ContextNode(ContextNode parent, long deadline, boolean shielding, ContextPropagators propagators) {
+        this(parent, parent, parent.host(), deadline, shielding, propagators);
     }
 
     private ContextNode(
-            @Nullable ContextNode parent, @Nullable ContextNode around, Host host, long deadline, boolean shielding) {
+            @Nullable ContextNode parent,
+            @Nullable ContextNode around,
+            Host host,
+            long deadline,
+            boolean shielding,
+            ContextPropagators propagators) {
         super(parent, host, deadline);
         this.around = around;
         this.shielding = shielding;
+        this.propagators = propagators;
         this.enclosingHolder = around == null || isDetached() ? null : around.holder();
     }
 
     @Override
     public final ContextNode context() {
         return this;
+    }
+
+    @Override
+    public final ContextPropagators propagators() {
+        return propagators;
     }
 
     /**
@@ -228,12 +246,17 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
         return new CancellableContextNode(this);
     }
 
+    @Override
+    public final Context withPropagator(Propagator propagator) {
+        return new ContextNode(this, deadlineNanos(), shielding, propagators.with(Objects.requireNonNull(propagator, "propagator")));
+    }
+
     public final ContextNode detach() {
-        return new ContextNode(null, this, host(), NO_DEADLINE, false);
+        return new ContextNode(null, this, host(), NO_DEADLINE, false, propagators.detach());
     }
 
     public final ContextNode shield() {
-        return new ContextNode(null, this, host(), NO_DEADLINE, true);
+        return new ContextNode(null, this, host(), NO_DEADLINE, true, propagators.detach());
     }
 
     /** Converts {@code instant} to the clock used for deadlines. An instant in the past becomes the current time. */
@@ -256,6 +279,9 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     public final <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> block)
             throws X, InterruptedException {
         Objects.requireNonNull(block, "block");
+        if (propagators.needsDetachedState()) {
+            return new ContextBinding(this).<R, X>call(() -> propagators.<R, X>callWithDetachedState(block));
+        }
         return new ContextBinding(this).call(block);
     }
 }

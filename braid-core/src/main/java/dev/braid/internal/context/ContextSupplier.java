@@ -5,4 +5,7 @@ public interface ContextSupplier {
 
     /** Returns the same context each time. */
     ContextNode context();
+
+    /** Returns the context's propagators without creating it. */
+    ContextPropagators propagators();
 }

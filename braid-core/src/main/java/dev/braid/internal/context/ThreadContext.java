@@ -9,6 +9,10 @@ public interface ThreadContext extends Cancellation.Caller {
 
     ContextNode context();
 
+    default ContextPropagators propagators() {
+        return context().propagators();
+    }
+
     @Override
     default Host host() {
         return context().host();

@@ -13,6 +13,7 @@
  *     {@code CancelAction}s last.
  * <li>{@code CancellableContextNode} implements {@code withCancel()}, {@code HoldingContext} is the context of code that holds a resource,
  *     and {@code ContextBinding} implements {@code Context.call}.
+ * <li>{@code ContextPropagators} holds the propagators that a context adds to the calls made in it.
  * <li>{@code ThreadContext}, {@code RunningTask} and {@code Shieldable} are this layer's interfaces to the layers above.
  * <li>{@code InternalAccess} exposes hidden members of public classes to the internal layers; {@code ExceptionAccess} does the same for
  *     exceptions.

@@ -1,6 +1,7 @@
 package dev.braid.internal.executor;
 
 import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.ContextPropagators;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.limit.PermitDemand;
 import dev.braid.internal.limit.PermitPool;
@@ -164,6 +165,12 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
         @Override
         protected ContextNode parent() {
             return parent;
+        }
+
+        /** The task's context is not derived from the submitter's, but nested calls need the same propagators. */
+        @Override
+        public ContextPropagators propagators() {
+            return snapshot.inherited();
         }
 
         @Override

@@ -144,7 +144,7 @@ public record RemoteForms(FanOut policy, Cluster cluster, RemoteOptions options)
                 values.add(new SentValue(key, value.get()));
             }
         }
-        Map<Object, Propagator.Snapshot> snapshots = ContextSnapshot.captureDetached(plan()).snapshots();
+        Map<Object, Propagator.Snapshot> snapshots = ContextSnapshot.captureForCluster(plan()).snapshots();
         snapshots.forEach((propagator, snapshot) -> {
             if (!(snapshot instanceof Serializable)) {
                 throw new EngineException(plan().label() + ": the state captured by the propagator " + SafeText.of(propagator)

@@ -1,6 +1,7 @@
 package dev.braid.internal.run;
 
 import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.ContextPropagators;
 import dev.braid.internal.context.ContextSupplier;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -49,6 +50,11 @@ public abstract class CancellableTask implements ContextSupplier {
     /** Returns the deadline of the task's context. */
     protected long deadlineNanos() {
         return parent().deadlineNanos();
+    }
+
+    @Override
+    public ContextPropagators propagators() {
+        return parent().propagators();
     }
 
     /** Returns the cancellation cause to use when the task's own deadline, which is earlier than the parent's, passes. */
@@ -140,7 +146,7 @@ public abstract class CancellableTask implements ContextSupplier {
     private final class OwnContext extends ContextNode implements LiveRun.Member {
 
         OwnContext() {
-            super(CancellableTask.this.parent(), CancellableTask.this.deadlineNanos(), false);
+            super(CancellableTask.this.parent(), CancellableTask.this.deadlineNanos(), false, CancellableTask.this.propagators());
         }
 
         @Override

@@ -3,6 +3,8 @@ package dev.braid.internal.run;
 import dev.braid.Propagator;
 import dev.braid.TaskCallable;
 import dev.braid.TaskFunction;
+import dev.braid.internal.context.ContextPropagators;
+import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.SafeText;
@@ -29,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ContextSnapshot {
 
-    private static final ContextSnapshot NOTHING = new ContextSnapshot(null, List.of(), false, ObserverSnapshot.NONE);
+    private static final ContextSnapshot NOTHING =
+            new ContextSnapshot(null, List.of(), ContextPropagators.NONE, false, ObserverSnapshot.NONE);
 
     /** The snapshot of one propagator; {@code source} is that propagator, for its name in messages. */
     private record Captured(Object source, Propagator.Snapshot snapshot) {}
@@ -39,50 +42,67 @@ public final class ContextSnapshot {
 
     private final List<Captured> parts;
 
+    /** The propagators that came from the caller's context rather than from the policy. */
+    private final ContextPropagators inherited;
+
     /** Whether observers may also set state, nested inside the scoped values and propagators. */
     private final boolean observed;
 
     /** The state that observers captured on the calling thread, for a pipeline, whose stages start on other threads. */
     private final ObserverSnapshot observerSnapshot;
 
-    private ContextSnapshot(ScopedValue.@Nullable Carrier bound, List<Captured> parts, boolean observed, ObserverSnapshot observerSnapshot) {
+    private ContextSnapshot(
+            ScopedValue.@Nullable Carrier bound,
+            List<Captured> parts,
+            ContextPropagators inherited,
+            boolean observed,
+            ObserverSnapshot observerSnapshot) {
         this.bound = bound;
         this.parts = parts;
+        this.inherited = inherited;
         this.observed = observed;
         this.observerSnapshot = observerSnapshot;
     }
 
     /**
-     * Captures from the calling thread the values that the policy propagates to its tasks.
+     * Captures from the calling thread the values that its context and the policy propagate to tasks.
      *
      * @throws dev.braid.FanOutException if a propagator throws
      */
     public static ContextSnapshot capture(RunPlan plan) {
-        return capture(plan, Propagator::capture);
+        return capture(plan, CurrentContext.propagators(), Propagator::capture);
     }
 
-    /** As {@link #capture}, for tasks that may outlast the work of the calling thread, or run on other machines. */
+    /** As {@link #capture}, for tasks that may outlast the work of the calling thread. */
     public static ContextSnapshot captureDetached(RunPlan plan) {
-        return capture(plan, Propagator::captureDetached);
+        return capture(plan, CurrentContext.propagators(), Propagator::captureDetached);
     }
 
-    private static ContextSnapshot capture(RunPlan plan, Function<Propagator, Propagator.Snapshot> method) {
+    /** As {@link #captureDetached}, without the context's propagators: the caller did not choose them, and they may not serialize. */
+    public static ContextSnapshot captureForCluster(RunPlan plan) {
+        return capture(plan, ContextPropagators.NONE, Propagator::captureDetached);
+    }
+
+    private static ContextSnapshot capture(RunPlan plan, ContextPropagators inherited, Function<Propagator, Propagator.Snapshot> method) {
         Propagation settings = plan.threads().propagation();
         boolean observed = plan.hasObservers();
-        if (settings == Propagation.NONE && !observed) {
+        if (settings == Propagation.NONE && inherited == ContextPropagators.NONE && !observed) {
             return NOTHING;
         }
         ScopedValue.Carrier bound = null;
         for (ScopedValue<?> value : settings.scopedValues()) {
             bound = bind(bound, value);
         }
-        List<Captured> parts = new ArrayList<>(settings.propagators().size());
+        List<Captured> parts = new ArrayList<>(inherited.list().size() + settings.propagators().size());
+        for (Propagator propagator : inherited.list()) {
+            parts.add(new Captured(propagator, capture(plan, propagator, method)));
+        }
         for (Propagator propagator : settings.propagators()) {
             parts.add(new Captured(propagator, capture(plan, propagator, method)));
         }
         return bound == null && parts.isEmpty() && !observed
                 ? NOTHING
-                : new ContextSnapshot(bound, List.copyOf(parts), observed, ObserverSnapshot.NONE);
+                : new ContextSnapshot(bound, List.copyOf(parts), inherited, observed, ObserverSnapshot.NONE);
     }
 
     private static <V extends @Nullable Object> ScopedValue.@Nullable Carrier bind(
@@ -108,10 +128,16 @@ public final class ContextSnapshot {
 
     /** Returns a snapshot that was captured on another machine. */
     public static ContextSnapshot of(ScopedValue.@Nullable Carrier bound, List<Propagator.Snapshot> snapshots) {
-        return bound == null && snapshots.isEmpty()
-                ? NOTHING
-                : new ContextSnapshot(
-                        bound, snapshots.stream().map(snapshot -> new Captured(snapshot, snapshot)).toList(), false, ObserverSnapshot.NONE);
+        if (bound == null && snapshots.isEmpty()) {
+            return NOTHING;
+        }
+        List<Captured> parts = snapshots.stream().map(snapshot -> new Captured(snapshot, snapshot)).toList();
+        return new ContextSnapshot(bound, parts, ContextPropagators.NONE, false, ObserverSnapshot.NONE);
+    }
+
+    /** Returns the propagators of the context in which this snapshot was captured. */
+    public ContextPropagators inherited() {
+        return inherited;
     }
 
     /** Returns each propagator's snapshot, keyed by propagator and in order. Omits propagators that captured nothing. */
@@ -123,7 +149,7 @@ public final class ContextSnapshot {
 
     /** Returns this snapshot with the state that the policy's observers capture on the calling thread. */
     public ContextSnapshot withObserversOf(RunPlan plan) {
-        return plan.hasObservers() ? new ContextSnapshot(bound, parts, observed, plan.captureObservers()) : this;
+        return plan.hasObservers() ? new ContextSnapshot(bound, parts, inherited, observed, plan.captureObservers()) : this;
     }
 
     /**
@@ -131,7 +157,7 @@ public final class ContextSnapshot {
      * that observers capture on the calling thread.
      */
     public ContextSnapshot betweenTasks(RunPlan plan) {
-        return isEmpty() ? this : new ContextSnapshot(bound, parts, false, plan.captureObservers());
+        return isEmpty() ? this : new ContextSnapshot(bound, parts, inherited, false, plan.captureObservers());
     }
 
     /** Returns the state that observers captured on the thread that took this snapshot. */

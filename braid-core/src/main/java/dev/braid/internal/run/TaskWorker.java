@@ -1,6 +1,7 @@
 package dev.braid.internal.run;
 
 import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.ContextPropagators;
 import dev.braid.internal.context.ContextSupplier;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.HoldingContext;
@@ -163,6 +164,12 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
     public ContextNode context() {
         ContextSupplier innermost = innermostContext();
         return innermost == null ? run.context() : innermost.context();
+    }
+
+    @Override
+    public ContextPropagators propagators() {
+        ContextSupplier innermost = innermostContext();
+        return innermost == null ? run.context().propagators() : innermost.propagators();
     }
 
     /** Returns the innermost context that the task or a policy has put around the function; null for the run's context. */

@@ -1,0 +1,78 @@
+package dev.braid.internal.context;
+
+import dev.braid.Propagator;
+import dev.braid.TaskCallable;
+import dev.braid.internal.host.BraidLog;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The propagators that a context carries ({@link dev.braid.Context#withPropagator}). Runs apply them like the policy's own. This class
+ * applies them to shields and detached contexts, and only logs their exceptions there, because cleanup must run regardless.
+ */
+public final class ContextPropagators {
+
+    public static final ContextPropagators NONE = new ContextPropagators(List.of(), List.of());
+
+    private final List<Propagator> propagators;
+
+    /** What the propagators captured for the innermost shield or detached context. All its children share this list. */
+    private final List<Propagator.Snapshot> detachedState;
+
+    private ContextPropagators(List<Propagator> propagators, List<Propagator.Snapshot> detachedState) {
+        this.propagators = propagators;
+        this.detachedState = detachedState;
+    }
+
+    /** Returns the propagators, outermost first. */
+    public List<Propagator> list() {
+        return propagators;
+    }
+
+    ContextPropagators with(Propagator propagator) {
+        List<Propagator> all = new ArrayList<>(propagators);
+        all.add(propagator);
+        return new ContextPropagators(all, detachedState);
+    }
+
+    /** Captures the calling thread's state for a new shield or detached context. */
+    ContextPropagators detach() {
+        if (this == NONE) {
+            return this;
+        }
+        List<Propagator.Snapshot> captured = new ArrayList<>(propagators.size());
+        for (Propagator propagator : propagators) {
+            logFailureOf(() -> captured.add(propagator.captureDetached()));
+        }
+        return new ContextPropagators(propagators, captured);
+    }
+
+    /** Returns whether the calling thread would enter a shield or a detached context from outside, and so lacks its state. */
+    boolean needsDetachedState() {
+        return !detachedState.isEmpty() && detachedState != CurrentContext.propagators().detachedState;
+    }
+
+    <R extends @Nullable Object, X extends Exception> R callWithDetachedState(TaskCallable<? extends R, X> block)
+            throws X, InterruptedException {
+        List<Propagator.Restore> restores = new ArrayList<>(detachedState.size());
+        try {
+            for (Propagator.Snapshot snapshot : detachedState) {
+                logFailureOf(() -> restores.add(Objects.requireNonNull(snapshot.set(), "set() returned null")));
+            }
+            return block.call();
+        } finally {
+            restores.reversed().forEach(restore -> logFailureOf(restore::restore));
+        }
+    }
+
+    private static void logFailureOf(Runnable step) {
+        try {
+            step.run();
+        } catch (Exception e) {
+            BraidLog.log(Level.WARNING, "a propagator failed for a shield or a detached context", e);
+        }
+    }
+}
