@@ -34,7 +34,7 @@
       <artifactId>slf4j-api</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- For OutgoingGrpc only. -->
+    <!-- For IncomingGrpc and OutgoingGrpc only. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-api</artifactId>

@@ -265,6 +265,11 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>io.grpc</groupId>
+          <artifactId>grpc-api</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-hibernate</artifactId>
           <scope>test</scope>

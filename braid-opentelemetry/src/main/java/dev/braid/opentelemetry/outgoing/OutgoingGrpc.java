@@ -27,6 +27,8 @@ import java.util.function.Supplier;
  * the earlier of its own deadline and the context's. Cancelling the context cancels the call, even an asynchronous one. If the context is
  * already cancelled, nothing is sent and the caller receives the exception from {@link Context#throwIfCancelled()}.
  *
+ * <p>On a server, also install {@link IncomingGrpc}. Calls that a handler makes outside Braid are then still left to gRPC's own context.
+ *
  * <p>Instances are immutable and thread-safe.
  */
 public final class OutgoingGrpc implements ClientInterceptor {
@@ -62,7 +64,7 @@ public final class OutgoingGrpc implements ClientInterceptor {
 
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-        Context context = Context.current();
+        Context context = IncomingGrpc.contextForClients();
         context.throwIfCancelled();
         CallOptions bounded = context.remaining().map(left -> withDeadline(left, options)).orElse(options);
         var trace = io.opentelemetry.context.Context.current();

@@ -3,6 +3,8 @@
  * ({@link dev.braid.opentelemetry.outgoing.OutgoingHttp}), gRPC ({@link dev.braid.opentelemetry.outgoing.OutgoingGrpc}) and JDBC
  * ({@link dev.braid.opentelemetry.outgoing.OutgoingJdbc}). Each helper requires only its own client library. They create no spans, and they
  * propagate deadlines and cancellation even without an OpenTelemetry SDK.
+ *
+ * <p>In a gRPC server, {@link dev.braid.opentelemetry.outgoing.IncomingGrpc} gives tasks the incoming call's deadline and cancellation.
  */
 @NullMarked
 package dev.braid.opentelemetry.outgoing;

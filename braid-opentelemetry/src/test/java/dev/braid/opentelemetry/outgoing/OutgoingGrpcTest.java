@@ -41,11 +41,7 @@ import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Scope;
 import io.opentelemetry.sdk.testing.junit5.OpenTelemetryExtension;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,36 +74,12 @@ class OutgoingGrpcTest {
             Metadata.Key.of("traceparent", Metadata.ASCII_STRING_MARSHALLER);
 
     /** Answers with the request. */
-    private static final MethodDescriptor<String, String> ECHO = method("echo", MethodType.UNARY);
+    private static final MethodDescriptor<String, String> ECHO = TextMethods.of("echo", MethodType.UNARY);
 
     /** Never answers. */
-    private static final MethodDescriptor<String, String> SILENT = method("silent", MethodType.BIDI_STREAMING);
+    private static final MethodDescriptor<String, String> SILENT = TextMethods.of("silent", MethodType.BIDI_STREAMING);
 
-    private static final MethodDescriptor<String, String> SILENT_ONCE = method("silent-once", MethodType.UNARY);
-
-    private static MethodDescriptor<String, String> method(String name, MethodType type) {
-        return MethodDescriptor.newBuilder(new Text(), new Text())
-                .setType(type)
-                .setFullMethodName("test/" + name)
-                .build();
-    }
-
-    private static final class Text implements MethodDescriptor.Marshaller<String> {
-
-        @Override
-        public InputStream stream(String value) {
-            return new ByteArrayInputStream(value.getBytes(StandardCharsets.UTF_8));
-        }
-
-        @Override
-        public String parse(InputStream stream) {
-            try (stream) {
-                return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-    }
+    private static final MethodDescriptor<String, String> SILENT_ONCE = TextMethods.of("silent-once", MethodType.UNARY);
 
     /** Records the trace headers of each call. */
     private final class Recorder implements ServerInterceptor {

@@ -3,7 +3,9 @@ package dev.braid.spring.web;
 import dev.braid.CancellableContext;
 import dev.braid.Context;
 import dev.braid.TaskRunnable;
+import dev.braid.opentelemetry.outgoing.IncomingGrpc;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
 
 /**
  * The two contexts of a request. The deadline, the async timeout and the shutdown cancel the outer one. The request runs in its child,
@@ -12,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 public final class RequestContexts {
 
     private static final ScopedValue<RequestContexts> CURRENT = ScopedValue.newInstance();
+
+    /** False if the application has excluded {@code braid-opentelemetry}. */
+    private static final boolean HAS_INCOMING_GRPC =
+            ClassUtils.isPresent("dev.braid.opentelemetry.outgoing.IncomingGrpc", RequestContexts.class.getClassLoader());
 
     private final CancellableContext outer;
     private final CancellableContext inner;
@@ -23,10 +29,10 @@ public final class RequestContexts {
 
     /**
      * Returns the current context or, for code that runs directly in a request's context, the one that ignores a client disconnect. Tasks
-     * and contexts that the application derived keep their own.
+     * and contexts that the application derived keep their own. Code that runs directly in a gRPC handler ignores the RPC's context.
      */
     public static Context ignoringDisconnect() {
-        Context current = Context.current();
+        Context current = HAS_INCOMING_GRPC ? IncomingGrpc.contextForClients() : Context.current();
         RequestContexts request = CURRENT.isBound() ? CURRENT.get() : null;
         if (current.cause().orElse(null) instanceof DisconnectedClientException disconnect) {
             request = disconnect.request(); // also works on a thread that was handed only the context

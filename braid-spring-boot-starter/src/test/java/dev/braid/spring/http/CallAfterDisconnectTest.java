@@ -7,7 +7,10 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
+import dev.braid.opentelemetry.outgoing.IncomingGrpc;
 import dev.braid.spring.TestServer;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
 import jakarta.servlet.Filter;
 import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletResponse;
@@ -188,6 +191,21 @@ class CallAfterDisconnectTest {
 
         assertThatThrownBy(() -> inRequest("/download", "1h", () -> FanOut.unlimited().call(() -> audit(client))))
                 .hasCauseInstanceOf(CancelledException.class);
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void a_call_succeeds_in_a_gRPC_handler_whose_client_has_left(String client) throws Exception {
+        var handler = new FutureTask<>(() -> audit(client) + " " + Context.current().isCancelled());
+        var rpc = io.grpc.Context.current().withCancellation();
+        rpc.cancel(new IOException("the client left"));
+
+        rpc.call(() -> IncomingGrpc.interceptor().interceptCall(null, new Metadata(), (_, _) -> {
+            handler.run();
+            return new ServerCall.Listener<Object>() {};
+        }));
+
+        assertThat(handler.get()).isEqualTo("written true");
     }
 
     private <R> R afterDisconnect(Callable<R> handler) throws Exception {

@@ -1,0 +1,450 @@
+package dev.braid.opentelemetry.outgoing;
+
+import static java.util.Collections.nCopies;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.braid.CancellableContext;
+import dev.braid.CancelledException;
+import dev.braid.Context;
+import dev.braid.DeadlineExceededException;
+import dev.braid.FanOut;
+import dev.braid.Propagator;
+import dev.braid.Retry;
+import dev.braid.TaskCallable;
+import dev.braid.test.TestCluster;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Contexts;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
+import io.grpc.stub.StreamObserver;
+import io.opentelemetry.api.OpenTelemetry;
+import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs handlers in an in-process server, without an OpenTelemetry SDK. They call a backend that replies only when a test tells it to. */
+class IncomingGrpcTest {
+
+    private static final FanOut CALLS = FanOut.unlimited();
+    private static final io.grpc.Context.Key<String> USER = io.grpc.Context.keyWithDefault("user", "nobody");
+    private static final MethodDescriptor<String, String> FRONT = TextMethods.of("front", MethodDescriptor.MethodType.UNARY);
+    private static final MethodDescriptor<String, String> BACKEND = TextMethods.of("backend", MethodDescriptor.MethodType.UNARY);
+    private static final String KEYS_ONLY = "ada, no deadline, active";
+
+    private record BackendCall(io.grpc.Context context, StreamObserver<String> response) {}
+
+    private final BlockingQueue<BackendCall> backendCalls = new LinkedBlockingQueue<>();
+    private final CompletableFuture<Runnable> handler = new CompletableFuture<>();
+    private final CompletableFuture<ServerCallStreamObserver<String>> response = new CompletableFuture<>();
+
+    /** The RPC's context as it is outside the interceptor. */
+    private final CompletableFuture<io.grpc.Context> original = new CompletableFuture<>();
+
+    /** Runs when gRPC has marked the RPC's context as cancelled, but has not yet told the interceptor. */
+    private volatile Runnable onOriginalCancelled = () -> {};
+
+    private final String address = InProcessServerBuilder.generateName();
+    private final ManagedChannel channel = InProcessChannelBuilder.forName(address).build();
+    private final Channel outgoing = ClientInterceptors.intercept(channel, OutgoingGrpc.of(OpenTelemetry.noop()));
+    private final io.grpc.Context.CancellableContext caller = io.grpc.Context.current().withCancellation();
+
+    /** The last interceptor runs first, so the user is added inside Braid's. */
+    private final Server server = InProcessServerBuilder.forName(address)
+            .addService(ServerServiceDefinition.builder("test")
+                    .addMethod(FRONT, ServerCalls.asyncUnaryCall((_, observer) -> {
+                        response.complete((ServerCallStreamObserver<String>) observer);
+                        handler.join().run();
+                    }))
+                    .addMethod(BACKEND, ServerCalls.asyncUnaryCall(
+                            (_, observer) -> backendCalls.add(new BackendCall(io.grpc.Context.current(), observer))))
+                    .build())
+            .intercept(IncomingGrpcTest::authenticate)
+            .intercept(IncomingGrpc.interceptor())
+            .intercept(this::recordOriginal)
+            .build();
+
+    @BeforeEach
+    void start() throws IOException {
+        server.start();
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        channel.shutdownNow();
+        server.shutdownNow().awaitTermination();
+    }
+
+    // Deadline and keys
+
+    @Test
+    void P11_tasks_and_nested_tasks_see_the_keys_and_the_deadline() throws Exception {
+        Future<List<String>> seen = handle(() -> CALLS.call(() -> List.of(describeContext(), CALLS.call(() -> describeContext()))));
+
+        assertThat(seen.get()).containsExactly("ada, deadline, active", "ada, deadline, active");
+    }
+
+    @Test
+    void P9_the_deadline_reaches_tasks_and_their_calls_on_a_plain_channel() throws Exception {
+        Future<Duration> remaining = handle(() -> CALLS.call(() -> {
+            ask(channel);
+            return Context.current().remaining().orElseThrow();
+        }));
+        BackendCall call = backendCalls.take();
+        reply(call.response());
+
+        assertThat(call.context().getDeadline()).isNotNull();
+        assertThat(remaining.get()).isBetween(Duration.ofMinutes(45), Duration.ofMinutes(75));
+    }
+
+    @Test
+    void P9_an_expired_deadline_is_reported_as_a_timeout_rather_than_a_cancellation() throws Exception {
+        try (var expired = io.grpc.Context.current().withDeadlineAfter(0, TimeUnit.SECONDS, ForkJoinPool.commonPool())) {
+            Context context = expired.call(() -> GrpcContextBridge.open(Context.current()).braidContext());
+
+            assertThatThrownBy(() -> context.run(() -> CALLS.run(() -> {}))).isInstanceOf(DeadlineExceededException.class);
+        }
+    }
+
+    @Test
+    void a_cluster_call_is_not_rejected_for_the_unserializable_context() throws Exception {
+        assertThat(handle(() -> CALLS.on(TestCluster.of("a")).map(List.of("tea"), String::length)).get()).containsExactly(3);
+    }
+
+    // Cancellation
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void P3_cancelling_the_RPC_stops_the_run_and_its_calls_without_retries(boolean interrupts, boolean intercepted) throws Exception {
+        FanOut retrying = FanOut.limit(2).withRetry(Retry.times(5));
+        var attempts = new AtomicInteger();
+        Future<Throwable> thrown = handle(() -> catchThrowable(() -> (interrupts ? retrying : retrying.withoutInterrupts())
+                .forEach(nCopies(20, intercepted ? outgoing : channel), backend -> {
+                    attempts.incrementAndGet();
+                    ask(backend);
+                })));
+        List<BackendCall> running = List.of(backendCalls.take(), backendCalls.take());
+
+        caller.close();
+
+        assertThat(thrown.get()).isInstanceOf(CancelledException.class).hasNoSuppressedExceptions();
+        assertThat(Status.fromThrowable(thrown.get()).getCode()).isEqualTo(Status.Code.CANCELLED);
+        assertThat(attempts).hasValue(2);
+        running.forEach(call -> awaitCancellation(call.context()));
+    }
+
+    @Test
+    void P6_a_task_never_sees_gRPC_cancelled_before_Braid() throws Exception {
+        var inWindow = new CountDownLatch(1);
+        var seen = new CompletableFuture<String>();
+        onOriginalCancelled = () -> {
+            inWindow.countDown();
+            seen.join();
+        };
+
+        var _ = handle(() -> CALLS.call(() -> {
+            caller.close();
+            inWindow.await();
+            return seen.complete(describeContext());
+        }));
+
+        assertThat(seen.get()).isEqualTo("ada, deadline, active");
+    }
+
+    static Stream<Named<TaskCallable<String, Exception>>> independentWork() {
+        TaskCallable<String, Exception> work = () -> {
+            assertThat(Context.current().deadline()).isEmpty();
+            String nested = CALLS.call(() -> describeContext());
+            assertThat(nested).isEqualTo(describeContext());
+            return nested;
+        };
+        return Stream.of(
+                Named.of("executor", () -> CALLS.executor().submit(work::call).get()),
+                Named.of("shield", () -> Context.shielded().call(work)),
+                Named.of("detached", () -> Context.detached().call(work)),
+                Named.of("detached, on another thread", () -> inBackground(Context.detached(), work).get()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("independentWork")
+    void independent_work_gets_the_keys_without_the_deadline_or_cancellation(TaskCallable<String, Exception> work) throws Exception {
+        Future<List<String>> seen = handle(() -> {
+            cancelFromHandler();
+            return List.of(work.call(), describeContext());
+        });
+
+        assertThat(seen.get()).containsExactly(KEYS_ONLY, "ada, deadline, cancelled");
+    }
+
+    @Test
+    void P5_a_cancelled_task_can_call_the_backend_from_a_shield() throws Exception {
+        Future<Throwable> thrown = handle(() -> catchThrowable(() -> CALLS.run(() -> {
+            cancelFromHandler();
+            Context.shielded().run(() -> ask(outgoing));
+        })));
+        BackendCall cleanup = backendCalls.take();
+        reply(cleanup.response());
+
+        assertThat(cleanup.context().getDeadline()).isNull();
+        assertThat(thrown.get()).isInstanceOf(CancelledException.class).hasNoSuppressedExceptions();
+    }
+
+    @Test
+    void a_cancel_handler_can_fan_out_its_cleanup() throws Exception {
+        var cleanup = new FutureTask<List<String>>(() -> List.of(describeContext(), CALLS.call(() -> describeContext())));
+
+        handle(() -> {
+            response.get().setOnCancelHandler(cleanup);
+            return cancelFromHandler();
+        }).get();
+
+        assertThat(cleanup.get()).containsExactly("ada, deadline, cancelled", KEYS_ONLY);
+    }
+
+    @Test
+    void a_chain_of_executor_tasks_does_not_deepen_the_context() throws Exception {
+        ExecutorService executor = CALLS.executor();
+        Callable<Boolean> sharesContext = () -> executor.submit(io.grpc.Context::current).get().equals(io.grpc.Context.current());
+
+        assertThat(handle(() -> executor.submit(sharesContext).get()).get()).isTrue();
+    }
+
+    // Normal completion
+
+    @Test
+    void completion_cancels_neither_running_nor_later_tasks_nor_their_calls() throws Exception {
+        var handlersContext = new CompletableFuture<io.grpc.Context>();
+        Context context = handle(() -> {
+            handlersContext.complete(io.grpc.Context.current());
+            return Context.current();
+        }).get();
+        Future<List<String>> background = inBackground(context, () -> handlersContext.get().call(
+                () -> FanOut.limit(1).map(List.of(channel, outgoing), backend -> ask(backend) + " for " + USER.get())));
+        BackendCall running = backendCalls.take();
+
+        reply(response.get());
+        awaitCancellation(original.get());
+        reply(running.response());
+        awaitCancellation(handlersContext.get());
+        reply(backendCalls.take().response());
+
+        assertThat(background.get()).containsExactly("ok for ada", "ok for ada");
+    }
+
+    @Test
+    void after_completion_the_Braid_context_still_cancels_the_gRPC_context_of_running_tasks() throws Exception {
+        CancellableContext parent = Context.current().withCancel();
+        var rpcContext = io.grpc.Context.current().withCancellation();
+        GrpcContextBridge bridge = rpcContext.call(() -> GrpcContextBridge.open(parent));
+        Propagator.Restore task = bridge.grpcContext().call(bridge::capture).set();
+        try {
+            rpcContext.close();
+            assertThat(describeContext()).endsWith("active");
+            parent.cancel();
+            assertThat(describeContext()).endsWith("cancelled");
+        } finally {
+            task.restore();
+        }
+    }
+
+    @Test
+    void detached_work_does_not_delay_the_completion_of_the_handlers_context() throws Exception {
+        io.grpc.Context context = handle(() -> {
+            var _ = inBackground(Context.detached(), () -> CALLS.call(() -> ask(channel)));
+            return io.grpc.Context.current();
+        }).get();
+        BackendCall running = backendCalls.take();
+
+        reply(response.get());
+        awaitCancellation(context);
+
+        assertThat(running.context().isCancelled()).isFalse();
+    }
+
+    // Handlers that do not call Braid
+
+    @Test
+    void a_plain_handler_keeps_its_deadline_and_completion_still_cancels_its_context() throws Exception {
+        io.grpc.Context context = handle(io.grpc.Context::current).get();
+
+        reply(response.get());
+        awaitCancellation(context);
+
+        assertThat(context.getDeadline()).isSameAs(original.get().getDeadline());
+        assertThat(context.cancellationCause()).isNull();
+    }
+
+    @Test
+    void a_plain_handler_is_not_interrupted_and_its_calls_fail_as_usual() throws Exception {
+        handle(() -> {
+            assertThat(cancelFromHandler()).isSameAs(original.get().cancellationCause());
+            assertThat(Thread.currentThread().isInterrupted()).isFalse();
+            assertThatThrownBy(() -> ask(outgoing)).isInstanceOf(StatusRuntimeException.class);
+            return true;
+        }).get();
+    }
+
+    @Test
+    void a_plain_handler_that_finds_its_call_cancelled_finds_its_context_cancelled_too() throws Exception {
+        var inWindow = new CountDownLatch(1);
+        var seen = new CompletableFuture<String>();
+        onOriginalCancelled = () -> {
+            inWindow.countDown();
+            seen.join();
+        };
+
+        var _ = handle(() -> {
+            caller.close();
+            inWindow.await();
+            return seen.complete(response.get().isCancelled() + ": " + describeContext());
+        });
+
+        assertThat(seen.get()).isEqualTo("true: ada, deadline, cancelled");
+    }
+
+    @Test
+    void a_plain_handler_can_still_fork_its_context_to_outlive_the_RPC() throws Exception {
+        Future<String> audit = handle(() -> {
+            cancelFromHandler();
+            return io.grpc.Context.current().fork().call(() -> ask(outgoing));
+        });
+        BackendCall call = backendCalls.take();
+        reply(call.response());
+
+        assertThat(call.context().getDeadline()).isNull();
+        assertThat(audit.get()).isEqualTo("ok");
+    }
+
+    @Test
+    void each_callback_of_a_streaming_handler_has_the_context() throws Exception {
+        BlockingQueue<Boolean> hasDeadline = new LinkedBlockingQueue<>();
+        Runnable record = () -> hasDeadline.add(Context.current().deadline().isPresent());
+        ServerCallHandler<String, String> streaming = (_, _) -> {
+            record.run();
+            return new ServerCall.Listener<>() {
+                @Override
+                public void onMessage(String message) {
+                    record.run();
+                }
+
+                @Override
+                public void onReady() {
+                    record.run();
+                }
+            };
+        };
+        handle(() -> true).get();
+
+        var listener = original.get().call(() -> IncomingGrpc.interceptor().interceptCall(null, new Metadata(), streaming));
+        listener.onReady();
+        listener.onMessage("a");
+
+        assertThat(hasDeadline).containsExactly(true, true, true);
+    }
+
+    @Test
+    void the_context_for_clients_is_available_without_gRPC() throws Throwable {
+        URL[] path = Stream.of(Context.class, IncomingGrpc.class)
+                .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+                .toArray(URL[]::new);
+        try (var loader = new URLClassLoader(path, ClassLoader.getPlatformClassLoader())) {
+            Class<?> context = loader.loadClass(Context.class.getName());
+            Object found = MethodHandles.publicLookup().in(context)
+                    .findStatic(loader.loadClass(IncomingGrpc.class.getName()), "contextForClients", MethodType.methodType(context))
+                    .invoke();
+
+            assertThat(found).isSameAs(context.getMethod("current").invoke(null));
+        }
+    }
+
+    /** Starts the RPC, with {@code body} as its handler. The RPC stays open when the handler returns. */
+    private <R> Future<R> handle(Callable<R> body) throws Exception {
+        var result = new FutureTask<>(body);
+        handler.complete(result);
+        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(1, TimeUnit.HOURS);
+        var _ = caller.call(() -> ClientCalls.futureUnaryCall(channel.newCall(FRONT, options), ""));
+        return result;
+    }
+
+    private Throwable cancelFromHandler() {
+        caller.close();
+        awaitCancellation(io.grpc.Context.current());
+        return io.grpc.Context.current().cancellationCause();
+    }
+
+    private static void awaitCancellation(io.grpc.Context context) {
+        var cancelled = new CompletableFuture<io.grpc.Context>();
+        context.addListener(cancelled::complete, Runnable::run);
+        cancelled.join();
+    }
+
+    private static String describeContext() {
+        io.grpc.Context context = io.grpc.Context.current();
+        String deadline = context.getDeadline() == null ? "no deadline" : "deadline";
+        return USER.get() + ", " + deadline + ", " + (context.isCancelled() ? "cancelled" : "active");
+    }
+
+    private static String ask(Channel backend) {
+        return ClientCalls.blockingUnaryCall(backend, BACKEND, CallOptions.DEFAULT, "");
+    }
+
+    private static void reply(StreamObserver<String> observer) {
+        observer.onNext("ok");
+        observer.onCompleted();
+    }
+
+    private static <R> Future<R> inBackground(Context context, TaskCallable<R, Exception> work) {
+        var result = new FutureTask<R>(() -> context.call(work));
+        Thread.startVirtualThread(result);
+        return result;
+    }
+
+    private static <Q, A> ServerCall.Listener<Q> authenticate(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        return Contexts.interceptCall(io.grpc.Context.current().withValue(USER, "ada"), call, headers, next);
+    }
+
+    private <Q, A> ServerCall.Listener<Q> recordOriginal(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        if (original.complete(io.grpc.Context.current())) {
+            io.grpc.Context.current().addListener(_ -> onOriginalCancelled.run(), Runnable::run);
+        }
+        return next.startCall(call, headers);
+    }
+}
