@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * An immutable rule that determines which tasks are retried, how many times, and after what delay. Pass it to {@link FanOut#withRetry}.
  *
  * <pre>{@code
- * Retry.times(3).backoff(ofMillis(50), 2.0).jitter(0.2).on(IOException.class).onTimeout()
+ * Retry.times(3).backoff(ofMillis(50), 2.0).jitter(0.2).onCause(IOException.class).onTimeout()
  * }</pre>
  *
  * <p>By default, a task is retried immediately after any exception, except that an {@link Error} or a {@link QueueFullException} is retried
@@ -172,7 +172,7 @@ public final class Retry {
 
     /**
      * Returns a copy of this rule that retries only exceptions of the given types, plus any selected by other calls to the {@code on…}
-     * methods.
+     * methods. Causes are not examined, so use {@link #onCause} for clients that wrap their exceptions, as most SDKs do.
      *
      * @throws IllegalArgumentException if no type is given
      */

@@ -13,7 +13,7 @@ public final class PriceBatch {
 
     private static final FanOut ROWS = FanOut.limit(16)
             .withTaskTimeout(ofSeconds(2))
-            .withRetry(Retry.times(20).backoff(ofSeconds(1), 2.0, ofSeconds(30)).jitter(0.2).on(IOException.class).onTimeout());
+            .withRetry(Retry.times(20).backoff(ofSeconds(1), 2.0, ofSeconds(30)).jitter(0.2).onCause(IOException.class).onTimeout());
 
     private PriceBatch() {}
 

@@ -25,7 +25,7 @@ public final class PromptBatch {
     private final FanOut calls = FanOut.limit(32)
             .withRate(requests, tokens)
             .withTaskTimeout(ofSeconds(30))
-            .withRetry(Retry.times(4).backoff(ofMillis(500), 2.0).on(IOException.class).onTimeout());
+            .withRetry(Retry.times(4).backoff(ofMillis(500), 2.0).onCause(IOException.class).onTimeout());
 
     private final Model model;
 

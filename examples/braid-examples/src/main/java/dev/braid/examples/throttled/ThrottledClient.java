@@ -22,7 +22,7 @@ public final class ThrottledClient {
     private static final Retry RETRY = Retry.times(4)
             .backoff(ofMillis(100), 2.0)
             .jitter(0.2)
-            .on(IOException.class)
+            .onCause(IOException.class)
             .onTimeout()
             .onResult(result -> result instanceof HttpResponse<?> answer && BUSY.contains(answer.statusCode()))
             .delayFrom(HttpResponse.class, answer -> answer.headers().firstValue("Retry-After").flatMap(RetryAfterHeader::parse));
