@@ -1,0 +1,172 @@
+package dev.braid.clients;
+
+import static dev.braid.clients.Variant.DOCUMENTED;
+import static dev.braid.clients.Variant.NAIVE;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import dev.braid.Context;
+import dev.braid.FanOut;
+import dev.braid.ManualHost;
+import dev.braid.Outcome;
+import dev.braid.Retry;
+import dev.braid.clients.server.Exchange;
+import dev.braid.clients.server.Reply;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests what docs/clients.md says about every client. The expected request counts come from that page's results table. */
+class ContractTest {
+
+    static Stream<Arguments> programs() {
+        return Stream.of(Client.values()).flatMap(client -> Stream.of(arguments(client, NAIVE), arguments(client, DOCUMENTED)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("programs")
+    void P4_cancellation_stops_the_call_and_reaches_the_server_except_with_lettuce(Client client, Variant variant) throws Exception {
+        try (var fixture = client.start(variant)) {
+            Exchange cancelled = fixture.cancelCall();
+
+            if (client == Client.LETTUCE) {
+                cancelled.reply(Reply.LATE);
+                fixture.assertCallSucceeds();
+                assertThat(cancelled.isAbandoned()).isFalse();
+            } else {
+                cancelled.awaitAbandoned();
+                assertThat(fixture.script.requests()).isOne();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("programs")
+    void P2_a_cancelled_sibling_adds_nothing_to_the_real_failure(Client client, Variant variant) throws Exception {
+        try (var fixture = client.start(variant)) {
+            var failure = new IllegalStateException("the real failure");
+            Callable<String> failing = () -> {
+                fixture.script.awaitRequest();
+                throw failure;
+            };
+
+            assertThatThrownBy(() -> fixture.program.policy().forEach(List.of(fixture.program.task(), failing), Callable::call))
+                    .isSameAs(failure);
+
+            assertThat(failure.getSuppressed()).noneMatch(Exception.class::isInstance); // Braid's own note is a plain Throwable
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("programs")
+    void P6_a_call_that_the_deadline_stops_is_cancelled_and_not_retried(Client client, Variant variant) throws Exception {
+        try (var fixture = client.start(variant)) {
+            var clock = new ManualHost();
+            FanOut policy = fixture.program.policy().withTimeout(ofHours(1)).withPartialOnDeadline();
+            Callable<String> expiring = () -> {
+                fixture.script.awaitRequest();
+                clock.advance(ofHours(1));
+                return "expired";
+            };
+
+            List<Outcome<String>> outcomes = clock.call(() -> policy.outcomes(List.of(fixture.program.task(), expiring), Callable::call));
+
+            assertThat(outcomes.getFirst()).isInstanceOf(Outcome.Cancelled.class);
+            assertThat(outcomes.getFirst().attempts()).isOne();
+        }
+    }
+
+    /** Braid's clock stands still and the server never replies, so only the client's own timer can stop the call. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            JDK_GET,  TimeoutException
+            JDK_POST, TimeoutException
+            GRPC,     DEADLINE_EXCEEDED
+            OKHTTP_1, InterruptedIOException: timeout
+            OKHTTP_2, InterruptedIOException: timeout
+            APACHE,   SocketTimeoutException
+            AWS,      ApiCallTimeoutException
+            OPENAI,   OpenAIIoException
+            """)
+    void P9_a_client_with_per_call_timeouts_receives_the_deadline(Client client, String timeout) throws Exception {
+        try (var fixture = client.start(DOCUMENTED)) {
+            FanOut policy = fixture.program.policy().withRetry(Retry.times(0)).withTimeout(ofMillis(50));
+
+            assertThatThrownBy(() -> new ManualHost().call(() -> policy.call(fixture.program.task()::call)))
+                    .hasStackTraceContaining(timeout);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("programs")
+    void a_dropped_new_connection_is_retried_as_listed(Client client, Variant variant) throws Exception {
+        assertRequests(client, variant, Reply.DROP, "New connection dropped");
+    }
+
+    @ParameterizedTest
+    @MethodSource("programs")
+    void a_dropped_reused_connection_is_retried_as_listed(Client client, Variant variant) throws Exception {
+        try (var fixture = client.start(variant)) {
+            fixture.assertCallSucceeds();
+
+            assertThat(fixture.countRequests(fixture.program.policy(), Reply.DROP))
+                    .isEqualTo(Page.requests(client, variant, "Reused connection dropped"));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("programs")
+    void error_statuses_are_retried_as_listed(Client client, Variant variant) throws Exception {
+        assertRequests(client, variant, Reply.UNAVAILABLE, "503 or 429");
+        assertRequests(client, variant, Reply.THROTTLED, "503 or 429");
+        assertRequests(client, variant, Reply.BAD_REQUEST, "400");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"AWS, 12", "OPENAI, 9", "LANGCHAIN4J, 9"})
+    void default_sdk_retries_multiply_with_a_rule_that_matches(Client client, String requests) throws Exception {
+        try (var fixture = client.start(NAIVE)) {
+            FanOut policy = fixture.program.policy().withRetry(Retry.times(2).onCause(IOException.class));
+
+            assertThat(fixture.countRequests(policy, Reply.DROP)).isEqualTo(requests);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("programs")
+    void unrelated_requests_succeed_during_and_after_many_cancellations(Client client, Variant variant) throws Exception {
+        try (var fixture = client.start(variant)) {
+            Future<String> unrelated = fixture.startCall(Context.current());
+            Exchange inFlight = fixture.script.awaitRequest();
+
+            List<Exchange> cancelled = new ArrayList<>();
+            for (int i = 0; i < 60; i++) { // more than the largest connection pool, the AWS SDK's 50
+                cancelled.add(fixture.cancelCall());
+            }
+            inFlight.reply(Reply.OK);
+            cancelled.forEach(request -> request.reply(Reply.LATE));
+
+            assertThat(unrelated.get()).isEqualTo("ok");
+            fixture.assertCallSucceeds();
+            assertThat(fixture.script.requests()).isEqualTo(cancelled.size() + 2);
+        }
+    }
+
+    private static void assertRequests(Client client, Variant variant, Reply fault, String column) throws Exception {
+        try (var fixture = client.start(variant)) {
+            assertThat(fixture.countRequests(fixture.program.policy(), fault))
+                    .as("requests after %s", fault)
+                    .isEqualTo(Page.requests(client, variant, column));
+        }
+    }
+}

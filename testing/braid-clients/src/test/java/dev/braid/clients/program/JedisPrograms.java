@@ -1,0 +1,36 @@
+package dev.braid.clients.program;
+
+import static dev.braid.clients.program.Program.MAX_WAIT;
+import static dev.braid.clients.program.Program.RETRY;
+
+import dev.braid.FanOut;
+import java.net.URI;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.RedisClient;
+import redis.clients.jedis.exceptions.JedisBusyException;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/** Jedis with its connection pool. */
+public final class JedisPrograms {
+
+    private JedisPrograms() {}
+
+    public static Program naive(URI uri) {
+        RedisClient client = client(uri);
+        return Program.naive(() -> client.get("key"), client::close);
+    }
+
+    public static Program documented(URI uri) {
+        RedisClient client = client(uri);
+
+        FanOut policy = FanOut.limit(8).withRetry(RETRY.on(JedisConnectionException.class, JedisBusyException.class)
+                .on(e -> e instanceof JedisDataException && e.getMessage().startsWith("LOADING")));
+        return new Program(policy, () -> client.get("key"), client::close);
+    }
+
+    private static RedisClient client(URI uri) {
+        var config = DefaultJedisClientConfig.builder().timeoutMillis((int) MAX_WAIT.toMillis()).build();
+        return RedisClient.builder().hostAndPort(uri.getHost(), uri.getPort()).clientConfig(config).build();
+    }
+}
