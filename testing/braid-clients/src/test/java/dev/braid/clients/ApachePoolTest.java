@@ -2,7 +2,6 @@ package dev.braid.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
@@ -11,12 +10,10 @@ import dev.braid.clients.program.ApachePrograms;
 import dev.braid.clients.server.Exchange;
 import dev.braid.clients.server.Http1;
 import dev.braid.clients.server.Reply;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 import org.apache.hc.client5.http.HttpRoute;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 import org.apache.hc.client5.http.io.ConnectionEndpoint;
@@ -57,15 +54,18 @@ class ApachePoolTest {
         resumed.complete(true);
         try (var fixture = new Fixture(Http1.TEXT, uri -> ApachePrograms.documented(pool, uri))) {
             CancellableContext context = Context.current().withCancel();
-            List<Future<String>> calls = Stream.generate(() -> fixture.startCall(context)).limit(40).toList();
-            for (int i = 0; i < 20; i++) {
-                fixture.script.awaitRequest().reply(Reply.OK);
+            Future<String> holder = fixture.startCall(Context.current());
+            Exchange held = fixture.script.awaitRequest();
+            Future<String> waiter = fixture.startCall(context);
+            while (!queued.isDone() && fixture.program.waitingForPermits().getAsInt() == 0) {
+                Thread.sleep(1); // the permits cannot signal a latch
             }
-            fixture.script.awaitRequest();
 
             context.cancel();
+            assertThatThrownBy(waiter::get).cause().isInstanceOf(CancelledException.class);
+            held.reply(Reply.OK);
 
-            assertThat(calls).filteredOn(call -> catchThrowable(call::get) != null).hasSizeGreaterThanOrEqualTo(20);
+            assertThat(holder.get()).isEqualTo("ok");
             assertThat(queued).isNotDone();
             assertThat(pool.getTotalStats().getLeased()).isZero();
         }

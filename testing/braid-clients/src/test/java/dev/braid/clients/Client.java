@@ -73,7 +73,7 @@ enum Client {
             case AWS -> AwsPrograms.naive(uri);
             case OPENAI -> OpenAiPrograms.naive(uri);
             case LANGCHAIN4J -> LangChain4jPrograms.naive(uri);
-            case JEDIS -> JedisPrograms.naive(uri);
+            case JEDIS -> JedisPrograms.naive(JedisPrograms.client(uri));
             case LETTUCE -> LettucePrograms.naive(uri);
         };
     }
@@ -89,7 +89,7 @@ enum Client {
             case AWS -> AwsPrograms.documented(uri);
             case OPENAI -> OpenAiPrograms.documented(uri);
             case LANGCHAIN4J -> LangChain4jPrograms.documented(uri);
-            case JEDIS -> JedisPrograms.documented(uri);
+            case JEDIS -> JedisPrograms.documented(JedisPrograms.client(uri));
             case LETTUCE -> LettucePrograms.documented(ClientOptions.create(), uri);
         };
     }

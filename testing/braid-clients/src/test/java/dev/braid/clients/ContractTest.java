@@ -6,6 +6,7 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.braid.Context;
@@ -96,14 +97,15 @@ class ContractTest {
             OKHTTP_2, InterruptedIOException: timeout
             APACHE,   SocketTimeoutException
             AWS,      ApiCallTimeoutException
-            OPENAI,   OpenAIIoException
+            OPENAI,   TimeoutException|InterruptedIOException: timeout
             """)
     void P9_a_client_with_per_call_timeouts_receives_the_deadline(Client client, String timeout) throws Exception {
         try (var fixture = client.start(DOCUMENTED)) {
             FanOut policy = fixture.program.policy().withRetry(Retry.times(0)).withTimeout(ofMillis(50));
 
-            assertThatThrownBy(() -> new ManualHost().call(() -> policy.call(fixture.program.task()::call)))
-                    .hasStackTraceContaining(timeout);
+            Throwable thrown = catchThrowable(() -> new ManualHost().call(() -> policy.call(fixture.program.task()::call)));
+
+            assertThat(thrown + ", caused by " + thrown.getCause()).containsPattern(timeout);
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.braid.clients.program;
 
-import static dev.braid.clients.program.HttpFailure.isTransient;
 import static dev.braid.clients.program.Program.MAX_WAIT;
 import static dev.braid.clients.program.Program.RETRY;
 import static java.nio.charset.StandardCharsets.US_ASCII;
@@ -43,7 +42,7 @@ public final class ApachePrograms {
                 return text(response);
             });
         };
-        return new Program(policy, task, client);
+        return new Program(policy, task, client, connections::waiting);
     }
 
     private static String text(ClassicHttpResponse response) throws IOException {

@@ -9,6 +9,7 @@ import dev.braid.Permits;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -17,6 +18,8 @@ import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 import software.amazon.awssdk.profiles.ProfileFile;
@@ -32,14 +35,14 @@ public final class AwsPrograms {
 
     private AwsPrograms() {}
 
-    public static Program naive(URI uri) {
-        DynamoDbClient client = builder(uri).overrideConfiguration(withoutProfiles().build()).build();
+    public static Program naive(URI uri, ExecutionInterceptor... interceptors) {
+        DynamoDbClient client = builder(uri).overrideConfiguration(withoutProfiles(interceptors).build()).build();
         return Program.naive(() -> text(client.getItem(request())), client::close);
     }
 
-    public static Program documented(URI uri) {
+    public static Program documented(URI uri, ExecutionInterceptor... interceptors) {
         var builder = builder(uri);
-        var overrides = withoutProfiles();
+        var overrides = withoutProfiles(interceptors);
         var request = request();
 
         DynamoDbClient client = builder.overrideConfiguration(overrides.retryStrategy(AwsRetryStrategy.doNotRetry()).build()).build();
@@ -48,9 +51,14 @@ public final class AwsPrograms {
                 .on(e -> e instanceof AwsServiceException aws && (aws.isThrottlingException() || aws.statusCode() >= 500)));
         Callable<GetItemResponse> task = () -> {
             Duration timeout = Context.current().remainingAtMost(MAX_WAIT).plusMillis(1);
-            return client.getItem(request.toBuilder().overrideConfiguration(call -> call.apiCallTimeout(timeout)).build());
+            try {
+                return client.getItem(request.toBuilder().overrideConfiguration(call -> call.apiCallTimeout(timeout)).build());
+            } catch (SdkClientException e) {
+                Context.current().throwIfCancelled(); // the SDK does not always keep the interrupt as the cause
+                throw e;
+            }
         };
-        return new Program(policy, () -> text(task.call()), client::close);
+        return new Program(policy, () -> text(task.call()), client::close, connections::waiting);
     }
 
     /** Sets everything that the SDK would otherwise look up in the environment or in the instance metadata. */
@@ -68,8 +76,10 @@ public final class AwsPrograms {
                         .socketTimeout(MAX_WAIT));
     }
 
-    private static ClientOverrideConfiguration.Builder withoutProfiles() {
-        return ClientOverrideConfiguration.builder().defaultProfileFile(ProfileFile.aggregator().build());
+    private static ClientOverrideConfiguration.Builder withoutProfiles(ExecutionInterceptor... interceptors) {
+        return ClientOverrideConfiguration.builder()
+                .defaultProfileFile(ProfileFile.aggregator().build())
+                .executionInterceptors(List.of(interceptors));
     }
 
     private static GetItemRequest request() {

@@ -10,6 +10,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Set;
@@ -34,7 +35,7 @@ public final class GrpcPrograms {
     }
 
     private static NettyChannelBuilder builder(URI uri) {
-        return NettyChannelBuilder.forAddress(new InetSocketAddress(uri.getHost(), uri.getPort())).usePlaintext();
+        return NettyChannelBuilder.forAddress(new InetSocketAddress(InetAddress.ofLiteral(uri.getHost()), uri.getPort())).usePlaintext();
     }
 
     private static String get(ManagedChannel channel) {

@@ -1,6 +1,5 @@
 package dev.braid.clients.program;
 
-import static dev.braid.clients.program.HttpFailure.isTransient;
 import static dev.braid.clients.program.Program.MAX_WAIT;
 import static dev.braid.clients.program.Program.RETRY;
 
@@ -37,7 +36,7 @@ public final class JdkPrograms {
 
         FanOut policy = FanOut.limit(8).withRetry(RETRY.onCause(IOException.class).on(HttpFailure::isTransient));
         Callable<String> task = () -> {
-            HttpRequest timed = request.copy().timeout(Context.current().remainingAtMost(MAX_WAIT)).build();
+            HttpRequest timed = request.copy().timeout(Context.current().remainingAtMost(MAX_WAIT).plusMillis(1)).build();
             HttpResponse<String> response = Context.await(client.sendAsync(timed, BodyHandlers.ofString()));
             HttpFailure.check(response.statusCode());
             return response.body();

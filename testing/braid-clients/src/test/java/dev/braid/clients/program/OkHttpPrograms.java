@@ -1,6 +1,5 @@
 package dev.braid.clients.program;
 
-import static dev.braid.clients.program.HttpFailure.isTransient;
 import static dev.braid.clients.program.Program.MAX_WAIT;
 import static dev.braid.clients.program.Program.RETRY;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;

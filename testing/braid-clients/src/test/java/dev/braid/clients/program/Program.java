@@ -9,14 +9,19 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.function.IntSupplier;
 
 /** A way to use a client: a policy, a task that sends one request and returns the reply's text, and the client that they share. */
-public record Program(FanOut policy, Callable<String> task, Closeable client) {
+public record Program(FanOut policy, Callable<String> task, Closeable client, IntSupplier waitingForPermits) {
 
     /** Also replaces the clients' short default timeouts. It exceeds the build's timeout, so it can neither fail nor rescue a test. */
     static final Duration MAX_WAIT = ofHours(1);
 
     static final Retry RETRY = Retry.times(2).backoff(ofMillis(50), 2.0).jitter(0.2).onTimeout();
+
+    Program(FanOut policy, Callable<String> task, Closeable client) {
+        this(policy, task, client, () -> 0);
+    }
 
     static Program naive(Callable<String> task, Closeable client) {
         return new Program(FanOut.limit(8).withRetry(Retry.times(2).on(IOException.class)), task, client);

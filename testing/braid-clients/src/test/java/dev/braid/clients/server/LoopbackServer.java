@@ -1,6 +1,7 @@
 package dev.braid.clients.server;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -11,7 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 /** Serves a protocol on a free loopback port, with a thread for each connection. */
 public final class LoopbackServer implements AutoCloseable {
 
-    static final String HOST = "127.0.0.1";
+    static final InetAddress HOST = InetAddress.ofLiteral("127.0.0.1");
 
     private final ServerSocket listener = new ServerSocket();
     private final Queue<Socket> connections = new LinkedBlockingQueue<>();
@@ -23,7 +24,7 @@ public final class LoopbackServer implements AutoCloseable {
     }
 
     public URI uri() {
-        return URI.create("http://" + HOST + ":" + listener.getLocalPort());
+        return URI.create("http://" + HOST.getHostAddress() + ":" + listener.getLocalPort());
     }
 
     @Override
