@@ -19,6 +19,7 @@ import dev.braid.clients.server.Reply;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
@@ -32,6 +33,12 @@ class ContractTest {
 
     static Stream<Arguments> programs() {
         return Stream.of(Client.values()).flatMap(client -> Stream.of(arguments(client, NAIVE), arguments(client, DOCUMENTED)));
+    }
+
+    /** Omits the two naive programs whose exception depends on where the interrupt finds the task. See {@link AwsExceptionsTest}. */
+    static Stream<Arguments> programsThatReportCancellation() {
+        Set<List<Object>> racy = Set.of(List.of(Client.AWS, NAIVE), List.of(Client.OKHTTP_2, NAIVE));
+        return programs().filter(program -> !racy.contains(List.of(program.get())));
     }
 
     @ParameterizedTest
@@ -52,7 +59,7 @@ class ContractTest {
     }
 
     @ParameterizedTest
-    @MethodSource("programs")
+    @MethodSource("programsThatReportCancellation")
     void P2_a_cancelled_sibling_adds_nothing_to_the_real_failure(Client client, Variant variant) throws Exception {
         try (var fixture = client.start(variant)) {
             var failure = new IllegalStateException("the real failure");

@@ -22,7 +22,6 @@ import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
-import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
@@ -33,16 +32,22 @@ import software.amazon.awssdk.services.dynamodb.model.GetItemResponse;
 /** The AWS SDK's synchronous DynamoDB client, on its default HTTP client. */
 public final class AwsPrograms {
 
+    static {
+        // The SDK looks for the user's profile files even if a client is given its own.
+        System.setProperty("aws.configFile", "target/no-such-file");
+        System.setProperty("aws.sharedCredentialsFile", "target/no-such-file");
+    }
+
     private AwsPrograms() {}
 
     public static Program naive(URI uri, ExecutionInterceptor... interceptors) {
-        DynamoDbClient client = builder(uri).overrideConfiguration(withoutProfiles(interceptors).build()).build();
+        DynamoDbClient client = builder(uri).overrideConfiguration(overrides(interceptors).build()).build();
         return Program.naive(() -> text(client.getItem(request())), client::close);
     }
 
     public static Program documented(URI uri, ExecutionInterceptor... interceptors) {
         var builder = builder(uri);
-        var overrides = withoutProfiles(interceptors);
+        var overrides = overrides(interceptors);
         var request = request();
 
         DynamoDbClient client = builder.overrideConfiguration(overrides.retryStrategy(AwsRetryStrategy.doNotRetry()).build()).build();
@@ -76,10 +81,8 @@ public final class AwsPrograms {
                         .socketTimeout(MAX_WAIT));
     }
 
-    private static ClientOverrideConfiguration.Builder withoutProfiles(ExecutionInterceptor... interceptors) {
-        return ClientOverrideConfiguration.builder()
-                .defaultProfileFile(ProfileFile.aggregator().build())
-                .executionInterceptors(List.of(interceptors));
+    private static ClientOverrideConfiguration.Builder overrides(ExecutionInterceptor... interceptors) {
+        return ClientOverrideConfiguration.builder().executionInterceptors(List.of(interceptors));
     }
 
     private static GetItemRequest request() {

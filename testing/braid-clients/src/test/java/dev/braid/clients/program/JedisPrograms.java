@@ -23,7 +23,8 @@ public final class JedisPrograms {
 
     public static Program documented(RedisClient client) {
         Permits connections = Permits.of(client.getPool().getMaxTotal());
-        FanOut policy = FanOut.limit(8).withPermits(connections).withRetry(RETRY.on(JedisConnectionException.class, JedisBusyException.class)
+        FanOut policy = FanOut.limit(8).withPermits(connections).withRetry(RETRY
+                .on(JedisConnectionException.class, JedisBusyException.class)
                 .on(e -> e instanceof JedisDataException && e.getMessage().startsWith("LOADING")));
         return new Program(policy, () -> client.get("key"), client::close, connections::waiting);
     }
