@@ -216,8 +216,11 @@ public sealed interface Context permits CancellableContext, ContextNode {
      * Returns the time remaining until the deadline, capped at {@code most}. Use it to pass the deadline to a client that takes a timeout:
      *
      * <pre>{@code
-     * HttpRequest.newBuilder(uri).timeout(Context.current().remainingAtMost(ofSeconds(5))).build();
+     * HttpRequest.newBuilder(uri).timeout(Context.current().remainingAtMost(ofSeconds(5)).plusMillis(1)).build();
      * }</pre>
+     *
+     * <p>Add the millisecond for clients that round timeouts down, as the JDK's does. Otherwise the client can time out just before the
+     * deadline, and the task counts as failed rather than cancelled.
      *
      * @return the timeout; the remaining time is rounded up to one millisecond if it is shorter, because many clients reject zero or treat
      *     it as no timeout
@@ -288,11 +291,14 @@ public sealed interface Context permits CancellableContext, ContextNode {
      * policy. This lets a server interceptor propagate its framework's state. Applications usually use {@link FanOut#withPropagator}.
      *
      * <p>The propagator is applied before the policy's own. Tasks, executor tasks and all derived contexts inherit it, so it also applies
-     * to nested calls. It does not apply to tasks on a cluster.
+     * to nested calls. It does not apply to tasks on a cluster, or to calls that use this context only as their
+     * {@linkplain FanOut#withBaseContext base context}.
      *
-     * <p>A {@linkplain #shielded() shield} or a {@linkplain #detached() detached} context calls {@link Propagator#captureDetached()} when
-     * it is created, and sets that state on each thread that enters it. So does the shield of an {@link #onCancel} action. If the
-     * propagator throws there, the exception is logged and the block still runs.
+     * <p>Code in a {@linkplain #shielded() shield} or a {@linkplain #detached() detached} context runs with the state from
+     * {@link Propagator#captureDetached()}. It is captured on entry if the entering thread's context has propagators. Any other thread gets
+     * the state from when the context was created, so do not create an application-wide context during a request. An {@link #onCancel}
+     * action gets the state from when it was registered. If the propagator throws in these cases, the exception is logged and the code
+     * still runs.
      */
     Context withPropagator(Propagator propagator);
 

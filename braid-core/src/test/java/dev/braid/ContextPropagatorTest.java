@@ -109,6 +109,18 @@ class ContextPropagatorTest {
     }
 
     @Test
+    void a_stored_context_does_not_give_its_state_to_another_request() throws Exception {
+        Context stored = inRequest(() -> Context.detached().withCancel());
+
+        String seen = inRequest(() -> {
+            STATE.set("another request");
+            return stored.call(ContextPropagatorTest::state);
+        });
+
+        assertThat(seen).isEqualTo("detached another request");
+    }
+
+    @Test
     void a_child_context_keeps_changes_that_were_made_inside_the_shield() throws Exception {
         String seen = inRequest(() -> Context.shielded().call(() -> {
             STATE.set("changed");
@@ -124,7 +136,10 @@ class ContextPropagatorTest {
         CancellableContext context = inRequest(() -> Context.current().withCancel());
         inRequest(() -> context.onCancel(_ -> seen.add(STATE.get())));
 
-        context.cancel();
+        inRequest(() -> {
+            STATE.set("another request");
+            return context.cancel();
+        });
 
         assertThat(seen).containsExactly("detached request");
     }

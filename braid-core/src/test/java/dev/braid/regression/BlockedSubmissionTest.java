@@ -115,6 +115,11 @@ class BlockedSubmissionTest {
     }
 
     @Test
+    void a_warning_about_slow_tasks_does_not_hide_a_later_stall_that_lasts_twice_as_long() {
+        assertWarnsAt(List.of(5L, 49L), CACHE, executor -> submit(executor, 10, 19, 3600, 0, 0));
+    }
+
+    @Test
     void an_idle_executor_has_no_timer() {
         Simulation.inFewSchedules(_ -> {
             submit(CACHE.withGrace(Duration.ofDays(30)).executor(), 1, 1, 1);

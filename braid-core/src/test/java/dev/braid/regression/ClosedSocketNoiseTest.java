@@ -19,6 +19,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -107,6 +108,17 @@ class ClosedSocketNoiseTest {
             try (Closeable _ = in::readAllBytes; in) {
                 Context.sleep(ofHours(1));
             }
+        })).singleElement().isInstanceOf(SocketException.class);
+    }
+
+    @Test
+    void P2_a_closed_socket_in_a_shield_is_reported_although_the_deferred_interrupt_follows() {
+        assertThat(failuresOfCancelled(FanOut.unlimited(), in -> {
+            while (!Thread.currentThread().isInterrupted()) {
+                LockSupport.park();
+            }
+            in.close();
+            Context.shielded().call(in::readAllBytes);
         })).singleElement().isInstanceOf(SocketException.class);
     }
 

@@ -49,7 +49,11 @@ public final class CancelAction extends CancelListener implements Context.Regist
             return;
         }
         try {
-            shield.run(() -> ContextClassLoader.run(loader, () -> action.accept(Objects.requireNonNull(cause))));
+            // Unlike shield.run, this sets the registering thread's state even if the cancelling thread has its own.
+            new ContextBinding(shield).call(() -> shield.propagators().callWithDetachedState(() -> {
+                ContextClassLoader.run(loader, () -> action.accept(Objects.requireNonNull(cause)));
+                return true;
+            }));
         } catch (Throwable t) {
             BraidLog.log(Level.WARNING, "an onCancel action failed", t);
         }

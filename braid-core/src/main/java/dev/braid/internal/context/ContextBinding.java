@@ -34,6 +34,9 @@ public final class ContextBinding implements ThreadContext, Cancellation {
         try {
             return ScopedValue.where(CurrentContext.BINDING, this).<R, Exception>call(function::call);
         } catch (Exception e) {
+            if (context.isShielding() && task != null) {
+                task.onShieldThrew();
+            }
             throw Exceptions.<X>sneakyThrow(e);
         } finally {
             if (wakeUp != null) {

@@ -279,8 +279,9 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
     public final <R extends @Nullable Object, X extends Exception> R call(TaskCallable<? extends R, X> block)
             throws X, InterruptedException {
         Objects.requireNonNull(block, "block");
-        if (propagators.needsDetachedState()) {
-            return new ContextBinding(this).<R, X>call(() -> propagators.<R, X>callWithDetachedState(block));
+        ContextPropagators state = propagators.stateOnEntry();
+        if (state != null) {
+            return new ContextBinding(this).<R, X>call(() -> state.<R, X>callWithDetachedState(block));
         }
         return new ContextBinding(this).call(block);
     }

@@ -50,9 +50,19 @@ public final class ContextPropagators {
         return new ContextPropagators(propagators, captured);
     }
 
-    /** Returns whether the calling thread would enter a shield or a detached context from outside, and so lacks its state. */
-    boolean needsDetachedState() {
-        return !detachedState.isEmpty() && detachedState != CurrentContext.propagators().detachedState;
+    /**
+     * Returns the instance whose detached state the calling thread needs in order to enter this context, or null if it needs none. A thread
+     * with its own propagators keeps its own state, because a stored context must not give one request the credentials of another.
+     */
+    @Nullable ContextPropagators stateOnEntry() {
+        if (detachedState.isEmpty()) {
+            return null;
+        }
+        ContextPropagators current = CurrentContext.propagators();
+        if (current.detachedState == detachedState) {
+            return null; // the thread is inside already
+        }
+        return current == NONE ? this : current.detach();
     }
 
     <R extends @Nullable Object, X extends Exception> R callWithDetachedState(TaskCallable<? extends R, X> block)

@@ -8,4 +8,7 @@ public interface RunningTask extends Shieldable {
 
     /** Returns whether Braid's interrupt was pending when this thread's task, or its source, last threw an exception. */
     boolean threwWithInterruptPending();
+
+    /** Called when a shielded block has thrown. An interrupt cannot have caused that, even if one is pending afterward. */
+    void onShieldThrew();
 }

@@ -16,8 +16,11 @@ import org.jspecify.annotations.Nullable;
  * The threads that wait for room in an executor's window, in arrival order. Logs a warning if they are blocked for the grace period while
  * no task finishes, which is a deadlock if one of them holds a lock that the tasks need.
  *
- * <p>Slow tasks look the same, so the warning is not repeated until the executor has been idle. Under ordinary backpressure, nearly every
- * submission blocks. To keep that cheap, all of them share one timer, and progress only updates a timestamp.
+ * <p>Slow tasks look the same. So if the stall resolves, another one is logged only if it lasts twice as long, until the executor has been
+ * idle. That keeps slow tasks from flooding the log, and a later deadlock is still reported.
+ *
+ * <p>Under ordinary backpressure, nearly every submission blocks. To keep that cheap, all of them share one timer, and progress only
+ * updates a timestamp.
  */
 final class BlockedSubmitters {
 
@@ -34,12 +37,18 @@ final class BlockedSubmitters {
     @GuardedBy("this")
     private @Nullable Timer timer;
 
+    /** How long a stall must last to be logged. */
+    @GuardedBy("this")
+    private long threshold;
+
+    /** Whether the current stall was logged. */
     @GuardedBy("this")
     private boolean warned;
 
     BlockedSubmitters(TaskPolicy policy, Host host) {
         this.policy = policy;
         this.host = host;
+        this.threshold = policy.graceNanos();
     }
 
     synchronized void add(Waiter waiter) {
@@ -47,7 +56,7 @@ final class BlockedSubmitters {
             stalledSince = host.nanoTime();
         }
         if (timer == null && !warned) {
-            timer = host.schedule(policy.graceNanos(), this::check);
+            timer = host.schedule(threshold, this::check);
         }
         waiters.add(waiter);
     }
@@ -72,6 +81,11 @@ final class BlockedSubmitters {
 
     /** Called when a task has started, has finished or was removed from the queue. */
     synchronized void onProgress() {
+        if (warned) {
+            warned = false;
+            threshold = 2 * Math.max(threshold, host.nanoTime() - stalledSince);
+            timer = host.schedule(threshold, this::check);
+        }
         if (!waiters.isEmpty()) {
             stalledSince = host.nanoTime();
         }
@@ -81,6 +95,7 @@ final class BlockedSubmitters {
     synchronized void onIdle() {
         cancelTimer();
         warned = false;
+        threshold = policy.graceNanos();
     }
 
     @GuardedBy("this")
@@ -98,8 +113,8 @@ final class BlockedSubmitters {
             return;
         }
         long stalled = host.nanoTime() - stalledSince;
-        if (stalled < policy.graceNanos()) {
-            timer = host.schedule(policy.graceNanos() - stalled, this::check);
+        if (stalled < threshold) {
+            timer = host.schedule(threshold - stalled, this::check);
         } else {
             warned = true;
             host.execute(() -> warn(first.thread(), stalled));

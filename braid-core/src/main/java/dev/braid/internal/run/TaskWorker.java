@@ -68,7 +68,8 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
      */
     private volatile boolean failing;
 
-    /** Used by the worker's thread only. */
+    // Used by the worker's thread only.
+    private boolean shieldThrew;
     private boolean threwWithInterruptPending;
 
     TaskWorker(EnclosingRun run) {
@@ -81,7 +82,13 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
 
     /** Called when the task or the source has thrown, before {@link #end()} clears the interrupt. */
     void recordPendingInterrupt() {
-        threwWithInterruptPending = Thread.currentThread().isInterrupted() && isInterrupted();
+        threwWithInterruptPending = !shieldThrew && Thread.currentThread().isInterrupted() && isInterrupted();
+        shieldThrew = false;
+    }
+
+    @Override
+    public void onShieldThrew() {
+        shieldThrew = isCancelled();
     }
 
     @Override

@@ -100,7 +100,7 @@ public final class Crawler {
 
     private Page fetch(URI page) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(page)
-                .timeout(Context.current().remainingAtMost(REQUEST_TIMEOUT))
+                .timeout(Context.current().remainingAtMost(REQUEST_TIMEOUT).plusMillis(1))
                 .build();
         HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
         if (response.statusCode() >= 500) {

@@ -82,7 +82,7 @@ public final class LevelCrawler {
     }
 
     private static Page fetch(URI page) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(page).timeout(Context.current().remainingAtMost(ofSeconds(20))).build();
+        HttpRequest request = HttpRequest.newBuilder(page).timeout(Context.current().remainingAtMost(ofSeconds(20)).plusMillis(1)).build();
         HttpResponse<String> response = CLIENT.send(request, BodyHandlers.ofString());
         if (response.statusCode() >= 500) {
             throw new IOException("status " + response.statusCode()); // may be temporary, so it is retried
