@@ -226,8 +226,8 @@ public sealed interface FanOut extends CallForms permits Policy {
      *     interrupt, a cancellation or a shutdown aborts the wait with a {@link java.util.concurrent.RejectedExecutionException}, and the
      *     interrupt status is preserved. {@code invokeAll} and {@code invokeAny} wait only for their tasks, not for space in the queue.
      *     Do not give such an executor to a library, which may deadlock by submitting while it holds a lock. If submissions are blocked for
-     *     the {@linkplain #withGrace grace period} while no task finishes, a warning is logged. While the executor stays busy, another stall
-     *     is logged only if it lasts twice as long as the last one that was logged.
+     *     the {@linkplain #withGrace grace period} while no task finishes, a warning is logged. While the executor stays busy, another
+     *     stall is logged only if it lasts twice as long as the last one that was logged.
      * <li><b>Closing.</b> {@code close()} joins all tasks. If it is interrupted, it cancels them first, and queued tasks never run. An
      *     executor without tasks has no threads and need not be closed. Its threads do not keep the JVM running: without {@code close()},
      *     tasks that have not finished when {@code main} returns are lost.

@@ -28,7 +28,7 @@ class ContextPropagatorTest {
 
         @Override
         public Snapshot captureDetached() {
-            return setting("detached " + STATE.get());
+            return setting(STATE.get().startsWith("detached") ? STATE.get() : "detached " + STATE.get());
         }
     };
 

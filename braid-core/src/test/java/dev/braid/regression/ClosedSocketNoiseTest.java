@@ -81,6 +81,17 @@ class ClosedSocketNoiseTest {
     }
 
     @Test
+    void P2_the_message_of_a_Jedis_pipeline_whose_socket_the_interrupt_closed_is_not_reported() {
+        assertThat(failuresOfCancelled(FanOut.unlimited(), in -> {
+            try (Closeable _ = () -> {
+                throw new IllegalStateException("Attempting to read from a broken connection.");
+            }) {
+                in.readAllBytes();
+            }
+        })).isEmpty();
+    }
+
+    @Test
     void P2_another_failure_after_the_interrupt_closed_the_socket_is_reported() {
         var reset = new SocketException("Connection reset");
 

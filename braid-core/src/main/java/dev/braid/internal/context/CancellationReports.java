@@ -124,7 +124,7 @@ public final class CancellationReports {
     private static boolean isClosedSocket(Throwable thrown) {
         return switch (SafeText.message(thrown)) {
             case "Socket closed", "Socket is closed" -> thrown instanceof SocketException;
-            case "Attempting to read from a broken connection." -> true; // Jedis, when it closes a pipeline
+            case "Attempting to read from a broken connection." -> true; // Jedis 7, when it closes a pipeline
             case null, default -> false;
         };
     }

@@ -7,6 +7,7 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +56,7 @@ public final class ContextPropagators {
      * with its own propagators keeps its own state, because a stored context must not give one request the credentials of another.
      */
     @Nullable ContextPropagators stateOnEntry() {
-        if (detachedState.isEmpty()) {
+        if (this == NONE || detachedState.isEmpty()) {
             return null;
         }
         ContextPropagators current = CurrentContext.propagators();
@@ -63,6 +64,15 @@ public final class ContextPropagators {
             return null; // the thread is inside already
         }
         return current == NONE ? this : current.detach();
+    }
+
+    /** Calls {@code block} with the detached form of the calling thread's state, without changing the thread's context. */
+    public <R> R callDetached(Supplier<R> block) {
+        try {
+            return detach().<R, RuntimeException>callWithDetachedState(block::get);
+        } catch (InterruptedException e) {
+            throw Exceptions.<RuntimeException>sneakyThrow(e);
+        }
     }
 
     <R extends @Nullable Object, X extends Exception> R callWithDetachedState(TaskCallable<? extends R, X> block)

@@ -1,6 +1,5 @@
 package dev.braid.internal.executor;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.BraidLog;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The threads that wait for room in an executor's window, in arrival order. Logs a warning if they are blocked for the grace period while
- * no task finishes, which is a deadlock if one of them holds a lock that the tasks need.
+ * no task finishes, which is a deadlock if one of them holds a lock that the tasks need. Not thread-safe; guarded by its owner.
  *
  * <p>Slow tasks look the same. So if the stall resolves, another one is logged only if it lasts twice as long, until the executor has been
  * idle. That keeps slow tasks from flooding the log, and a later deadlock is still reported.
@@ -26,65 +25,62 @@ final class BlockedSubmitters {
 
     private final TaskPolicy policy;
     private final Host host;
-
-    @GuardedBy("this")
+    private final Runnable onTimer;
     private final IntrusiveList<Waiter> waiters = new IntrusiveList<>();
 
     /** When a task last started or finished, or when submissions began to block if that was later. */
-    @GuardedBy("this")
     private long stalledSince;
 
-    @GuardedBy("this")
     private @Nullable Timer timer;
 
     /** How long a stall must last to be logged. */
-    @GuardedBy("this")
     private long threshold;
 
     /** Whether the current stall was logged. */
-    @GuardedBy("this")
     private boolean warned;
 
-    BlockedSubmitters(TaskPolicy policy, Host host) {
+    /** {@code onTimer} must call {@link #checkForStall} under the owner's lock. */
+    BlockedSubmitters(TaskPolicy policy, Host host, Runnable onTimer) {
         this.policy = policy;
         this.host = host;
+        this.onTimer = onTimer;
         this.threshold = policy.graceNanos();
     }
 
-    synchronized void add(Waiter waiter) {
+    void add(Waiter waiter) {
         if (waiters.isEmpty()) {
             stalledSince = host.nanoTime();
         }
         if (timer == null && !warned) {
-            timer = host.schedule(threshold, this::check);
+            timer = host.schedule(threshold, onTimer);
         }
         waiters.add(waiter);
     }
 
     /** Returns false if the waiter was already woken. */
-    synchronized boolean remove(Waiter waiter) {
+    boolean remove(Waiter waiter) {
         return waiters.remove(waiter);
     }
 
-    synchronized void wakeFirst() {
+    void wakeFirst() {
         Waiter first = waiters.poll();
         if (first != null) {
             first.signal();
         }
     }
 
-    synchronized void wakeAll() {
+    void wakeAll() {
         while (!waiters.isEmpty()) {
             wakeFirst();
         }
     }
 
     /** Called when a task has started, has finished or was removed from the queue. */
-    synchronized void onProgress() {
+    void onProgress() {
         if (warned) {
             warned = false;
             threshold = 2 * Math.max(threshold, host.nanoTime() - stalledSince);
-            timer = host.schedule(threshold, this::check);
+            timer = host.schedule(threshold, onTimer);
         }
         if (!waiters.isEmpty()) {
             stalledSince = host.nanoTime();
@@ -92,21 +88,13 @@ final class BlockedSubmitters {
     }
 
     /** Called when the executor has no tasks left. */
-    synchronized void onIdle() {
+    void onIdle() {
         cancelTimer();
         warned = false;
         threshold = policy.graceNanos();
     }
 
-    @GuardedBy("this")
-    private void cancelTimer() {
-        if (timer != null) {
-            timer.cancel();
-            timer = null;
-        }
-    }
-
-    private synchronized void check() {
+    void checkForStall() {
         cancelTimer(); // a timer that was cancelled too late may have a successor already
         Waiter first = waiters.first();
         if (first == null || warned) {
@@ -114,10 +102,17 @@ final class BlockedSubmitters {
         }
         long stalled = host.nanoTime() - stalledSince;
         if (stalled < threshold) {
-            timer = host.schedule(threshold - stalled, this::check);
+            timer = host.schedule(threshold - stalled, onTimer);
         } else {
             warned = true;
             host.execute(() -> warn(first.thread(), stalled));
+        }
+    }
+
+    private void cancelTimer() {
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
         }
     }
 

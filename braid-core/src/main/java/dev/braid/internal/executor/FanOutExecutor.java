@@ -2,6 +2,8 @@ package dev.braid.internal.executor;
 
 import dev.braid.CancelledException;
 import dev.braid.DeadlineExceededException;
+import dev.braid.internal.context.ContextPropagators;
+import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.plan.RunPlan;
 import java.util.Collection;
 import java.util.List;
@@ -28,6 +30,27 @@ public final class FanOutExecutor extends AbstractExecutorService {
     }
 
     // Submitting
+
+    // Tracing agents instrument the inherited submit methods, and restore the submitter's state inside the task, on top of what Braid has
+    // set. So they must see the detached state. Otherwise, under OpenTelemetry's agent, a task would be cancelled with its gRPC call.
+
+    @Override
+    public <V extends @Nullable Object> Future<V> submit(Callable<V> task) {
+        ContextPropagators inherited = CurrentContext.propagators();
+        return inherited == ContextPropagators.NONE ? super.submit(task) : inherited.callDetached(() -> super.submit(task));
+    }
+
+    @Override
+    public <V extends @Nullable Object> Future<V> submit(Runnable task, V result) {
+        ContextPropagators inherited = CurrentContext.propagators();
+        return inherited == ContextPropagators.NONE ? super.submit(task, result) : inherited.callDetached(() -> super.submit(task, result));
+    }
+
+    @Override
+    public Future<?> submit(Runnable task) {
+        ContextPropagators inherited = CurrentContext.propagators();
+        return inherited == ContextPropagators.NONE ? super.submit(task) : inherited.callDetached(() -> super.submit(task));
+    }
 
     @Override
     protected <V extends @Nullable Object> RunnableFuture<V> newTaskFor(Callable<V> callable) {

@@ -38,7 +38,7 @@ final class SubmissionGate {
     @GuardedBy("this")
     private int runs;
 
-    /** Used under the lock, so that no wakeup is lost between checking for room and waiting. */
+    /** The threads that wait for room. */
     @GuardedBy("this")
     private final BlockedSubmitters submitters;
 
@@ -53,7 +53,7 @@ final class SubmissionGate {
         this.plan = policy.sharedPlan();
         this.window = policy.queueCapacity();
         this.context = new CancellableContextNode(policy.baseContext());
-        this.submitters = new BlockedSubmitters(policy, context.host());
+        this.submitters = new BlockedSubmitters(policy, context.host(), this::checkForStall);
     }
 
     /** Returns the parent of all tasks' contexts. */
@@ -171,6 +171,10 @@ final class SubmissionGate {
             }
             throw thrown;
         }
+    }
+
+    private synchronized void checkForStall() {
+        submitters.checkForStall();
     }
 
     /** Called when a task has started, has finished or was removed from the queue. */
