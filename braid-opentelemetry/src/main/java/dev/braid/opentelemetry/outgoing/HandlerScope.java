@@ -17,6 +17,13 @@ record HandlerScope(Context outer, Context inner) {
         return CURRENT.isBound() && CURRENT.get().inner.equals(current) ? CURRENT.get().outer : current;
     }
 
+    void run(Runnable handler) {
+        call(() -> {
+            handler.run();
+            return true;
+        });
+    }
+
     /** Calls {@code handler}. Its exceptions propagate unchanged, including undeclared checked ones. */
     <R> R call(Supplier<R> handler) {
         try {

@@ -13,19 +13,24 @@ import io.grpc.ServerInterceptor;
  * <ul>
  * <li>If the RPC is cancelled or its deadline passes, the handler's runs are cancelled and their tasks are not retried. The handler's own
  *     thread is not interrupted.
- * <li>Tasks see the {@code io.grpc.Context} that is current when Braid is called, so the order of interceptors does not matter.
+ * <li>Tasks see the {@code io.grpc.Context} that is current when Braid is called. As with any propagator, the input's iterator,
+ *     collectors and discard handlers may not see it.
  * <li>Executor tasks, {@linkplain Context#detached() detached contexts} and {@linkplain Context#shielded() shields} see its keys, without
  *     the deadline or cancellation. So do tasks that the RPC's cancel and close handlers start. Tasks on a cluster see no keys.
  * <li>Normal completion cancels neither the tasks that outlive the RPC nor their outgoing calls, but the deadline still applies to them.
- *     gRPC's usual cancellation of its context is deferred until those tasks finish.
+ *     As in the handler itself, it does cancel an asynchronous call that a finished task has left running.
  * </ul>
+ *
+ * <p>Interceptors that add keys can run in any order. One that shortens the deadline must run before this one, or Braid does not see its
+ * deadline. gRPC runs the interceptor that was added last first, so add this one first.
  *
  * <p>The RPC's {@link Context} is current only during gRPC's callbacks. To continue on another thread, pass it both that context and
  * gRPC's. {@code io.grpc.Context.fork()} does not detach Braid calls; use {@link Context#detached()}. Because handlers have a context, a
  * policy's {@linkplain dev.braid.FanOut#withBaseContext base context} does not apply to their runs. {@code Server.shutdownNow()} cancels
  * them.
  *
- * <p>No OpenTelemetry SDK is required.
+ * <p>No OpenTelemetry SDK is required. The OpenTelemetry Java agent stores gRPC's context inside its own, so under the agent, a traced task
+ * gets the handler's gRPC context itself. If such a task outlives the RPC without being detached, completion cancels its gRPC calls.
  */
 public final class IncomingGrpc {
 
@@ -33,7 +38,7 @@ public final class IncomingGrpc {
 
     /** Returns the interceptor, which is stateless and can be shared by any number of services and servers. */
     public static ServerInterceptor interceptor() {
-        return IncomingCall::start;
+        return HandlerListener::new;
     }
 
     /**

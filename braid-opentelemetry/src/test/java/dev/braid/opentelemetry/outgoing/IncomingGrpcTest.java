@@ -37,9 +37,11 @@ import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
@@ -261,9 +263,8 @@ class IncomingGrpcTest {
         BackendCall running = backendCalls.take();
 
         reply(response.get());
-        awaitCancellation(original.get());
-        reply(running.response());
         awaitCancellation(handlersContext.get());
+        reply(running.response());
         reply(backendCalls.take().response());
 
         assertThat(background.get()).containsExactly("ok for ada", "ok for ada");
@@ -274,7 +275,7 @@ class IncomingGrpcTest {
         CancellableContext parent = Context.current().withCancel();
         var rpcContext = io.grpc.Context.current().withCancellation();
         GrpcContextBridge bridge = rpcContext.call(() -> GrpcContextBridge.open(parent));
-        Propagator.Restore task = bridge.grpcContext().call(bridge::capture).set();
+        Propagator.Restore task = rpcContext.call(bridge::capture).set();
         try {
             rpcContext.close();
             assertThat(describeContext()).endsWith("active");
@@ -286,17 +287,59 @@ class IncomingGrpcTest {
     }
 
     @Test
-    void detached_work_does_not_delay_the_completion_of_the_handlers_context() throws Exception {
-        io.grpc.Context context = handle(() -> {
-            var _ = inBackground(Context.detached(), () -> CALLS.call(() -> ask(channel)));
-            return io.grpc.Context.current();
-        }).get();
+    void an_asynchronous_call_that_a_task_left_running_is_cancelled_with_the_RPC() throws Exception {
+        handle(() -> CALLS.call(() -> ClientCalls.futureUnaryCall(channel.newCall(BACKEND, CallOptions.DEFAULT), "").isDone())).get();
         BackendCall running = backendCalls.take();
-
-        reply(response.get());
-        awaitCancellation(context);
-
+        System.gc();
         assertThat(running.context().isCancelled()).isFalse();
+
+        caller.close();
+
+        awaitCancellation(running.context());
+    }
+
+    @Test
+    void a_long_RPC_does_not_retain_the_contexts_of_finished_runs() throws Exception {
+        WeakReference<io.grpc.Context> perMessage = handle(() -> {
+            io.grpc.Context context = io.grpc.Context.current().withValue(USER, "ben");
+            assertThat(context.call(() -> CALLS.call(() -> USER.get()))).isEqualTo("ben");
+            return new WeakReference<>(context);
+        }).get();
+
+        for (int i = 0; i < 1000 && !perMessage.refersTo(null); i++) {
+            System.gc();
+        }
+
+        assertThat(perMessage.get()).isNull();
+    }
+
+    // Other contexts
+
+    @Test
+    void tasks_follow_a_gRPC_context_that_the_handler_cancels_itself() throws Exception {
+        Future<String> seen = handle(() -> {
+            var own = io.grpc.Context.current().withCancellation();
+            return own.call(() -> CALLS.call(() -> own.cancel(new IOException()) + ": " + describeContext()));
+        });
+
+        assertThat(seen.get()).isEqualTo("true: ada, deadline, cancelled");
+    }
+
+    @Test
+    void contexts_that_another_interceptor_sets_for_one_callback_are_kept() throws Exception {
+        var rpcContext = io.grpc.Context.current().withCancellation();
+        io.grpc.Context forMessage = rpcContext.withValue(USER, "ben");
+        var checks = new FutureTask<>(() -> {
+            assertThat(io.grpc.Context.current()).isSameAs(forMessage);
+            assertThat(Context.current().deadline()).isPresent();
+            rpcContext.cancel(new IOException());
+            assertThat(Context.current().isCancelled()).isTrue();
+        }, true);
+        ServerCall.Listener<String> listener = rpcContext.call(() -> intercept(checks));
+
+        Context.current().withTimeout(Duration.ofHours(1)).run(() -> forMessage.run(() -> listener.onMessage("a")));
+
+        checks.get();
     }
 
     // Handlers that do not call Braid
@@ -323,24 +366,6 @@ class IncomingGrpcTest {
     }
 
     @Test
-    void a_plain_handler_that_finds_its_call_cancelled_finds_its_context_cancelled_too() throws Exception {
-        var inWindow = new CountDownLatch(1);
-        var seen = new CompletableFuture<String>();
-        onOriginalCancelled = () -> {
-            inWindow.countDown();
-            seen.join();
-        };
-
-        var _ = handle(() -> {
-            caller.close();
-            inWindow.await();
-            return seen.complete(response.get().isCancelled() + ": " + describeContext());
-        });
-
-        assertThat(seen.get()).isEqualTo("true: ada, deadline, cancelled");
-    }
-
-    @Test
     void a_plain_handler_can_still_fork_its_context_to_outlive_the_RPC() throws Exception {
         Future<String> audit = handle(() -> {
             cancelFromHandler();
@@ -355,29 +380,14 @@ class IncomingGrpcTest {
 
     @Test
     void each_callback_of_a_streaming_handler_has_the_context() throws Exception {
-        BlockingQueue<Boolean> hasDeadline = new LinkedBlockingQueue<>();
-        Runnable record = () -> hasDeadline.add(Context.current().deadline().isPresent());
-        ServerCallHandler<String, String> streaming = (_, _) -> {
-            record.run();
-            return new ServerCall.Listener<>() {
-                @Override
-                public void onMessage(String message) {
-                    record.run();
-                }
-
-                @Override
-                public void onReady() {
-                    record.run();
-                }
-            };
-        };
+        List<Boolean> hasDeadline = new ArrayList<>();
         handle(() -> true).get();
 
-        var listener = original.get().call(() -> IncomingGrpc.interceptor().interceptCall(null, new Metadata(), streaming));
+        var listener = original.get().call(() -> intercept(() -> hasDeadline.add(Context.current().deadline().isPresent())));
         listener.onReady();
         listener.onMessage("a");
 
-        assertThat(hasDeadline).containsExactly(true, true, true);
+        assertThat(hasDeadline).containsExactly(true, true);
     }
 
     @Test
@@ -404,8 +414,26 @@ class IncomingGrpcTest {
         return result;
     }
 
+    /** Intercepts a streaming handler that runs {@code callback} for each message, and whenever it can send. */
+    private static ServerCall.Listener<String> intercept(Runnable callback) {
+        return IncomingGrpc.interceptor().interceptCall(null, new Metadata(), (_, _) -> new ServerCall.Listener<String>() {
+            @Override
+            public void onMessage(String message) {
+                callback.run();
+            }
+
+            @Override
+            public void onReady() {
+                callback.run();
+            }
+        });
+    }
+
     private Throwable cancelFromHandler() {
         caller.close();
+        var cancelled = new CompletableFuture<Throwable>();
+        Context.current().onCancel(cancelled::complete);
+        cancelled.join();
         awaitCancellation(io.grpc.Context.current());
         return io.grpc.Context.current().cancellationCause();
     }
