@@ -9,7 +9,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Just enough of the Redis protocol (RESP3) for a handshake and GET. A test must reply to a connection's requests in order. */
+/** Just enough of the Redis protocol (RESP3) for a handshake and reads. A test must reply to a connection's requests in order. */
 public final class Resp implements WireProtocol {
 
     private static final String HELLO = "%5\r\n" + bulk("version") + bulk("7.0.0") + bulk("proto") + ":3\r\n" + bulk("id") + ":1\r\n"
@@ -22,7 +22,7 @@ public final class Resp implements WireProtocol {
             // A command is "*" and its word count, and then two lines for each word: its length and its text.
             List<String> lines = in.lines().limit(2 * Long.parseLong(header.substring(1))).toList();
             switch (lines.get(1)) {
-                case "GET" -> requests.accept(new Exchange(reply -> send(socket, reply)));
+                case "GET", "BLPOP" -> requests.accept(new Exchange(reply -> send(socket, reply)));
                 case "HELLO" -> write(socket, HELLO);
                 case "PING" -> write(socket, "+PONG\r\n");
                 default -> write(socket, "+OK\r\n");
