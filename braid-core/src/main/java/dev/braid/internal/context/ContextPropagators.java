@@ -18,6 +18,9 @@ public final class ContextPropagators {
 
     public static final ContextPropagators NONE = new ContextPropagators(List.of(), List.of());
 
+    /** Whether any context has ever had a propagator. Most programs have none, and skip a scoped value lookup on every submission. */
+    private static volatile boolean inUse;
+
     private final List<Propagator> propagators;
 
     /** What the propagators captured for the innermost shield or detached context. All its children share this list. */
@@ -28,12 +31,21 @@ public final class ContextPropagators {
         this.detachedState = detachedState;
     }
 
+    /** Returns the current context's propagators. Unlike {@link CurrentContext#node()}, this does not create a task's context. */
+    public static ContextPropagators current() {
+        ThreadContext current = inUse ? CurrentContext.binding() : null;
+        return current == null ? NONE : current.propagators();
+    }
+
     /** Returns the propagators, outermost first. */
     public List<Propagator> list() {
         return propagators;
     }
 
     ContextPropagators with(Propagator propagator) {
+        if (!inUse) { // writing on every request would contend for the cache line
+            inUse = true;
+        }
         List<Propagator> all = new ArrayList<>(propagators);
         all.add(propagator);
         return new ContextPropagators(all, detachedState);
@@ -59,7 +71,7 @@ public final class ContextPropagators {
         if (this == NONE || detachedState.isEmpty()) {
             return null;
         }
-        ContextPropagators current = CurrentContext.propagators();
+        ContextPropagators current = current();
         if (current.detachedState == detachedState) {
             return null; // the thread is inside already
         }

@@ -29,12 +29,6 @@ public final class CurrentContext {
         return current == null ? root() : current.context();
     }
 
-    /** Returns the context's propagators. Unlike {@link #node()}, this does not create a task's context. */
-    public static ContextPropagators propagators() {
-        ThreadContext current = binding();
-        return current == null ? ContextPropagators.NONE : current.propagators();
-    }
-
     /** Returns a context that nothing cancels, on the machine that the calling code runs on. */
     public static ContextNode root() {
         Host host = host();

@@ -3,7 +3,6 @@ package dev.braid.internal.executor;
 import dev.braid.CancelledException;
 import dev.braid.DeadlineExceededException;
 import dev.braid.internal.context.ContextPropagators;
-import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.plan.RunPlan;
 import java.util.Collection;
 import java.util.List;
@@ -36,19 +35,19 @@ public final class FanOutExecutor extends AbstractExecutorService {
 
     @Override
     public <V extends @Nullable Object> Future<V> submit(Callable<V> task) {
-        ContextPropagators inherited = CurrentContext.propagators();
+        ContextPropagators inherited = ContextPropagators.current();
         return inherited == ContextPropagators.NONE ? super.submit(task) : inherited.callDetached(() -> super.submit(task));
     }
 
     @Override
     public <V extends @Nullable Object> Future<V> submit(Runnable task, V result) {
-        ContextPropagators inherited = CurrentContext.propagators();
+        ContextPropagators inherited = ContextPropagators.current();
         return inherited == ContextPropagators.NONE ? super.submit(task, result) : inherited.callDetached(() -> super.submit(task, result));
     }
 
     @Override
     public Future<?> submit(Runnable task) {
-        ContextPropagators inherited = CurrentContext.propagators();
+        ContextPropagators inherited = ContextPropagators.current();
         return inherited == ContextPropagators.NONE ? super.submit(task) : inherited.callDetached(() -> super.submit(task));
     }
 

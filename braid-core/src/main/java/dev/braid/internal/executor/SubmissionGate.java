@@ -181,10 +181,10 @@ final class SubmissionGate {
     void onRoom() {
         if (window != UNBOUNDED) {
             synchronized (this) {
-                submitters.onProgress();
                 if (hasRoom()) {
                     submitters.wakeFirst();
                 }
+                submitters.onProgress(); // last, because it reads the clock only if a submitter is still waiting
             }
         }
     }

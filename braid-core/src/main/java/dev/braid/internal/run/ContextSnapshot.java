@@ -4,7 +4,6 @@ import dev.braid.Propagator;
 import dev.braid.TaskCallable;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextPropagators;
-import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.SafeText;
@@ -70,12 +69,12 @@ public final class ContextSnapshot {
      * @throws dev.braid.FanOutException if a propagator throws
      */
     public static ContextSnapshot capture(RunPlan plan) {
-        return capture(plan, CurrentContext.propagators(), Propagator::capture);
+        return capture(plan, ContextPropagators.current(), Propagator::capture);
     }
 
     /** As {@link #capture}, for tasks that may outlast the work of the calling thread. */
     public static ContextSnapshot captureDetached(RunPlan plan) {
-        return capture(plan, CurrentContext.propagators(), Propagator::captureDetached);
+        return capture(plan, ContextPropagators.current(), Propagator::captureDetached);
     }
 
     /** As {@link #captureDetached}, without the context's propagators: the caller did not choose them, and they may not serialize. */
