@@ -31,6 +31,8 @@ import io.grpc.ServerInterceptor;
  *
  * <p>No OpenTelemetry SDK is required. The OpenTelemetry Java agent stores gRPC's context inside its own, so under the agent, a traced task
  * gets the handler's gRPC context itself. If such a task outlives the RPC without being detached, completion cancels its gRPC calls.
+ * The agent also links each propagated context to the previous one. As with gRPC's {@code currentContextExecutor}, a task that resubmits
+ * itself forever then leaks memory, so start such a task outside a handler, or use a loop.
  */
 public final class IncomingGrpc {
 
