@@ -69,7 +69,11 @@ final class Frames {
 
     /** Reads an appended field of the frame that {@link #read} is reading; returns {@code absent} if an older peer wrote the frame. */
     static int readAppendedInt(DataInput in, int absent) throws IOException {
-        return ((DataInputStream) in).available() == 0 ? absent : in.readInt();
+        return hasMore(in) ? in.readInt() : absent;
+    }
+
+    static boolean hasMore(DataInput in) throws IOException {
+        return ((DataInputStream) in).available() > 0;
     }
 
     static void writeBytes(DataOutput out, byte[] bytes) throws IOException {

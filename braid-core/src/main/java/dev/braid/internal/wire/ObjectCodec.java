@@ -4,13 +4,13 @@ import dev.braid.EngineException;
 import dev.braid.internal.host.BraidLog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.ObjectInputFilter;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Makes bytes of users' objects and back: by Java's serialisation, and directly for a few common types, which is many times faster. */
@@ -47,7 +47,7 @@ public final class ObjectCodec {
             case Long number -> writeNumber(LONG, number);
             case Double number -> writeNumber(DOUBLE, Double.doubleToRawLongBits(number));
             case Boolean flag -> writeNumber(BOOLEAN, flag ? 1 : 0);
-            default -> writeObject(value);
+            default -> writeObject(value, UnaryOperator.identity());
         };
     }
 
@@ -55,7 +55,7 @@ public final class ObjectCodec {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         return new String(bytes, StandardCharsets.UTF_8).equals(text)
                 ? tagged(STRING, bytes)
-                : writeObject(text); // it has half a surrogate pair, which UTF-8 does not keep
+                : writeObject(text, UnaryOperator.identity()); // it has half a surrogate pair, which UTF-8 does not keep
     }
 
     private static Payload tagged(byte tag, byte[] content) {
@@ -69,10 +69,10 @@ public final class ObjectCodec {
         return new Payload(ByteBuffer.allocate(1 + Long.BYTES).put(tag).putLong(number).array());
     }
 
-    private static Payload writeObject(Object value) throws IOException {
+    static Payload writeObject(Object value, UnaryOperator<Object> substitute) throws IOException {
         var bytes = new ByteArrayOutputStream(256);
         bytes.write(OBJECT);
-        try (var out = new ObjectWriter(bytes)) {
+        try (var out = new ObjectWriter(bytes, substitute)) {
             out.writeChecked(value);
         }
         return new Payload(bytes.toByteArray());
@@ -115,11 +115,18 @@ public final class ObjectCodec {
             case LONG -> readNumber(filtered(payload, Long.class));
             case DOUBLE -> Double.longBitsToDouble(readNumber(filtered(payload, Double.class)));
             case BOOLEAN -> readNumber(filtered(payload, Boolean.class)) != 0;
-            default -> readObject(payload.contentStream());
+            default -> readObject(payload, UnaryOperator.identity());
         };
     }
 
-    private Payload filtered(Payload payload, @Nullable Class<?> type) throws RejectedObjectException {
+    /** Applies the filters to a class and its superclasses, as a stream would. */
+    void checkClass(Class<?> type) throws RejectedObjectException {
+        for (Class<?> each = type; each != null && each != Object.class; each = each.getSuperclass()) {
+            ObjectReader.checkValue(filter, each, -1, 0);
+        }
+    }
+
+    Payload filtered(Payload payload, @Nullable Class<?> type) throws RejectedObjectException {
         ObjectReader.checkValue(filter, type, type == byte[].class ? payload.size() - 1 : -1, payload.size());
         return payload;
     }
@@ -128,8 +135,8 @@ public final class ObjectCodec {
         return ByteBuffer.wrap(payload.all()).getLong(1);
     }
 
-    private @Nullable Object readObject(InputStream bytes) throws IOException, ClassNotFoundException {
-        try (var in = new ObjectReader(bytes, loader, filter)) {
+    @Nullable Object readObject(Payload payload, UnaryOperator<Object> substitute) throws IOException, ClassNotFoundException {
+        try (var in = new ObjectReader(payload.contentStream(), loader, filter, substitute)) {
             return in.readFiltered();
         }
     }

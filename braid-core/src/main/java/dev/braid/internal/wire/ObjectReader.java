@@ -11,6 +11,7 @@ import java.io.ObjectInputStream;
 import java.io.ObjectStreamClass;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ final class ObjectReader extends ObjectInputStream {
 
     private final @Nullable ClassLoader loader;
     private final @Nullable ObjectInputFilter engineFilter;
+    private final UnaryOperator<Object> substitute;
     private final @Nullable ObjectInputFilter jvmFilter = getObjectInputFilter();
     private final boolean hasCustomFactory = !Config.getSerialFilterFactory().getClass().getModule().equals(Object.class.getModule());
 
@@ -38,10 +40,13 @@ final class ObjectReader extends ObjectInputStream {
     private record SingleValue(@Nullable Class<?> serialClass, long arrayLength, long depth, long references, long streamBytes)
             implements FilterInfo {}
 
-    ObjectReader(InputStream in, @Nullable ClassLoader loader, @Nullable ObjectInputFilter engineFilter) throws IOException {
+    ObjectReader(InputStream in, @Nullable ClassLoader loader, @Nullable ObjectInputFilter engineFilter, UnaryOperator<Object> substitute)
+            throws IOException {
         super(in);
         this.loader = loader;
         this.engineFilter = engineFilter;
+        this.substitute = substitute;
+        enableResolveObject(true);
         // Without an engine's filter, ours only improves the message, which is no reason to involve a custom factory.
         if (engineFilter != null || (jvmFilter != null && !hasCustomFactory)) {
             setObjectInputFilter(this::checkBoth);
@@ -85,6 +90,11 @@ final class ObjectReader extends ObjectInputStream {
             checkLoaded(type);
         }
         return checkLoaded(proxy);
+    }
+
+    @Override
+    protected Object resolveObject(Object object) {
+        return substitute.apply(object);
     }
 
     private Class<?> checkLoaded(Class<?> type) throws RejectedObjectException {

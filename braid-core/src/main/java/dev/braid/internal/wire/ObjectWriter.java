@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +28,16 @@ class ObjectWriter extends ObjectOutputStream {
 
     private final List<SerializedLambda> lambdas = new ArrayList<>();
     private final List<Class<?>> classes = new ArrayList<>();
+    private final UnaryOperator<Object> substitute;
 
     ObjectWriter(OutputStream out) throws IOException {
+        this(out, UnaryOperator.identity());
+    }
+
+    /** Creates a writer that passes each serializable object to {@code substitute}, and writes the result instead. */
+    ObjectWriter(OutputStream out, UnaryOperator<Object> substitute) throws IOException {
         super(out);
+        this.substitute = substitute;
         enableReplaceObject(true);
     }
 
@@ -71,7 +79,7 @@ class ObjectWriter extends ObjectOutputStream {
                 lambdas.add(lambda);
                 yield lambda;
             }
-            case Serializable serializable -> serializable;
+            case Serializable serializable -> substitute.apply(serializable);
             case Path path when path.getFileSystem() == FileSystems.getDefault() -> new SentPath(path.toString());
             case Optional<?> optional -> new SentOptional(optional.orElse(null));
             case Outcome<?> outcome -> SentOutcome.of(outcome);

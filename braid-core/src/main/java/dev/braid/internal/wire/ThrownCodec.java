@@ -1,18 +1,20 @@
 package dev.braid.internal.wire;
 
-import dev.braid.EngineException;
 import dev.braid.internal.context.SafeText;
-import java.io.DataInput;
-import java.io.IOException;
-import java.util.List;
 
 /**
- * Makes bytes of what users' code throws, and back. They contain the exception itself, if it can be serialised, and always its text and its
- * stack, because the caller may not have its class.
+ * Serializes the exceptions that user code throws. Each is sent in three forms, and the caller uses the first that it can read:
+ *
+ * <ol>
+ *   <li>the exception as a whole, if it can be serialized;
+ *   <li>a list of {@link ThrownPart}s, so that only the exceptions that cannot be written or read are replaced;
+ *   <li>its {@link ThrownText}.
+ * </ol>
+ *
+ * <p>The parts also accompany a serializable exception, because the member cannot know which classes the caller lacks or rejects. They are
+ * appended to the frame: older callers ignore them, and older members send none.
  */
 public final class ThrownCodec {
-
-    private static final int MAX_FRAMES = 256;
 
     private ThrownCodec() {}
 
@@ -22,7 +24,7 @@ public final class ThrownCodec {
         String problem = "";
         try {
             object = ObjectCodec.write(thrown);
-        } catch (Throwable e) { // whatever the exception's own methods throw: without an answer the caller would wait for ever
+        } catch (Throwable e) { // whatever the exception's own methods throw: without an answer the caller would wait forever
             object = Payload.EMPTY;
             problem = UnserializablePart.describe(thrown, e);
         }
@@ -30,48 +32,34 @@ public final class ThrownCodec {
     }
 
     private static Payload write(Throwable thrown, Payload object, String problem) {
-        StackTraceElement[] stack = SafeText.stack(thrown);
-        int frames = Math.min(stack.length, MAX_FRAMES);
+        Payload parts = object.size() > ThrownPart.MAX_BYTES ? Payload.EMPTY : ThrownPart.writeAll(thrown);
         return new Payload(Frames.write(out -> {
             object.write(out);
             Frames.writeText(out, problem);
-            Frames.writeText(out, thrown.getClass().getName());
-            Frames.writeText(out, String.valueOf(SafeText.message(thrown)));
-            out.writeInt(frames);
-            for (int i = 0; i < frames; i++) {
-                Frames.writeText(out, stack[i].getClassName());
-                Frames.writeText(out, stack[i].getMethodName());
-                Frames.writeText(out, String.valueOf(stack[i].getFileName()));
-                out.writeInt(stack[i].getLineNumber());
-            }
+            ThrownText.of(thrown).write(out);
+            parts.write(out);
         }));
     }
 
-    /** Returns the exception, or one that stands for it and says why. */
+    /** Returns the exception, with a stand-in for each part that could not be sent. */
     public static Throwable read(Payload payload, ObjectCodec codec) {
         return Frames.read(payload.all(), in -> {
             Payload object = Payload.read(in);
             String problem = Frames.readText(in);
-            if (!object.isEmpty()) {
-                try {
-                    if (codec.read(object) instanceof Throwable thrown) {
-                        return thrown;
-                    }
-                } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError e) {
-                    problem = SafeText.of(e);
+            try {
+                if (!object.isEmpty() && codec.read(object) instanceof Throwable thrown) {
+                    return thrown;
                 }
+            } catch (Throwable e) { // whatever the exception's own methods throw
+                problem = SafeText.of(e);
             }
-            return readStandIn(in, problem);
+            ThrownText text = ThrownText.read(in);
+            Payload parts = Frames.hasMore(in) ? Payload.read(in) : Payload.EMPTY;
+            try {
+                return parts.isEmpty() ? text.standIn(problem, null) : ThrownAssembler.assemble(parts, codec);
+            } catch (RejectedObjectException | StackOverflowError e) { // too large for a filter, or too deep for this thread
+                return text.standIn(problem, null);
+            }
         });
-    }
-
-    private static EngineException readStandIn(DataInput in, String problem) throws IOException {
-        String type = Frames.readText(in);
-        String message = Frames.readText(in);
-        List<StackTraceElement> stack =
-                Frames.readList(in, frame -> new StackTraceElement(Frames.readText(frame), Frames.readText(frame), Frames.readText(frame), frame.readInt()));
-        var standIn = new EngineException(type + ": " + message + " (the exception itself could not be sent: " + problem + ")");
-        standIn.setStackTrace(stack.toArray(new StackTraceElement[0]));
-        return standIn;
     }
 }

@@ -9,6 +9,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,14 +21,18 @@ final class UnserializablePart extends ObjectWriter {
     /** The objects up to the one that cannot be serialised, in the order in which they were reached: each after the one that holds it. */
     private final List<Object> reached = new ArrayList<>();
 
-    private UnserializablePart() throws IOException {
-        super(OutputStream.nullOutputStream());
+    private UnserializablePart(UnaryOperator<Object> substitute) throws IOException {
+        super(OutputStream.nullOutputStream(), substitute);
     }
 
     /** Describes the part of {@code root} that cannot be serialised; returns the text of {@code thrown} if there is none. */
     static String describe(Object root, Throwable thrown) {
+        return describe(root, thrown, UnaryOperator.identity());
+    }
+
+    static String describe(Object root, Throwable thrown, UnaryOperator<Object> substitute) {
         List<Object> reached = List.of();
-        try (var stream = new UnserializablePart()) {
+        try (var stream = new UnserializablePart(substitute)) {
             reached = stream.reached;
             stream.writeObject(root);
         } catch (Throwable e) { // the one that is to be explained, once more
@@ -65,7 +70,7 @@ final class UnserializablePart extends ObjectWriter {
         return internalName.replace('/', '.');
     }
 
-    private static boolean contains(Object[] array, Object wanted) {
+    static boolean contains(Object[] array, Object wanted) {
         for (Object element : array) {
             if (element == wanted) {
                 return true;

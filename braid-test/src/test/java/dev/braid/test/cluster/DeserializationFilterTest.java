@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(Journal.class)
 class DeserializationFilterTest {
 
-    private static Engine engine(String pattern) {
+    static Engine engine(String pattern) {
         ObjectInputFilter filter = createFilter(pattern); // null if the pattern is empty
         ClassLoader loader = DeserializationFilterTest.class.getClassLoader();
         var servers = Map.of("a", new TaskServer(1, loader, filter), "b", new TaskServer(1, loader, filter));

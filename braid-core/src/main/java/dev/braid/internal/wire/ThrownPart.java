@@ -1,0 +1,109 @@
+package dev.braid.internal.wire;
+
+import dev.braid.internal.context.SafeText;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInput;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * One exception, serialized without its cause and suppressed exceptions, which are parts of their own. Exceptions in its other fields stay
+ * inside it, because a stand-in would corrupt a field such as a {@code List<HttpException>}.
+ *
+ * @param object empty if the exception cannot be serialized, in which case {@code problem} gives the reason
+ * @param types the names of its class and superclasses, the most specific first
+ * @param cause the index of its cause, or {@link #NO_CAUSE}
+ * @param suppressed the indexes of its suppressed exceptions
+ */
+record ThrownPart(Payload object, String problem, ThrownText text, List<String> types, int cause, List<Integer> suppressed) {
+
+    /** Limits the overhead for a large exception, and cuts off a {@code getCause} that keeps creating exceptions. */
+    static final int MAX_BYTES = 1 << 20;
+
+    static final int NO_CAUSE = -1;
+
+    /** Takes the place of another part in the serialized exception. */
+    record Link(int index) implements Serializable {
+
+        private static final long serialVersionUID = 1;
+    }
+
+    /** Writes {@code root} and then the exceptions that it links to, directly or not. Returns an empty payload if they are too large. */
+    static Payload writeAll(Throwable root) {
+        List<Throwable> all = new ArrayList<>(List.of(root));
+        var indexes = new IdentityHashMap<Throwable, Integer>();
+        indexes.put(root, 0);
+        Function<Throwable, Integer> indexOf = thrown -> indexes.computeIfAbsent(thrown, _ -> {
+            all.add(thrown);
+            return all.size() - 1;
+        });
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new DataOutputStream(bytes)) {
+            for (int i = 0; i < all.size() && bytes.size() <= MAX_BYTES; i++) {
+                write(out, all.get(i), indexOf);
+            }
+            return bytes.size() <= MAX_BYTES ? new Payload(bytes.toByteArray()) : Payload.EMPTY;
+        } catch (IOException | OutOfMemoryError e) {
+            return Payload.EMPTY;
+        }
+    }
+
+    static List<ThrownPart> readAll(Payload payload) throws IOException {
+        var in = new DataInputStream(new ByteArrayInputStream(payload.all()));
+        List<ThrownPart> parts = new ArrayList<>();
+        while (Frames.hasMore(in)) {
+            parts.add(new ThrownPart(
+                    Payload.read(in), Frames.readText(in), ThrownText.read(in), Frames.readList(in, Frames::readText), in.readInt(),
+                    Frames.readList(in, DataInput::readInt)));
+        }
+        return parts;
+    }
+
+    private static void write(DataOutput out, Throwable thrown, Function<Throwable, Integer> indexOf) throws IOException {
+        Throwable cause = SafeText.cause(thrown);
+        Throwable[] suppressed = thrown.getSuppressed();
+        writeObject(out, thrown, object -> {
+            boolean isLinked = object != thrown && (object == cause || UnserializablePart.contains(suppressed, object));
+            return isLinked ? new Link(indexOf.apply((Throwable) object)) : object;
+        });
+        ThrownText.of(thrown).write(out);
+        writeTypes(out, thrown);
+        out.writeInt(cause == null ? NO_CAUSE : indexOf.apply(cause));
+        out.writeInt(suppressed.length);
+        for (Throwable other : suppressed) {
+            out.writeInt(indexOf.apply(other));
+        }
+    }
+
+    private static void writeObject(DataOutput out, Throwable thrown, UnaryOperator<Object> substitute) throws IOException {
+        Payload object = Payload.EMPTY;
+        String problem = "";
+        try {
+            object = ObjectCodec.writeObject(thrown, substitute);
+        } catch (Throwable e) { // whatever the exception's own methods throw
+            problem = UnserializablePart.describe(thrown, e, substitute);
+        }
+        object.write(out);
+        Frames.writeText(out, problem);
+    }
+
+    private static void writeTypes(DataOutput out, Throwable thrown) throws IOException {
+        List<String> types = new ArrayList<>();
+        for (Class<?> type = thrown.getClass(); type != Throwable.class; type = type.getSuperclass()) {
+            types.add(type.getName());
+        }
+        out.writeInt(types.size());
+        for (String type : types) {
+            Frames.writeText(out, type);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package dev.braid.internal.wire;
+
+import dev.braid.EngineException;
+import dev.braid.internal.context.SafeText;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Describes an exception in a form that any caller can read, whatever its classes and filters. */
+record ThrownText(String type, @Nullable String message, List<StackTraceElement> stack) {
+
+    private static final int MAX_FRAMES = 256;
+
+    static ThrownText of(Throwable thrown) {
+        List<StackTraceElement> stack = Arrays.stream(SafeText.stack(thrown)).filter(Objects::nonNull).limit(MAX_FRAMES).toList();
+        return new ThrownText(thrown.getClass().getName(), SafeText.message(thrown), stack);
+    }
+
+    void write(DataOutput out) throws IOException {
+        Frames.writeText(out, type);
+        Frames.writeText(out, String.valueOf(message));
+        out.writeInt(stack.size());
+        for (StackTraceElement frame : stack) {
+            Frames.writeText(out, frame.getClassName());
+            Frames.writeText(out, frame.getMethodName());
+            Frames.writeText(out, String.valueOf(frame.getFileName()));
+            out.writeInt(frame.getLineNumber());
+        }
+    }
+
+    static ThrownText read(DataInput in) throws IOException {
+        return new ThrownText(Frames.readText(in), readNullable(in), Frames.readList(in, ThrownText::readFrame));
+    }
+
+    boolean matchesMessage(Throwable thrown) {
+        return String.valueOf(message).equals(String.valueOf(thrown.getMessage()));
+    }
+
+    /** Returns the original's type and message, and why it was replaced. */
+    String explain(String problem) {
+        return type + ": " + message + " (the exception itself could not be sent: " + problem + ")";
+    }
+
+    Throwable standIn(String problem, @Nullable Throwable cause) {
+        return restoreStack(cause == null ? new EngineException(explain(problem)) : new EngineException(explain(problem), cause));
+    }
+
+    Throwable restoreStack(Throwable thrown) {
+        thrown.setStackTrace(stack.toArray(new StackTraceElement[0]));
+        return thrown;
+    }
+
+    private static StackTraceElement readFrame(DataInput in) throws IOException {
+        return new StackTraceElement(Frames.readText(in), Frames.readText(in), readNullable(in), in.readInt());
+    }
+
+    private static @Nullable String readNullable(DataInput in) throws IOException {
+        String text = Frames.readText(in);
+        return text.equals("null") ? null : text;
+    }
+}
