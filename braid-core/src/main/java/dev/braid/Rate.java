@@ -4,6 +4,7 @@ import dev.braid.internal.attempt.AttemptAccess;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.limit.Cost;
+import dev.braid.internal.limit.MemberContext;
 import dev.braid.internal.limit.RateAcquisition;
 import dev.braid.internal.limit.RateContext;
 import dev.braid.internal.limit.RateLimiter;
@@ -138,10 +139,16 @@ public final class Rate {
             throw new IllegalArgumentException("Rate.settle(" + cost + "): the cost must not be negative; pass the attempt's whole cost,"
                     + " not the difference from its estimate");
         }
-        if (!RateContext.trySettle(request.limiter(), cost)) {
-            throw new IllegalStateException("Rate.settle(" + cost + "): " + this + " has no estimate for the calling code; give the rate a"
-                    + " cost function with weighing, and call settle in a task that runs under it, or in that task's Context");
+        if (RateContext.trySettle(request.limiter(), cost)) {
+            return;
         }
+        String advice = "give the rate a cost function with weighing, and call settle in a task that runs under it, or in that task's"
+                + " Context";
+        if (MemberContext.enclosing(CurrentContext.node()) != null) {
+            advice = "it runs on a cluster member, but the rate of a remote call is charged at the caller; " + MemberContext.REMEDY
+                    + (request.cost() instanceof Cost.Computed ? "" : ", which also needs a cost function from weighing");
+        }
+        throw new IllegalStateException("Rate.settle(" + cost + "): " + this + " has no estimate for the calling code; " + advice);
     }
 
     /**
@@ -154,11 +161,15 @@ public final class Rate {
      *
      * <p>Pause before you {@linkplain #settle settle}, or the refund may let more attempts start. If pauses overlap, the one that expires
      * last applies. A zero or negative duration has no effect.
+     *
+     * <p>A pause applies only in this JVM, so a task on a {@linkplain FanOut#on cluster} cannot pause its caller's rate. If it tries, the
+     * member logs one warning. Instead, let a local task under this rate make the remote call, and pause or settle in that task.
      */
     public void pause(Duration duration) {
         if (Objects.requireNonNull(duration, "duration").isPositive()) {
             RateContext.markRejected(request.limiter());
             request.limiter().pause(CurrentContext.host(), Durations.nanos(duration));
+            MemberContext.recordPause(request.limiter());
         }
     }
 

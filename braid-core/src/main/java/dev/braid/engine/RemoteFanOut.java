@@ -51,9 +51,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Members report how many tasks they have from all callers. For each task, the caller compares the member to which it has sent the least
  * work with a random one, and picks the less busy of the two. A suppressed exception in each failure identifies the member.
  *
- * <p>A retry goes to a member that has not run the task yet, and waits for a slot there. It returns to an earlier member only if no other
- * healthy one is suitable. The same applies when a local task is retried and makes a call with a single remote task. The wait can be
- * costly: with one large and one small member, all retries from the large member go through the small one.
+ * <p>A retry prefers a member that has not run the task yet. It waits for a slot there about as long as another attempt and its backoff
+ * would take, or indefinitely if it needs all its remaining attempts to reach those members. The same applies when a local task is retried
+ * and makes a call with a single remote task. Between attempts, a task lends its slot to other tasks, as long as their attempts succeed.
  *
  * <h2>Outlier detection</h2>
  *
@@ -69,8 +69,8 @@ import org.jspecify.annotations.Nullable;
  * <h2>At-least-once execution</h2>
  *
  * <p><b>Tasks must be idempotent.</b> A task is rerun elsewhere if its member is lost or returns a result that the caller cannot
- * deserialize because a class is missing or has a different version. The task fails after three lost members or three unreadable results.
- * Each task still has exactly one outcome. See {@link RemoteTask#attempt()}.
+ * deserialize because a class is missing or has a different version. The task fails after three unreadable results, or after three to six
+ * lost members if it is the likely cause. Each task still has exactly one outcome. See {@link RemoteTask#attempt()}.
  *
  * <h2>Cancellation</h2>
  *
@@ -168,8 +168,8 @@ public final class RemoteFanOut {
      * TOTALS.on(cluster).withAffinity(Order::customerId).map(orders, Orders::total);
      * }</pre>
      *
-     * @param key returns an element's key, or null if the task may run anywhere. It should be fast: the caller applies it to the elements
-     *     one at a time, and again for each attempt
+     * @param key returns an element's key, or null if the task may run anywhere. It should be fast: the caller applies it once to each
+     *     element, one at a time. If it throws, or the policy has a per-key limit, each attempt calls it
      * @see Engine#groupByOwner
      */
     @SuppressWarnings("unchecked") // a task of another type fails

@@ -53,7 +53,7 @@ public final class AttemptLayers {
             layered = new HedgeLayer(AttemptAccess.HEDGE.get().apply(options.hedge()), layered);
         }
         if (options.retry() != null) {
-            layered = new RetryLayer(AttemptAccess.RETRY.get().apply(options.retry()), layered);
+            layered = new RetryLayer(AttemptAccess.RETRY.get().apply(options.retry()), options.listener(), layered);
         }
         return (TaskFunction<? super T, ? extends R, ?>) layered;
     }

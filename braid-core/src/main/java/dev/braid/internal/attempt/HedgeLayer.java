@@ -47,7 +47,7 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
         long delay = hedge.nanos();
         TaskObservation observed = worker.observation();
         worker.setQueued(true);
-        HedgeSource source = new HedgeSource(task, worker.index(), RetryLayer.retriedTask(worker));
+        HedgeSource source = new HedgeSource(task, worker.index(), worker);
         HedgeFanIn fanIn = new HedgeFanIn(source, worker.run().isRace() || PermitsLayer.needsVerdictOnResults(worker.plan().attempts()));
         var attempts = LocalRun.<Object, @Nullable Object, @Nullable Object>observedAs(
                 RunPlan.insideOf(worker.plan(), worker.plan().taskName(worker.index())),

@@ -22,7 +22,7 @@ public final class HedgeSource implements Source {
 
     private final Object task;
     private final long taskIndex;
-    private final @Nullable TaskWorker retried;
+    private final @Nullable TaskWorker hedged;
 
     /** Changed by CAS by claiming threads, the timer and a failed first attempt; set by the thread that closes the source. */
     private final AtomicInteger state = new AtomicInteger(FIRST_READY);
@@ -37,10 +37,10 @@ public final class HedgeSource implements Source {
     /** The worker of the first attempt; written by its thread, read by reports. */
     private volatile @Nullable Worker first;
 
-    HedgeSource(Object task, long taskIndex, @Nullable TaskWorker retried) {
+    HedgeSource(Object task, long taskIndex, @Nullable TaskWorker hedged) {
         this.task = task;
         this.taskIndex = taskIndex;
-        this.retried = retried;
+        this.hedged = hedged;
     }
 
     /** Returns the index of the hedged task in its run. */
@@ -48,9 +48,9 @@ public final class HedgeSource implements Source {
         return taskIndex;
     }
 
-    /** Returns the worker of the hedged task if it has a retry policy; otherwise null. */
-    @Nullable TaskWorker retried() {
-        return retried;
+    /** Returns the worker of the task that an attempt belongs to: the hedged task's, or else the attempt's own. */
+    public static TaskWorker taskOf(TaskWorker attempt) {
+        return attempt.run().source() instanceof HedgeSource source && source.hedged != null ? source.hedged : attempt;
     }
 
     void setTimerFactory(Supplier<Timer> schedule) {

@@ -43,12 +43,14 @@ public final class JointLimitsLayer extends WorkerFunction {
         try {
             acquisition.acquire(requester);
             worker.setQueued(false);
+            worker.setTokens(acquisition.tokens());
             worker.enter(acquisition.functionContext());
             Object result = function.apply(task);
             succeeded = true;
             return result;
         } finally {
             worker.leave(outer);
+            worker.setTokens(null);
             worker.releaseWhenRecorded(acquisition.holder());
             if (succeeded) {
                 acquisition.onSucceeded();

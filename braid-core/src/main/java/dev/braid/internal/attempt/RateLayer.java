@@ -39,6 +39,7 @@ public final class RateLayer extends WorkerFunction {
         try {
             tokens.acquire(requester);
             worker.setQueued(false);
+            worker.setTokens(tokens);
             if (tokens.settlementContext() != null) {
                 worker.enter(tokens.settlementContext());
             }
@@ -48,6 +49,7 @@ public final class RateLayer extends WorkerFunction {
             throw thrown;
         } finally {
             worker.leave(outer);
+            worker.setTokens(null);
         }
         tokens.onSucceeded();
         return result;

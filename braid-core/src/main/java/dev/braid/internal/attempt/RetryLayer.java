@@ -11,11 +11,13 @@ import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.limit.PermitContext;
 import dev.braid.internal.observe.TaskObservation;
+import dev.braid.internal.plan.RetryListener;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.WorkerFunction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,19 +26,24 @@ import org.jspecify.annotations.Nullable;
 public final class RetryLayer extends WorkerFunction {
 
     private final RetryRule retry;
+    private final RetryListener listener;
     private final TaskFunction<Object, @Nullable Object, Exception> function;
 
-    RetryLayer(RetryRule retry, TaskFunction<Object, @Nullable Object, Exception> function) {
+    RetryLayer(RetryRule retry, RetryListener listener, TaskFunction<Object, @Nullable Object, Exception> function) {
         this.retry = retry;
+        this.listener = listener;
         this.function = function;
     }
 
     /** Returns the task that is retried if the attempt on {@code worker} fails: its own, or the one that it hedges. Null if none. */
     public static @Nullable TaskWorker retriedTask(TaskWorker worker) {
-        if (worker.run().source() instanceof HedgeSource hedge) {
-            return hedge.retried();
-        }
-        return worker.plan().attempts().retry() == null ? null : worker;
+        TaskWorker task = HedgeSource.taskOf(worker);
+        return task.plan().attempts().retry() == null ? null : task;
+    }
+
+    /** Returns how many attempts a {@linkplain #retriedTask retried task} has after the current one. */
+    public static int retriesLeft(TaskWorker task) {
+        return AttemptAccess.RETRY.get().apply(Objects.requireNonNull(task.plan().attempts().retry())).times() - (task.attempts() - 1);
     }
 
     @Override
@@ -45,7 +52,15 @@ public final class RetryLayer extends WorkerFunction {
             retry.budget().deposit();
         }
         Outcome<@Nullable Object> first = attempt(worker, task, 1);
-        return first instanceof Outcome.Success<?>(var value, _) && retry.results() == null ? value : retryAfter(first, worker, task);
+        if (first instanceof Outcome.Success<?>(var value, _) && retry.results() == null) {
+            listener.onSucceeded(worker.index());
+            return value;
+        }
+        try {
+            return retryAfter(first, worker, task);
+        } finally {
+            listener.onFinished(worker.index());
+        }
     }
 
     /** The loop has a large frame, so it is not on the stack during the first attempt, which is the only one for most tasks. */
@@ -55,6 +70,9 @@ public final class RetryLayer extends WorkerFunction {
         for (int number = 1; ; number++) {
             Outcome<@Nullable Object> attempt = number == 1 ? first : attempt(worker, task, number);
             if (worker.isOver() || !shouldRetry(worker, attempt, earlier)) {
+                if (attempt instanceof Outcome.Success<?> && (retry.results() == null || number <= retry.times())) {
+                    listener.onSucceeded(worker.index());
+                }
                 if (attempt instanceof Outcome.Success<?> && !earlier.isEmpty()) {
                     // Nothing else reports what the attempts threw when their timeout cancelled them, so log it here.
                     List<Throwable> timeouts = earlier.stream().filter(TaskTimeoutException.class::isInstance).toList();
@@ -77,6 +95,7 @@ public final class RetryLayer extends WorkerFunction {
                 worker.observation().retried(attempt, Duration.ofNanos(pause));
             }
             discardResult(worker, attempt);
+            listener.onRetry(worker.index());
             await(worker, pause, earlier);
         }
     }

@@ -43,15 +43,17 @@ public final class KeyedSource implements Source, TaskEndListener {
 
         private final long index;
         private final Object task;
+        private final @Nullable Object key;
 
         /** Null if its key has no limit. */
         private final @Nullable KeySlots slots;
 
         private final @Nullable Throwable failure;
 
-        private KeyedTask(long index, Object task, @Nullable KeySlots slots, @Nullable Throwable failure) {
+        private KeyedTask(long index, Object task, @Nullable Object key, @Nullable KeySlots slots, @Nullable Throwable failure) {
             this.index = index;
             this.task = task;
+            this.key = key;
             this.slots = slots;
             this.failure = failure;
         }
@@ -71,7 +73,7 @@ public final class KeyedSource implements Source, TaskEndListener {
 
         /** Returns its key; null if it has none. */
         public @Nullable Object key() {
-            return slots == null ? null : slots.key;
+            return key;
         }
 
         /** Returns what its key function threw, or null. Such a task is not deferred; it fails with this exception. */
@@ -264,9 +266,9 @@ public final class KeyedSource implements Source, TaskEndListener {
     private KeyedTask withKey(long index, Object task) {
         try {
             Object key = keyOf.apply(task);
-            return new KeyedTask(index, task, key == null ? null : slotsByKey.computeIfAbsent(key, KeySlots::new), null);
+            return new KeyedTask(index, task, key, key == null ? null : slotsByKey.computeIfAbsent(key, KeySlots::new), null);
         } catch (Throwable t) {
-            return new KeyedTask(index, task, null, t);
+            return new KeyedTask(index, task, null, null, t);
         }
     }
 

@@ -57,6 +57,10 @@ public final class JointAcquisition {
         return settlement != null ? settlement : pools[pools.length - 1];
     }
 
+    public @Nullable RateAcquisition tokens() {
+        return rates;
+    }
+
     /** Returns the context that releases all permits. */
     public PermitContext holder() {
         return pools[0];

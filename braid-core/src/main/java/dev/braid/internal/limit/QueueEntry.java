@@ -21,7 +21,7 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
     /** When the wait started. Times are recorded only if there is a deadline. */
     final long arrivedAt;
 
-    /** The position in arrival order, from 1; 0 until the entry is queued. */
+    /** The position in arrival order, from 1; negative for {@link RemoteTokens}, and 0 until the entry is queued. */
     long ticket;
 
     /** The sort key in the queue: the ticket, or less if the entry was promoted. */

@@ -2,6 +2,7 @@ package dev.braid.internal.limit;
 
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Waiter;
+import dev.braid.internal.run.AttemptTokens;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     attempt cannot starve between two busy rates.
  * </ul>
  */
-public final class RateAcquisition {
+public final class RateAcquisition implements AttemptTokens {
 
     /** A thread that takes longer than this between being charged and returning was descheduled, and its attempt starts only then. */
     private static final long DESCHEDULED_NANOS = 10_000;
@@ -57,8 +58,21 @@ public final class RateAcquisition {
             RateRequest rate = rates.get(i);
             claims[i] = new RateClaim(rate.limiter(), rate.cost().of(element), context.host());
             weighted |= rate.cost() instanceof Cost.Computed;
+            rate.limiter().usage().onAttempt(context);
         }
         this.settlement = weighted ? new RateContext(context, claims) : null;
+    }
+
+    /** Creates an acquisition that ranks ahead of all others, for an attempt that has already had its turn. */
+    RateAcquisition(RateClaim[] claims, ContextNode context) {
+        this.context = context;
+        this.claims = claims;
+        this.settlement = null;
+        this.ticket = Long.MIN_VALUE / 2 + TICKETS.incrementAndGet();
+    }
+
+    RateClaim[] claims() {
+        return claims;
     }
 
     /** Returns the context that the function must run in so that it can settle its cost; null if it needs none. */

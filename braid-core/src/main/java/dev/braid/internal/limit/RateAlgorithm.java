@@ -32,6 +32,12 @@ public sealed interface RateAlgorithm permits SlidingWindowLog, TokenBucket {
     /** Charges at least one token. */
     Charge charge(long now, long tokens);
 
+    /** Identifies the charge that has just been made, for {@link #outstanding}. */
+    long mark(long now);
+
+    /** Returns how many of a charge's {@code tokens} have certainly not come back yet. */
+    long outstanding(long now, long mark, long tokens);
+
     /** Records that an attempt that was charged {@code tokens} at {@code supposed} starts only now. */
     void postpone(long supposed, long now, long tokens);
 

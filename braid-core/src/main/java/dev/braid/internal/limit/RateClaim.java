@@ -8,16 +8,17 @@ import dev.braid.internal.run.TaskWorker;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What one attempt needs from one rate. Used by the attempt's thread, except that any thread may {@link #settle} it. */
+/** What one attempt needs from one rate. Used by the attempt's thread, until it has started; then by any thread. */
 final class RateClaim {
 
     final RateLimiter limiter;
 
     private final Host host;
 
-    // Once the attempt has started, these two are used only under the limiter's lock. The charge is null if the attempt was free.
+    // Once the attempt has started, these three are used only under the limiter's lock. The charge is null if the attempt was free.
     private long cost;
     private @Nullable Charge charge;
+    private long mark;
 
     /** The tokens that the attempt may still refund; 0 once it has settled or finished. */
     private long unsettled;
@@ -63,11 +64,16 @@ final class RateClaim {
 
     /** Takes the tokens. The limiter must have stayed locked since {@link #check}. */
     void charge() {
+        chargeAt(checkedAt);
+        withdraw();
+    }
+
+    private void chargeAt(long now) {
         if (cost > 0) {
-            charge = limiter.charge(checkedAt, cost);
+            charge = limiter.charge(now, cost);
+            mark = limiter.algorithm().mark(now);
             countedBy = limiter.currentPause();
         }
-        withdraw();
     }
 
     /** Called after {@link #charge}, under the same lock, if the function is able to settle. */
@@ -182,5 +188,55 @@ final class RateClaim {
         if (entry != null) {
             limiter.overload().onThrew(entry);
         }
+    }
+
+    // For RemoteTokens
+
+    /** Returns whether none of the attempt's tokens has come back yet. */
+    boolean isOutstanding() {
+        synchronized (limiter) {
+            return charge != null && limiter.algorithm().outstanding(limiter.now(host), mark, cost) == cost;
+        }
+    }
+
+    /** Returns the tokens that have not come back yet, because the attempt has not started after all. */
+    void release() {
+        synchronized (limiter) {
+            cancelCharge(limiter.now(host));
+            limiter.serve();
+        }
+    }
+
+    /** Moves the charge to the current time. Tokens that have already come back are charged again, as a debt if necessary. */
+    void moveToNow() {
+        synchronized (limiter) {
+            long now = limiter.now(host);
+            cancelCharge(now);
+            chargeAt(now);
+        }
+    }
+
+    /** Makes the charge final, so that it is neither released nor moved. */
+    void spend() {
+        synchronized (limiter) {
+            charge = null;
+        }
+    }
+
+    /** Takes over the charge of {@code renewal}, so that settling corrects that one. */
+    void adopt(RateClaim renewal) {
+        synchronized (limiter) {
+            charge = renewal.charge;
+            mark = renewal.mark;
+            countedBy = renewal.countedBy;
+        }
+    }
+
+    private void cancelCharge(long now) {
+        long outstanding = limiter.algorithm().outstanding(now, mark, cost);
+        if (charge != null && outstanding > 0) {
+            charge.refund(now, outstanding);
+        }
+        charge = null;
     }
 }

@@ -25,6 +25,7 @@ public final class RateLimiter {
 
     private final long id = IDS.incrementAndGet();
     private final OverloadControl overload = new OverloadControl(DurationEstimate.Pricing.PER_CALL);
+    private final RateUsage usage = new RateUsage();
 
     /** Its state is used only under this object's lock. */
     private final RateAlgorithm algorithm;
@@ -89,6 +90,15 @@ public final class RateLimiter {
             pause = new RatePause(now + nanos, algorithm);
             serve();
         }
+    }
+
+    public RateUsage usage() {
+        return usage;
+    }
+
+    /** Returns the algorithm, whose state may be used only under this object's lock. */
+    RateAlgorithm algorithm() {
+        return algorithm;
     }
 
     OverloadControl overload() {
@@ -214,7 +224,7 @@ public final class RateLimiter {
     }
 
     /** Grants a reservation to each waiting thread whose time has come, and sets the timer for the next one. */
-    private synchronized void serve() {
+    synchronized void serve() {
         if (timer != null) {
             timer.cancel();
             timer = null;

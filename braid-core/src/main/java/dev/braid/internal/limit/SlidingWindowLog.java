@@ -121,6 +121,16 @@ public final class SlidingWindowLog implements RateAlgorithm {
     }
 
     @Override
+    public long mark(long now) {
+        return now;
+    }
+
+    @Override
+    public long outstanding(long now, long mark, long tokens) {
+        return now - mark < period ? tokens : 0;
+    }
+
+    @Override
     public void postpone(long supposed, long now, long tokens) {
         if (now - supposed < period) {
             moveEntries(supposed, now);

@@ -13,6 +13,9 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
     /** How many tokens have not come back; more than the burst if there is a debt. The time until all are back can exceed a long. */
     private long used;
 
+    /** How many tokens were ever charged. May overflow. */
+    private long charged;
+
     /** When the next token comes back; if none is used, when the last one did. */
     private long returnAt;
 
@@ -69,7 +72,20 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
             addIntervals(1);
         }
         used += tokens;
+        charged += tokens;
         return this;
+    }
+
+    @Override
+    public long mark(long now) {
+        return charged;
+    }
+
+    /** Tokens come back in the order in which they were charged. */
+    @Override
+    public long outstanding(long now, long mark, long tokens) {
+        refill(now);
+        return Math.clamp(used - (charged - mark), 0, tokens);
     }
 
     @Override

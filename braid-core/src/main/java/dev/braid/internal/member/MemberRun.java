@@ -11,6 +11,7 @@ import dev.braid.internal.crew.Source;
 import dev.braid.internal.crew.Worker;
 import dev.braid.internal.host.ContextClassLoader;
 import dev.braid.internal.host.Host;
+import dev.braid.internal.limit.MemberContext;
 import dev.braid.internal.plan.Policy;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.LocalRun;
@@ -48,6 +49,7 @@ final class MemberRun implements Source {
     private final RunSettings settings;
     private final LocalRun<@Nullable Object> run;
     private final RunFunction function;
+    private final MemberContext root;
 
     @GuardedBy("this")
     private final Deque<MemberTask> queue = new ArrayDeque<>();
@@ -79,7 +81,7 @@ final class MemberRun implements Source {
         this.settings = open.settings();
         this.openedAt = now();
         this.function = new RunFunction(session.member(), open);
-        var root = new ContextNode(session.member().host());
+        this.root = new MemberContext(session.member().host());
         ContextNode parent = settings.holder().isEmpty() ? root : new ResourceContext(root, settings.holder());
         RunPlan plan = plan(session.member().slots(), settings, open.remainingNanos());
         var attempts = AttemptLayers.<MemberTask, Payload>wrap(this::perform, plan, parent);
@@ -230,6 +232,7 @@ final class MemberRun implements Source {
             result = call.call();
         } finally {
             task.setNanos(host.nanoTime() - start);
+            root.warnOfIgnoredPauses();
         }
         return ObjectCodec.writeResult(task::name, result);
     }

@@ -6,9 +6,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** The options for each attempt of a task. A component is null if it is not set. The {@code attempt} package applies them. */
-public record AttemptOptions(@Nullable Retry retry, @Nullable Hedge hedge, SharedLimitOptions shared, @Nullable Duration timeout) {
+public record AttemptOptions(
+        @Nullable Retry retry, @Nullable Hedge hedge, SharedLimitOptions shared, @Nullable Duration timeout, RetryListener listener) {
 
-    static final AttemptOptions NONE = new AttemptOptions(null, null, SharedLimitOptions.NONE, null);
+    static final AttemptOptions NONE = new AttemptOptions(null, null, SharedLimitOptions.NONE, null, RetryListener.NONE);
 
     public boolean isEmpty() {
         return retry == null && hedge == null && !hasSharedLimits() && timeout == null;
@@ -20,27 +21,27 @@ public record AttemptOptions(@Nullable Retry retry, @Nullable Hedge hedge, Share
 
     /** Returns the options for a function that only one thread may call at a time, which rules out a hedge. */
     public AttemptOptions sequential() {
-        return new AttemptOptions(retry, null, shared, timeout);
+        return new AttemptOptions(retry, null, shared, timeout, listener);
     }
 
     /** Returns the options for the caller of a remote run. The members apply the timeout, so that waiting for a slot does not count. */
-    public AttemptOptions atRemoteCaller() {
-        return new AttemptOptions(retry, hedge, shared, null);
+    public AttemptOptions atRemoteCaller(RetryListener listener) {
+        return new AttemptOptions(retry, hedge, shared, null, listener);
     }
 
     AttemptOptions withRetry(Retry retry) {
-        return new AttemptOptions(retry, hedge, shared, timeout);
+        return new AttemptOptions(retry, hedge, shared, timeout, listener);
     }
 
     AttemptOptions withHedge(Hedge hedge) {
-        return new AttemptOptions(retry, hedge, shared, timeout);
+        return new AttemptOptions(retry, hedge, shared, timeout, listener);
     }
 
     AttemptOptions with(SharedLimitOptions shared) {
-        return new AttemptOptions(retry, hedge, shared, timeout);
+        return new AttemptOptions(retry, hedge, shared, timeout, listener);
     }
 
     AttemptOptions withTimeout(Duration timeout) {
-        return new AttemptOptions(retry, hedge, shared, timeout);
+        return new AttemptOptions(retry, hedge, shared, timeout, listener);
     }
 }

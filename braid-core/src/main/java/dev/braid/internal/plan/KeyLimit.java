@@ -25,12 +25,12 @@ public sealed interface KeyLimit {
         }
     }
 
-    /** The keys are the members of a cluster, and each one's limit is its current capacity. */
-    record PerMember(Function<Object, ? extends @Nullable Object> key, ToIntFunction<String> capacity) implements KeyLimit {
+    /** The keys stand for the members of a cluster, and each one's limit is its current capacity. */
+    record PerMember(Function<Object, ? extends @Nullable Object> key, ToIntFunction<Object> capacity) implements KeyLimit {
 
         @Override
         public int limitOf(Object member) {
-            return capacity.applyAsInt((String) member);
+            return capacity.applyAsInt(member);
         }
     }
 }

@@ -24,14 +24,17 @@ final class Backlog implements SentReservation.Claimant {
             @Nullable MemberLink target,
             @Nullable Class<?> type,
             @Nullable MemberLink sibling,
-            Set<String> tried,
+            Set<String> avoided,
+            int retriesLeft,
             Set<MemberLink> refusing,
-            boolean isSuspect) {
+            Suspects.Losses losses) {
 
         static Constraints of(SentTask task, @Nullable MemberLink target) {
             Class<?> type = task.run.hasDoubts() && task.heedsDoubts() ? task.type : null;
             Set<MemberLink> refusing = Set.copyOf(task.refusals.keySet());
-            return new Constraints(task.run, task.owner, target, type, task.siblingLink(), task.tried, refusing, task.isSuspect());
+            Suspects.Losses losses = task.isSuspect() ? task.losses : Suspects.Losses.NONE;
+            return new Constraints(
+                    task.run, task.owner, target, type, task.siblingLink(), task.avoided, task.retry.retriesLeft(), refusing, losses);
         }
     }
 
@@ -44,13 +47,16 @@ final class Backlog implements SentReservation.Claimant {
     /** The reservations, once tasks wait for resources. */
     @Nullable ResourceSearch search;
 
-    Backlog(Constraints constraints) {
+    private final Suspects suspects;
+
+    Backlog(Constraints constraints, Suspects suspects) {
         this.constraints = constraints;
+        this.suspects = suspects;
     }
 
     /** Returns whether the member fits best, and has room for the first task. */
     boolean accepts(MemberLink link) {
         SentTask first = tasks.getFirst();
-        return fit != Fit.NONE && link.hasRoomFor(first) && !fit.isBetterThan(Fit.of(link, first));
+        return fit != Fit.NONE && link.hasRoomFor(first) && !fit.isBetterThan(Fit.of(link, first)) && suspects.admits(link, first);
     }
 }

@@ -18,6 +18,8 @@ final class CapacityEstimator {
 
     private static final long LOOKAHEAD_PER_SLOT = 32;
 
+    private static final long WAITING_RETRIES_PER_SLOT = 3;
+
     /** The weight of a new measurement: one in this many. */
     private static final int MEMORY = 16;
 
@@ -27,6 +29,9 @@ final class CapacityEstimator {
     private double averageNanos;
     private double averageBytes;
 
+    /** How many tasks may wait at a member for each of its slots. */
+    private double maxAheadPerSlot = MAX_TASKS;
+
     void recordDuration(long nanos) {
         averageNanos = averaged(averageNanos, nanos);
     }
@@ -34,6 +39,21 @@ final class CapacityEstimator {
     /** Records the size of a task, including its result. */
     void recordSize(long bytes) {
         averageBytes = averaged(averageBytes, bytes);
+    }
+
+    /** Limits the tasks that are sent in advance. The limit falls at once and rises slowly, because earlier tasks may still wait. */
+    void limitAhead(double perSlot) {
+        maxAheadPerSlot = Math.min(perSlot, maxAheadPerSlot + (Math.min(perSlot, 2 * maxAheadPerSlot + 1) - maxAheadPerSlot) / MEMORY);
+    }
+
+    /** Returns the average duration of a task, or {@code unknown} before the first measurement. */
+    long typicalNanosOr(long unknown) {
+        return averageNanos == 0 ? unknown : (long) averageNanos;
+    }
+
+    /** Returns how many tasks may wait for a retry in addition to those of a member with {@code slots}. */
+    long waitingRetriesFor(int slots) {
+        return Math.clamp(affordableTasks() - slots, 0, WAITING_RETRIES_PER_SLOT * slots);
     }
 
     /** Returns whether tasks are known to take less time than a request costs. */
@@ -70,7 +90,7 @@ final class CapacityEstimator {
         if (averageNanos == 0) {
             return slots;
         }
-        double busy = slots + slots * (aheadNanos / averageNanos);
+        double busy = slots + slots * Math.min(aheadNanos / averageNanos, maxAheadPerSlot);
         return Math.max(slots, Math.min((long) busy, affordableTasks()));
     }
 }

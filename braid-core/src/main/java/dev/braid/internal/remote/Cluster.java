@@ -182,6 +182,7 @@ public final class Cluster {
                 run.group.runCount--;
             }
             end(run, changes);
+            dispatcher.onClosed(run);
             run.links.forEach(link -> link.connection.confirmEvents());
             logUnconfirmed(run, changes);
         });
@@ -225,6 +226,9 @@ public final class Cluster {
         for (MemberLink link : List.copyOf(members.links())) {
             link.connection.tick();
             members.updateAvailability(link);
+            if (link.connection.isMissingResponse()) {
+                dispatcher.onSilent(link, changes);
+            }
             askIfLeftOut(link);
             askIfLoadIsStale(link);
             changes.touch(link);
@@ -260,6 +264,10 @@ public final class Cluster {
             Thread.yield(); // other tasks may be starting right now and can be batched into the same message
         }
         apply(changes);
+    }
+
+    void onTokensRenewed(SentTask task) {
+        change(changes -> dispatcher.onTokensRenewed(task, changes));
     }
 
     /** Resends a task that ran on {@code link} to another member. {@code reason} completes a sentence about the first member. */
@@ -324,12 +332,12 @@ public final class Cluster {
         if (found.equals(listed)) {
             return;
         }
-        List<MemberLink> joined = found.stream().distinct().filter(member -> members.get(member) == null).map(this::newLink).toList();
-        joined.forEach(members::put);
-        members.shuffled(joined).forEach(changes::touch); // the first to respond gets the first task
         Set<String> names = new HashSet<>(found);
         List<MemberLink> gone = members.links().stream().filter(link -> !names.contains(link.member)).toList();
         gone.forEach(members::remove); // remove them all first, so that no lost member gets another's tasks
+        List<MemberLink> joined = found.stream().distinct().filter(member -> members.get(member) == null).map(this::newLink).toList();
+        joined.forEach(members::put);
+        members.shuffled(joined).forEach(changes::touch); // the first to respond gets the first task
         gone.forEach(link -> lose(link, changes));
         listed = found;
     }
@@ -525,7 +533,7 @@ public final class Cluster {
             return 1;
         }
         int slots = link == null || link.connection.isMissingResponse() || run.refusals.containsKey(link) ? 0 : run.group.slotsOf(link);
-        return slots == 0 ? Integer.MAX_VALUE : (int) run.capacity.tasksFor(slots);
+        return slots == 0 ? Integer.MAX_VALUE : run.capacityOf(owner, slots);
     }
 
     @Override

@@ -32,6 +32,11 @@ final class Connection {
     /** How long a member that has not answered yet is left alone after a lost request: it may not run Braid. */
     private static final long UNKNOWN_PAUSE_NANOS = 500_000_000;
 
+    /** A greater delay is an outage, which says nothing about later responses. */
+    private static final long MAX_JITTER_NANOS = 50_000_000;
+
+    private static final int JITTER_MEMORY = 16;
+
     /** A request on its way. */
     static final class Outgoing {
 
@@ -80,6 +85,8 @@ final class Connection {
     private int slots; // by that response
     private int otherTasks; // likewise
     private long clockOffset; // what the member's clock is ahead, at least
+    private long roundTripNanos; // the shortest so far
+    private long jitterNanos; // the average difference between the transit times of successive responses (RFC 3550)
 
     Connection(long caller, long session, AwakeClock clock) {
         this.caller = caller;
@@ -200,8 +207,11 @@ final class Connection {
             newestResponse = contactThere = response.time();
             slots = response.slots();
             otherTasks = response.otherTasks();
-            clockOffset = response.time() - clock.withGaps();
+            long offset = response.time() - clock.withGaps();
+            jitterNanos += token == 0 ? 0 : (Math.min(Math.abs(offset - clockOffset), MAX_JITTER_NANOS) - jitterNanos) / JITTER_MEMORY;
+            clockOffset = offset;
         }
+        roundTripNanos = Math.min(token == 0 ? Long.MAX_VALUE : roundTripNanos, lastActivity - request.time);
         token = response.token();
         commands.confirm(response.expected());
         if (underWay.isEmpty() || hasOvertaken) {
@@ -241,6 +251,11 @@ final class Connection {
     /** Returns how many tasks of other callers the member had when it last responded. */
     int otherTasks() {
         return Math.max(0, otherTasks);
+    }
+
+    /** Estimates how long it takes to get the answer to a command, which may first have to wait for a request that is under way. */
+    long latencyNanos() {
+        return 2 * roundTripNanos + 4 * jitterNanos;
     }
 
     boolean supportsStandby() {

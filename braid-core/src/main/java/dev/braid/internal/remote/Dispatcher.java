@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,17 +22,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A response wakes only the backlogs that it concerns, and offers them only its own member. Everything rarer, such as a change of
  * membership or the passing of time, causes a {@link #review} of all backlogs.
- *
- * <p>A task that was at several lost members may be the reason. From the second loss on it is a suspect: no member has two of them, so that
- * only the guilty one reaches {@link #MAX_LOSSES}.
  */
 final class Dispatcher {
 
     /** How long tasks wait for a member if there is none. */
     private static final long PATIENCE_NANOS = 10_000_000_000L;
-
-    /** With how many lost members a task is given up. */
-    private static final int MAX_LOSSES = 3;
 
     private static final Comparator<Backlog> EARLIEST_FIRST = Comparator.comparingLong(backlog -> backlog.tasks.getFirst().index);
 
@@ -38,6 +34,8 @@ final class Dispatcher {
     private final AwakeClock clock;
     private final LoadBalancer balancer;
     private final SharedPermits permits;
+    private final RateGate rates;
+    private final Suspects suspects;
     private final Map<Backlog.Constraints, Backlog> backlogs = new LinkedHashMap<>(); // none is empty
     private int waitingCount; // the tasks in all backlogs
 
@@ -55,6 +53,8 @@ final class Dispatcher {
         this.clock = clock;
         this.balancer = new LoadBalancer(host);
         this.permits = new SharedPermits(members, clock);
+        this.rates = new RateGate(permits, clock);
+        this.suspects = new Suspects(members, clock);
     }
 
     // Placing
@@ -69,15 +69,33 @@ final class Dispatcher {
             parked.add(task);
             return;
         }
-        task.member = null;
-        Backlog backlog = backlogs.computeIfAbsent(constraintsOf(task), Backlog::new);
-        indexOf(backlog).add(backlog);
-        backlog.tasks.add(task);
-        task.backlog = backlog;
-        waitingCount++;
+        Backlog backlog = enqueue(task);
         if (backlog.tasks.size() == 1 || task.run.needsResources() || !members.newcomers().isEmpty()) {
             dispatch(backlog, changes);
         }
+    }
+
+    /** Places a task that has waited for tokens, ahead of the others in its backlog. */
+    void onTokensRenewed(SentTask task, Changes changes) {
+        SentReservation resources = rates.leave(task);
+        Backlog backlog = enqueue(task);
+        backlog.tasks.addFirst(task);
+        if (resources != null && resources.isLive()) {
+            useResources(backlog, resources, changes);
+        }
+        dispatch(backlog, changes);
+        if (task.backlog != null && !task.run.needsResources()) {
+            Objects.requireNonNull(task.tokens).release(); // another task has taken the slot
+        }
+    }
+
+    /** Places the tasks again whose tokens would grow old while a member is not responding. */
+    void onSilent(MemberLink link, Changes changes) {
+        link.withdrawRateLimited().forEach(task -> place(task, changes));
+    }
+
+    void onClosed(RemoteRun run) {
+        rates.onClosed(run);
     }
 
     /** Reconsiders all waiting tasks. */
@@ -94,6 +112,7 @@ final class Dispatcher {
     }
 
     void tick(Changes changes) {
+        rates.expireHolds(changes);
         for (Backlog backlog : backlogs.values()) {
             if (backlog.search != null) {
                 backlog.search.rotate(changes);
@@ -102,7 +121,20 @@ final class Dispatcher {
         review(changes);
     }
 
-    private Backlog.Constraints constraintsOf(SentTask task) {
+    private Backlog enqueue(SentTask task) {
+        task.member = null;
+        Backlog backlog = backlogs.computeIfAbsent(updateConstraints(task), constraints -> new Backlog(constraints, suspects));
+        indexOf(backlog).add(backlog);
+        backlog.tasks.add(task);
+        task.backlog = backlog;
+        waitingCount++;
+        return backlog;
+    }
+
+    private Backlog.Constraints updateConstraints(SentTask task) {
+        Set<String> tried = task.retry.avoided(task.run, members, clock);
+        String lost = suspects.avoidedBy(task);
+        task.avoided = lost == null ? tried : Stream.concat(tried.stream(), Stream.of(lost)).collect(Collectors.toSet());
         MemberLink owner = task.owner == null ? null : members.get(task.owner);
         boolean isBound = owner != null && (isUndecided(owner, task.run) || Fit.of(owner, task) == Fit.OWNER);
         return Backlog.Constraints.of(task, isBound ? owner : null);
@@ -131,7 +163,7 @@ final class Dispatcher {
                 backlog.search.adjust(changes);
                 return;
             }
-            MemberLink link = only == null ? balancer.choose(task.run, backlog::accepts) : only;
+            MemberLink link = only == null ? choose(task, backlog) : only;
             if (link == null || !backlog.accepts(link) || isKeptForNewcomers(backlog, link)) {
                 return;
             }
@@ -139,12 +171,20 @@ final class Dispatcher {
         }
     }
 
+    /** A retry that has waited for something else, such as a permit, may find room both at tried and at untried members. */
+    private @Nullable MemberLink choose(SentTask task, Backlog backlog) {
+        Set<String> tried = task.retry.tried();
+        MemberLink untried =
+                tried.isEmpty() ? null : balancer.choose(task.run, link -> !tried.contains(link.member) && backlog.accepts(link));
+        return untried != null ? untried : balancer.choose(task.run, backlog::accepts);
+    }
+
     /** Returns the first task that lacks nothing but room at a member, after moving or failing those ahead of it; null if there is none. */
     private @Nullable SentTask nextTask(Backlog backlog, Changes changes) {
         MemberLink target = backlog.constraints.target();
         while (!backlog.tasks.isEmpty()) {
             SentTask task = backlog.tasks.getFirst();
-            if (task.run.over || task.remainingNanos() == 0 || !constraintsOf(task).equals(backlog.constraints)) {
+            if (task.run.over || task.remainingNanos() == 0 || !updateConstraints(task).equals(backlog.constraints)) {
                 dequeue(task, changes);
                 place(task, changes);
                 continue;
@@ -176,11 +216,18 @@ final class Dispatcher {
     }
 
     private void send(SentTask task, MemberLink link, @Nullable SentReservation resources, Changes changes) {
+        if (!rates.admit(task, link, resources, changes)) {
+            dequeue(task, changes);
+            return;
+        }
         link.begin(task, resources);
         changes.touch(link);
         dequeue(task, changes);
         task.run.lastLink = link;
         task.run.outliers.onSent(link, task);
+        if (task.run.hasRetries() && task.run.retrySlots.onSent(task)) {
+            changes.resize(task.run);
+        }
     }
 
     private void unpark(SentTask task, Changes changes) {
@@ -286,14 +333,18 @@ final class Dispatcher {
             case SentTask task -> unpark(task, changes);
             case Backlog backlog -> {
                 Objects.requireNonNull(backlog.search).take(reservation);
-                SentTask task = nextTask(backlog, changes);
-                if (task != null && backlog.accepts(reservation.link)) {
-                    send(task, reservation.link, reservation, changes);
-                } else {
-                    reservation.release(changes);
-                }
+                useResources(backlog, reservation, changes);
                 dispatch(backlog, changes);
             }
+        }
+    }
+
+    private void useResources(Backlog backlog, SentReservation granted, Changes changes) {
+        SentTask task = nextTask(backlog, changes);
+        if (task != null && backlog.accepts(granted.link)) {
+            send(task, granted.link, granted, changes);
+        } else {
+            granted.release(changes);
         }
     }
 
@@ -311,6 +362,7 @@ final class Dispatcher {
         if (task.link == null) { // otherwise it may still run
             permits.release(task, changes);
         }
+        isReviewDue |= suspects.onCompleted(task, answer);
         if (!task.isCompleted) {
             changes.actions.add(() -> task.complete(answer));
             task.isCompleted = true;
@@ -322,7 +374,11 @@ final class Dispatcher {
     /** Marks a task as cancelled, and ends it if no member has it. */
     void cancel(SentTask task, Changes changes) {
         task.cancelled = true;
-        if (task.backlog != null || parked.contains(task)) {
+        if (task.backlog != null || parked.contains(task) || task.isAwaitingTokens) {
+            SentReservation resources = rates.leave(task);
+            if (resources != null) {
+                resources.release(changes);
+            }
             complete(task, new Answer.NotRun(null), changes);
         }
     }
@@ -335,6 +391,9 @@ final class Dispatcher {
         }
         run.capacity.recordSize(task.argument.size() + event.size());
         run.stalled.remove(link);
+        if (task.isSentAhead) {
+            Objects.requireNonNull(task.tokens).postponeQuotas();
+        }
         changes.resize(run);
         complete(task, new Answer.Ended(event, link), changes);
     }
@@ -346,16 +405,18 @@ final class Dispatcher {
         if (!task.cancelled && !run.over && !isAtOwner) {
             isReviewDue |= run.outliers.onEnded(link, task, event, memberCount, changes);
         }
-        // The quick failures of a broken member would make all tasks look short, and it would get hundreds in advance. Tasks that need
-        // resources are never sent in advance.
-        if (!run.needsResources() && (event instanceof Event.Returned || isAtOwner || run.outliers.failsEverywhere(memberCount))) {
+        // The quick failures of a broken member would make all tasks look short, and it would get hundreds in advance.
+        if (event instanceof Event.Returned || isAtOwner || run.outliers.failsEverywhere(memberCount)) {
             run.capacity.recordDuration(nanos);
         }
     }
 
     /** A member has returned a task. */
     private void onUnfinished(MemberLink link, SentTask task, Event.Unfinished event, Changes changes) {
-        task.unfinished += event.begun() ? 1 : 0;
+        if (event.begun()) {
+            task.unfinished++;
+            task.spendTokens();
+        }
         task.run.stalled.add(link);
         task.run.hasStalled = true;
         place(task, changes);
@@ -374,12 +435,13 @@ final class Dispatcher {
     List<SentTask> onLost(MemberLink link, Changes changes) {
         List<SentTask> tasks = link.removeAll();
         List<SentTask> begun = tasks.stream().filter(task -> link.connection.mayHaveBegun(task.id)).toList();
-        begun.forEach(task -> task.lostMembers.add(link.member));
+        begun.forEach(SentTask::spendTokens);
+        SentTask poison = suspects.onLost(link, begun);
         for (SentTask task : tasks) {
-            if (task.cancelled || task.lostMembers.size() < MAX_LOSSES) {
+            if (task.cancelled || task != poison) {
                 place(task, changes);
             } else {
-                String members = String.join(", ", task.lostMembers);
+                String members = String.join(", ", task.losses.members());
                 complete(task, new Answer.NotRun("was abandoned because the members that ran it were lost: " + members), changes);
             }
         }

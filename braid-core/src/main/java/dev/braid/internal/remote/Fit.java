@@ -10,7 +10,7 @@ enum Fit {
     /** It is running the other attempt of a hedged task. */
     BESIDE,
 
-    /** An earlier attempt of the task failed there. */
+    /** The task failed there, or the member was lost with it; see {@link RetryPlacement} and {@link Suspects}. */
     TRIED,
 
     /** It may be lost. */
@@ -37,7 +37,7 @@ enum Fit {
         if (link.connection.isMissingResponse()) {
             return SILENT;
         }
-        if (!isOwner && task.tried.contains(link.member)) {
+        if (!isOwner && task.avoided.contains(link.member)) {
             return TRIED;
         }
         if (task.siblingLink() == link) {

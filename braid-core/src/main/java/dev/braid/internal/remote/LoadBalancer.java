@@ -70,7 +70,7 @@ final class LoadBalancer {
     /** Tasks that are cheaper than a request join one that is about to be sent. In a large cluster, each would otherwise travel alone. */
     private static boolean isWorthBatching(MemberLink link, RemoteRun run) {
         int unsent = link.connection.unsent();
-        return run.capacity.areTasksTrivial() && unsent > 0 && unsent < MAX_BATCH;
+        return run.capacity.areTasksTrivial() && !run.needsResources() && unsent > 0 && unsent < MAX_BATCH;
     }
 
     /** Each run has all slots of a member to itself, so a busier member may be the one with a free slot. */

@@ -5,6 +5,7 @@ import dev.braid.internal.wire.Command;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.Message;
 import dev.braid.internal.wire.Need;
+import dev.braid.internal.wire.Outbox;
 import dev.braid.internal.wire.Response;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,6 +44,9 @@ final class MemberLink {
 
     /** Whether the member is not expected to answer soon, because a request failed, or the link before this one was silent. */
     boolean hasFailed;
+
+    /** See {@link Membership#generation}. */
+    long generation;
 
     /** Whether a thread is sending the requests that are due. */
     boolean isSending;
@@ -146,6 +150,10 @@ final class MemberLink {
         return tasks.size();
     }
 
+    List<SentTask> suspects() {
+        return tasks.values().stream().filter(SentTask::isSuspect).toList();
+    }
+
     /** Returns how busy this caller would keep the member with one more task: 1 if each slot had one. */
     double ownLoad() {
         return (tasks.size() + queuedForResources.size() + 1.0) / slots();
@@ -159,8 +167,8 @@ final class MemberLink {
     /** Returns whether the task would get a slot here at once, or soon enough to be sent in advance. */
     boolean hasRoomFor(SentTask task) {
         RemoteRun run = task.run;
-        if (task.isSuspect() && tasks.values().stream().anyMatch(SentTask::isSuspect)) {
-            return false;
+        if (task.tokens != null && connection.isMissingResponse()) {
+            return false; // all tasks that are sent meanwhile would start together
         }
         // A member returns the tasks that wait behind slow ones. A task with a key would then be sent to its owner again and again.
         boolean wouldComeBack = run.stalled.contains(this) || (task.owner != null && run.hasStalled);
@@ -220,6 +228,13 @@ final class MemberLink {
             case Command.Begin begin -> begin.run() == run.id;
             default -> false;
         });
+    }
+
+    /** Removes and returns the unsent tasks with a rate limit. Large ones stay, or their transfer might restart forever. */
+    List<SentTask> withdrawRateLimited() {
+        return withdraw(command -> command instanceof Command.Begin begin
+                && !Outbox.isLarge(begin)
+                && Objects.requireNonNull(tasks.get(begin.task())).tokens != null);
     }
 
     private List<SentTask> withdraw(Predicate<Message> isUnwanted) {

@@ -39,6 +39,8 @@ final class Membership {
     private final Set<MemberLink> unavailable = new LinkedHashSet<>();
     private final Set<MemberLink> indebted = new HashSet<>();
     private long version;
+    private long generation;
+    private long newestUsable; // the highest generation of any link that has accepted tasks
 
     Membership(AwakeClock clock, Host host) {
         this.clock = clock;
@@ -60,6 +62,16 @@ final class Membership {
     /** Returns a number that changes whenever a member comes, goes, or changes its availability. */
     long version() {
         return version;
+    }
+
+    /** Returns the number of links that have been lost so far. A new link belongs to the current generation. */
+    long generation() {
+        return generation;
+    }
+
+    /** Returns whether a member has joined or come back in this generation or a later one. */
+    boolean hasGainedMemberSince(long first) {
+        return newestUsable >= first;
     }
 
     /** Returns the members whose first response is expected shortly. */
@@ -123,6 +135,7 @@ final class Membership {
         if (old != null) {
             remove(old);
         }
+        link.generation = generation;
         updateAvailability(link);
     }
 
@@ -132,6 +145,7 @@ final class Membership {
         List.of(newcomers, unavailable, indebted).forEach(index -> index.remove(link));
         groups.values().forEach(group -> group.remove(link));
         forgetFailures(link);
+        generation++;
         version++;
     }
 
@@ -145,7 +159,9 @@ final class Membership {
             index(newcomers, link, _ -> now.isNew);
             index(unavailable, link, _ -> !now.isUsable || now.isSilent || now.isDefective);
             updateLoad(link);
-            if (!now.isUsable) {
+            if (now.isUsable) {
+                newestUsable = Math.max(newestUsable, link.generation);
+            } else {
                 forgetFailures(link);
             }
         }

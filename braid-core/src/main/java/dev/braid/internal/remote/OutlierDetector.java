@@ -78,7 +78,7 @@ final class OutlierDetector {
     /** Returns whether the task should avoid the member. Retries do not serve as probes, because they may be the task's last chance. */
     boolean isResting(MemberLink link, SentTask task) {
         Rest rest = resting.get(link);
-        return rest != null && (!task.tried.isEmpty() || clock.withGaps() - rest.nextProbeAt < 0);
+        return rest != null && (task.retry.isRetry() || clock.withGaps() - rest.nextProbeAt < 0);
     }
 
     /** Returns the share of recent tasks that failed at a member. */

@@ -7,8 +7,10 @@ import dev.braid.internal.attempt.RetryLayer;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.host.ContextClassLoader;
+import dev.braid.internal.limit.RemoteTokens;
 import dev.braid.internal.observe.TaskObservation;
 import dev.braid.internal.remote.SentTask.Answer;
+import dev.braid.internal.run.AttemptTokens;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.MemoryShortage;
@@ -19,7 +21,6 @@ import java.io.IOException;
 import java.io.InvalidClassException;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The caller-side function of a remote run: sends each task to a member, and returns its result or throws its exception. */
@@ -34,10 +35,13 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
     /** The local task that makes this call, if it has a retry policy. */
     private final @Nullable TaskWorker retriedCaller;
 
-    RemoteCall(RemoteRun run) {
+    /** The tokens of that task, if it has a rate limit. */
+    private final @Nullable AttemptTokens callerTokens;
+
+    RemoteCall(RemoteRun run, @Nullable TaskWorker caller) {
         this.run = run;
         this.codec = new ObjectCodec(ContextClassLoader.current(), run.cluster().resultFilter());
-        TaskWorker caller = TaskWorker.current();
+        this.callerTokens = caller == null ? null : caller.tokens();
         this.retriedCaller = caller == null ? null : RetryLayer.retriedTask(caller);
     }
 
@@ -47,10 +51,12 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         TaskWorker worker = TaskWorker.requireCurrent();
         HedgeSource hedge = worker.run().source() instanceof HedgeSource source ? source : null;
         long index = hedge == null ? worker.index() : hedge.taskIndex();
+        RemoteTokens tokens = tokensOf(worker);
         Payload argument = ObjectCodec.writeTask(() -> run.label() + "/" + index, element);
         TaskWorker retried = retriedTask(worker);
-        Set<String> tried = retried == null ? Set.of() : retried.triedMembers();
-        var task = new SentTask(run, index, element.getClass(), run.ownerOf(element), tried, argument, run.captureObservers());
+        RetryPlacement retry = retried == null ? RetryPlacement.FIRST_ATTEMPT : RetryPlacement.of(retried);
+        String owner = run.affinity.ownerOf(HedgeSource.taskOf(worker), element);
+        var task = new SentTask(run, index, element.getClass(), owner, retry, tokens, argument, run.captureObservers());
         if (hedge != null) {
             task.sibling = run.addAttempt(task, hedge);
         }
@@ -67,7 +73,24 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
     /** Returns the task whose retry repeats this attempt: the remote task, or a local one whose call has only this task. Null if none. */
     private @Nullable TaskWorker retriedTask(TaskWorker worker) {
         TaskWorker own = RetryLayer.retriedTask(worker);
-        return own == null && Objects.requireNonNull(run.source()).size().orElse(0) == 1 ? retriedCaller : own;
+        return own == null && hasOneTask() ? retriedCaller : own;
+    }
+
+    /** Returns the tokens that pay for this attempt: its own, or those of a local task whose call has only this task. Null if none. */
+    private @Nullable RemoteTokens tokensOf(TaskWorker worker) {
+        AttemptTokens taken = worker.tokens() == null && callerTokens != null && hasOneTask() ? callerTokens : worker.tokens();
+        if (taken == null) {
+            return null;
+        }
+        var tokens = new RemoteTokens(taken, worker.context());
+        if (run.expectsLateTasks) {
+            tokens.release(); // otherwise each task would use two tokens
+        }
+        return tokens;
+    }
+
+    private boolean hasOneTask() {
+        return Objects.requireNonNull(run.source()).size().orElse(0) == 1;
     }
 
     /** Waits for the result. If its class version differs, the task is resent to another member, which may have the caller's version. */

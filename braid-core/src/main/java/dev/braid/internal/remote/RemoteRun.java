@@ -1,11 +1,14 @@
 package dev.braid.internal.remote;
 
 import dev.braid.Propagator;
+import dev.braid.Rate;
 import dev.braid.TaskFunction;
+import dev.braid.internal.attempt.AttemptAccess;
 import dev.braid.internal.attempt.HedgeSource;
+import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.crew.ElementSource;
-import dev.braid.internal.plan.KeyLimit;
 import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.stream.SourceLimit;
 import dev.braid.internal.wire.ObjectCodec;
 import dev.braid.internal.wire.Payload;
@@ -19,9 +22,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +52,12 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
 
     /** The first attempt of each hedged task, kept until either attempt finishes. */
     private final Map<HedgeSource, SentTask> firstAttempts = new ConcurrentHashMap<>();
+
+    final Affinity affinity = new Affinity(this);
+    final RetrySlots retrySlots = new RetrySlots(this::onSlotsLent);
+
+    /** Whether the last task waited for longer than its tokens count; written by the {@link RateGate}, read by starting tasks. */
+    volatile boolean expectsLateTasks;
 
     // Used only while the cluster's lock is held. Other classes hold it, so Error Prone cannot check that.
     MemberGroup group; // the members that meet its requirements
@@ -82,6 +91,9 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         this.function = function;
         this.group = cluster.groupFor(options.requirements());
         this.outliers = outliers;
+        if (needsResources()) {
+            capacity.limitAhead(0);
+        }
     }
 
     /** Called when the run starts. The group is looked up again, because only a started run keeps it from being discarded. */
@@ -94,6 +106,22 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         return !options.requirements().resources().isEmpty();
     }
 
+    boolean needsReservations() {
+        return needsResources() || options.sharedLimit() != null;
+    }
+
+    boolean hasRates() {
+        return !plan.attempts().shared().rates().isEmpty();
+    }
+
+    boolean hasRetries() {
+        return plan.attempts().retry() != null;
+    }
+
+    long slotCount() {
+        return sumOverMembers(slots -> slots);
+    }
+
     /** Returns how many members serve this run. */
     long memberCount() {
         return sumOverMembers(_ -> 1);
@@ -103,7 +131,18 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     long capacityWith(long tasksLeft) {
         long least = sumOverMembers(capacity::leastTasksFor);
         long wanted = sumOverMembers(capacity::tasksFor);
-        return Math.clamp(Math.max(least, Math.min(wanted, tasksLeft / 2)), 1, options.maxTasks());
+        long lent = Math.min(retrySlots.lent(), sumOverMembers(capacity::waitingRetriesFor));
+        return Math.clamp(Math.max(least, Math.min(wanted, tasksLeft / 2)) + lent, 1, options.maxTasks());
+    }
+
+    /** Returns how many tasks may be in flight for the keys of an owner with {@code slots}. */
+    int capacityOf(String owner, int slots) {
+        return (int) (capacity.tasksFor(slots) + Math.min(retrySlots.lentAt(owner), capacity.waitingRetriesFor(slots)));
+    }
+
+    private void onSlotsLent() {
+        cluster.updateCapacity(this);
+        Objects.requireNonNull(source).applyKeyLimits();
     }
 
     /** Returns how many elements of an iterator may be deferred in addition to the tasks in flight. */
@@ -131,13 +170,12 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
 
     /** Returns the plan of the caller-side run, whose own threads only wait. The members apply the other options. */
     public RunPlan callerPlan() {
-        KeyLimit perOwner = new KeyLimit.PerMember(this::ownerIfKnown, owner -> cluster.capacityOf(owner, this));
         return RunPlan.basedOn(plan)
                 .with(plan.run())
                 .with(plan.limits().withUnlimitedWindow(UNLIMITED_WINDOW))
                 .with(plan.failures())
-                .with(defersByOwner() ? plan.elements().withLimitPerKey(perOwner) : plan.elements())
-                .with(plan.attempts().atRemoteCaller())
+                .with(defersByOwner() ? plan.elements().withLimitPerKey(affinity.limitPerOwner(plan)) : plan.elements())
+                .with(plan.attempts().atRemoteCaller(retrySlots))
                 .with(plan.threads().forWaiting());
     }
 
@@ -147,21 +185,6 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
      */
     boolean defersByOwner() {
         return options.affinity() != null && plan.elements().limitPerKey() == null;
-    }
-
-    /** Returns the member that owns the element's key; null if there is none. Runs user code, and may block. */
-    @Nullable String ownerOf(Object element) {
-        Function<Object, ? extends @Nullable Object> affinity = options.affinity();
-        Object key = affinity == null ? null : affinity.apply(element);
-        return key == null ? null : cluster.ownerOf(key);
-    }
-
-    private @Nullable String ownerIfKnown(Object element) {
-        try {
-            return ownerOf(element);
-        } catch (RuntimeException _) {
-            return null; // each attempt looks the owner up again, and fails there, where it can be retried
-        }
     }
 
     /** Returns a source that supplies as many tasks as the members can use. */
@@ -175,7 +198,18 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
 
     /** Returns the function that sends a task to a member and waits for the answer. */
     public <R extends @Nullable Object> TaskFunction<Object, R, RuntimeException> call() {
-        return new RemoteCall<>(this);
+        TaskWorker caller = TaskWorker.current();
+        recordRateUsage(plan);
+        if (caller != null) {
+            recordRateUsage(HedgeSource.taskOf(caller).plan());
+        }
+        return new RemoteCall<>(this, caller);
+    }
+
+    private static void recordRateUsage(RunPlan limited) {
+        for (Rate rate : limited.attempts().shared().rates()) {
+            AttemptAccess.RATE.get().apply(rate).limiter().usage().onRemoteCall(CurrentContext.node());
+        }
     }
 
     @Nullable CapacitySource source() {

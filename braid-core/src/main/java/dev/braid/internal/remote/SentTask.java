@@ -4,12 +4,12 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.Timer;
+import dev.braid.internal.limit.RemoteTokens;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.Payload;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -27,18 +27,18 @@ final class SentTask implements SentReservation.Claimant {
         record NotRun(@Nullable String reason) implements Answer {}
     }
 
-    /** After how many lost members a task is a suspect; see {@link Dispatcher}. */
-    private static final int SUSPECT_LOSSES = 2;
-
     final RemoteRun run;
     final long index;
     final Class<?> type; // of the element
     final @Nullable String owner; // the member that has its data
-    final Set<String> tried; // the members at which earlier attempts failed
+    final RetryPlacement retry;
+    final @Nullable RemoteTokens tokens; // null without a rate limit
     final Payload argument;
     final Payload observed; // what observers have captured for the function
     private final ContextNode context = CurrentContext.node();
-    private final Waiter waiter = new Waiter();
+
+    /** Signalled when the task has its answer or needs new tokens; replaced by the task's thread in the second case. */
+    private volatile Waiter waiter = newWaiter();
 
     /** Written once, before {@link #waiter} is signalled. */
     private volatile @Nullable Answer answer;
@@ -53,29 +53,52 @@ final class SentTask implements SentReservation.Claimant {
     boolean cancelled;
     boolean isCompleted;
     final Map<MemberLink, String> refusals = new HashMap<>(0); // why members cannot run it
-    final List<String> lostMembers = new ArrayList<>(0); // those that were lost while they had the task
+    Set<String> avoided = Set.of(); // the members that it uses only if there are no others
+    Suspects.Losses losses = Suspects.Losses.NONE;
     int unfinished; // how many others have begun the task without an end that counts
 
+    // The state of the RateGate, also guarded by the cluster.
+    boolean isAwaitingTokens;
+    boolean hasAwaitedTokens;
+    boolean isSentAhead; // whether it may have had to wait at its member
+    int expiredHolds;
+
     /** Creates an attempt of the calling task. */
-    SentTask(RemoteRun run, long index, Class<?> type, @Nullable String owner, Set<String> tried, Payload argument, Payload observed) {
+    SentTask(
+            RemoteRun run, long index, Class<?> type, @Nullable String owner, RetryPlacement retry, @Nullable RemoteTokens tokens,
+            Payload argument, Payload observed) {
         this.run = run;
         this.index = index;
         this.type = type;
         this.owner = owner;
-        this.tried = tried;
+        this.retry = retry;
+        this.tokens = tokens;
         this.argument = argument;
         this.observed = observed;
-        waiter.setPlace(this::place);
+    }
+
+    private Waiter newWaiter() {
+        var next = new Waiter();
+        next.setPlace(this::place);
+        return next;
     }
 
     /** Returns the next attempt of a task that has ended with a result that cannot be used. */
     SentTask again() {
-        var next = new SentTask(run, index, type, owner, tried, argument, observed);
+        var next = new SentTask(run, index, type, owner, retry, tokens, argument, observed);
         next.sibling = sibling;
         next.refusals.putAll(refusals);
-        next.lostMembers.addAll(lostMembers);
+        next.losses = losses;
         next.unfinished = unfinished + 1;
+        spendTokens();
         return next;
+    }
+
+    /** Records that the function may have started, so that a rerun needs new tokens. */
+    void spendTokens() {
+        if (tokens != null) {
+            tokens.spend();
+        }
     }
 
     @Nullable MemberLink siblingLink() {
@@ -84,11 +107,11 @@ final class SentTask implements SentReservation.Claimant {
 
     /** A retry prefers a doubtful member to one where it has failed, since a refusal costs no attempt, until it has run in vain once. */
     boolean heedsDoubts() {
-        return tried.isEmpty() || unfinished > 0;
+        return !retry.isRetry() || unfinished > 0;
     }
 
     boolean isSuspect() {
-        return lostMembers.size() >= SUSPECT_LOSSES;
+        return losses.makeSuspect();
     }
 
     private String place() {
@@ -102,7 +125,7 @@ final class SentTask implements SentReservation.Claimant {
 
     /** Returns how many members may have begun the task, the next one included. */
     int nextAttempt() {
-        return lostMembers.size() + unfinished + 1;
+        return losses.members().size() + unfinished + 1;
     }
 
     /** Returns the time until the deadline; negative if there is none. */
@@ -115,6 +138,11 @@ final class SentTask implements SentReservation.Claimant {
     /** Ends the wait. Does not block. */
     void complete(Answer ended) {
         answer = ended;
+        wake();
+    }
+
+    /** Wakes the task's thread, which renews its tokens unless there is an answer. */
+    void wake() {
         waiter.signal();
     }
 
@@ -128,6 +156,12 @@ final class SentTask implements SentReservation.Claimant {
     Answer await(Runnable cancel) throws InterruptedException {
         try {
             waiter.await();
+            while (answer == null) {
+                waiter = newWaiter();
+                Objects.requireNonNull(tokens).renew();
+                run.cluster().onTokensRenewed(this);
+                waiter.await();
+            }
         } catch (Throwable thrown) {
             cancel.run();
             Answer ended = awaitCancelled();

@@ -8,9 +8,12 @@
  * <li>{@code Dispatcher} places the tasks of all {@code RemoteRun}s. It ranks members by {@code Fit}, which consults the
  *     {@code OutlierDetector}, and the {@code LoadBalancer} chooses among the best. Tasks wait in {@code Backlog}s, for a slot or for
  *     what a {@code ResourceSearch} finds, or for {@code SharedPermits}.
+ * <li>{@code RetryPlacement} and {@code Suspects} restrict where a task runs after a failure or a loss, and the {@code RateGate} checks
+ *     its tokens when it is sent.
  * <li>A {@code MemberLink} tracks the tasks and reservations at one member. Its {@code Connection} talks to that member over the engine's
  *     {@code Transport}.
  * <li>{@code CapacitySource} lets a run claim as many tasks as the members can use, and {@code CapacityEstimator} estimates that number.
+ *     {@code RetrySlots} adds the slots of tasks that wait for a retry.
  * </ul>
  *
  * <p>A member gets about 75 ms of work per slot, and less toward the end of a run. The dispatcher reserves a share for members that have

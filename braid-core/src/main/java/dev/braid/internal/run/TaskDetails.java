@@ -6,8 +6,6 @@ import dev.braid.internal.host.TimeSlice;
 import dev.braid.internal.observe.TaskObservation;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +37,9 @@ final class TaskDetails {
     /** What the last attempt holds until its outcome is recorded; used by the worker's thread only. */
     private @Nullable HoldingContext held;
 
+    /** The tokens of the running attempt; used by the worker's thread only. */
+    private @Nullable AttemptTokens tokens;
+
     /** Whether the task waits for permits or a rate limit before its function is called; used by the worker's thread only. */
     private boolean queued;
 
@@ -49,7 +50,7 @@ final class TaskDetails {
     private int attempts = 1;
 
     /** The cluster members that retries should avoid; written by the threads of its remote attempts, and reset by the next task. */
-    private volatile Set<String> triedMembers = Set.of();
+    private volatile TriedMembers triedMembers = TriedMembers.NONE;
 
     /** Paces a task's cancellation checks. Created at the first one; used by the worker's thread only. */
     private @Nullable TimeSlice slice;
@@ -139,6 +140,14 @@ final class TaskDetails {
         return taken;
     }
 
+    @Nullable AttemptTokens tokens() {
+        return tokens;
+    }
+
+    void setTokens(@Nullable AttemptTokens now) {
+        tokens = now;
+    }
+
     TimeSlice slice() {
         TimeSlice known = slice;
         if (known == null) {
@@ -153,20 +162,18 @@ final class TaskDetails {
 
     void setAttempts(int attempts) {
         this.attempts = attempts;
-        if (attempts == 1 && !triedMembers.isEmpty()) {
-            triedMembers = Set.of();
+        if (attempts == 1 && !triedMembers.names().isEmpty()) {
+            triedMembers = TriedMembers.NONE;
         }
     }
 
-    Set<String> triedMembers() {
+    TriedMembers triedMembers() {
         return triedMembers;
     }
 
     /** Synchronized because both attempts of a hedge may fail at once. */
-    synchronized void addTriedMember(String member) {
-        Set<String> all = new HashSet<>(triedMembers);
-        all.add(member);
-        triedMembers = all;
+    synchronized void addTriedMember(String member, long now) {
+        triedMembers = triedMembers.with(member, now);
     }
 
     long startedAt() {

@@ -21,7 +21,6 @@ import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.plan.TaskNames;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -379,6 +378,15 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         return details == null ? null : details.takeHeld();
     }
 
+    /** Returns the tokens of the running attempt; null if it has no rate limit. */
+    public @Nullable AttemptTokens tokens() {
+        return details == null ? null : details.tokens();
+    }
+
+    public void setTokens(@Nullable AttemptTokens now) {
+        details().setTokens(now);
+    }
+
     /** Records that attempt {@code number} of the task is starting, counting from 1. */
     public void beginAttempt(int number) {
         details().setAttempts(number);
@@ -390,13 +398,13 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
     }
 
     /** Returns the cluster members that this attempt should avoid. Any thread that the attempt has started may call this. */
-    public Set<String> triedMembers() {
-        return attempts() == 1 ? Set.of() : details().triedMembers();
+    public TriedMembers triedMembers() {
+        return attempts() == 1 ? TriedMembers.NONE : details().triedMembers();
     }
 
     /** Adds a member for later attempts to avoid. Only for a task with a retry policy; called like {@link #triedMembers}. */
     public void addTriedMember(String member) {
-        details().addTriedMember(member);
+        details().addTriedMember(member, run.context().host().nanoTime());
     }
 
     /** Returns whether the task must stop: it was cancelled, or its context was. */

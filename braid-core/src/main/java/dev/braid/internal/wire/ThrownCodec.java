@@ -1,9 +1,14 @@
 package dev.braid.internal.wire;
 
 import dev.braid.internal.context.SafeText;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Serializes the exceptions that user code throws. Each is sent in three forms, and the caller uses the first that it can read:
+ * Serializes the exceptions that user code throws. Each is sent in up to three forms, and the caller uses the first that it can read:
  *
  * <ol>
  *   <li>the exception as a whole, if it can be serialized;
@@ -11,10 +16,15 @@ import dev.braid.internal.context.SafeText;
  *   <li>its {@link ThrownText}.
  * </ol>
  *
- * <p>The parts also accompany a serializable exception, because the member cannot know which classes the caller lacks or rejects. They are
+ * <p>The parts may accompany a serializable exception, because the member cannot know which classes the caller lacks or rejects. They are
  * appended to the frame: older callers ignore them, and older members send none.
  */
 public final class ThrownCodec {
+
+    private static final Pattern KNOWN_PACKAGES = Pattern.compile("java\\..*|dev\\.braid(\\.(internal|cli)\\..*)?");
+
+    /** A chain may be cyclic. */
+    private static final int MAX_INSPECTED = 64;
 
     private ThrownCodec() {}
 
@@ -32,13 +42,28 @@ public final class ThrownCodec {
     }
 
     private static Payload write(Throwable thrown, Payload object, String problem) {
-        Payload parts = object.size() > ThrownPart.MAX_BYTES ? Payload.EMPTY : ThrownPart.writeAll(thrown);
+        boolean needsParts = object.isEmpty() || (object.size() <= ThrownPart.MAX_BYTES && mayBeUnknownToCaller(thrown));
+        Payload parts = needsParts ? ThrownPart.writeAll(thrown) : Payload.EMPTY;
         return new Payload(Frames.write(out -> {
             object.write(out);
             Frames.writeText(out, problem);
             ThrownText.of(thrown).write(out);
             parts.write(out);
         }));
+    }
+
+    /** Parts double the size, so they are omitted if they would not help: the caller has the JDK's classes and Braid's. */
+    private static boolean mayBeUnknownToCaller(Throwable thrown) {
+        List<Throwable> chain = new ArrayList<>(List.of(thrown));
+        for (int i = 0; i < chain.size(); i++) {
+            Throwable next = chain.get(i);
+            if (i == MAX_INSPECTED || !KNOWN_PACKAGES.matcher(next.getClass().getPackageName()).matches()) {
+                return true;
+            }
+            Stream.ofNullable(SafeText.cause(next)).forEach(chain::add);
+            Collections.addAll(chain, next.getSuppressed());
+        }
+        return false;
     }
 
     /** Returns the exception, with a stand-in for each part that could not be sent. */

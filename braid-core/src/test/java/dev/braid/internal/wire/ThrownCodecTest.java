@@ -34,6 +34,14 @@ class ThrownCodecTest {
     }
 
     @Test
+    void a_chain_of_jdk_exceptions_is_sent_without_parts() throws IOException {
+        var thrown = new IOException("503", new IllegalStateException());
+        thrown.setStackTrace(new StackTraceElement[] {FRAME});
+
+        assertThat(ThrownCodec.write(thrown).all()).hasSize(oldFrame(ObjectCodec.write(thrown), "").length + Integer.BYTES);
+    }
+
+    @Test
     void an_unserializable_exception_from_an_old_member_arrives_as_text() {
         Throwable thrown = ThrownCodec.read(new Payload(oldFrame(Payload.EMPTY, "a socket")), new ObjectCodec(null, null));
 

@@ -9,14 +9,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
 import dev.braid.EngineException;
+import dev.braid.FanOut;
+import dev.braid.Retry;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
+import dev.braid.test.junit.InVirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tasks that run at the member with their data. */
 @ExtendWith(Journal.class)
@@ -81,5 +87,22 @@ class AffinityTest {
         assertThatThrownBy(() -> TestCluster.of().groupByOwner(List.of("order-7")))
                 .isInstanceOf(EngineException.class)
                 .hasMessage("the key order-7 has no owner because the cluster has no members");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @InVirtualTime
+    void the_key_function_runs_once_for_each_element(boolean isRepeated) throws Exception {
+        List<Integer> seen = new ArrayList<>();
+        FanOut policy = isRepeated ? CALLS.withHedge(ofMillis(100)).withRetry(Retry.times(1).onResult(_ -> true)) : CALLS;
+
+        policy.on(Members.ofSlots(2, "a", "b"))
+                .withAffinity((Integer number) -> {
+                    seen.add(number);
+                    return number % 3 == 0 ? null : number;
+                })
+                .map(numbers(30), _ -> Journal.work(ofSeconds(1)));
+
+        assertThat(seen).isEqualTo(numbers(30));
     }
 }

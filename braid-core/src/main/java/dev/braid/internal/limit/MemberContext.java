@@ -1,0 +1,56 @@
+package dev.braid.internal.limit;
+
+import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.host.BraidLog;
+import dev.braid.internal.host.Host;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The root context of the tasks that a cluster member runs for a caller, whose rates they cannot reach. */
+public final class MemberContext extends ContextNode {
+
+    /** Completes a message about pausing or settling a rate on a member. */
+    public static final String REMEDY =
+            "run a local task under the rate, and let that task make the remote call and then pause or settle the rate";
+
+    private final Set<RateLimiter> paused = ConcurrentHashMap.newKeySet();
+
+    public MemberContext(Host host) {
+        super(host);
+    }
+
+    /** Returns the member context that {@code context} is nested in; null if there is none. */
+    public static @Nullable MemberContext enclosing(ContextNode context) {
+        for (ContextNode node = context; node != null; node = node.around()) {
+            if (node instanceof MemberContext member) {
+                return member;
+            }
+        }
+        return null;
+    }
+
+    /** Records that the calling code has paused a rate, if it runs on a member. */
+    public static void recordPause(RateLimiter limiter) {
+        MemberContext member = enclosing(CurrentContext.node());
+        if (member != null) {
+            member.paused.add(limiter);
+        }
+    }
+
+    /** Called when a task finishes, and not earlier, because a task may pause a rate first and then use it. */
+    public void warnOfIgnoredPauses() {
+        if (paused.isEmpty()) {
+            return;
+        }
+        for (RateLimiter limiter : List.copyOf(paused)) {
+            if (paused.remove(limiter) && limiter.usage().shouldWarnOfPause()) {
+                BraidLog.log(Level.WARNING, "Rate.pause: a task on a cluster member paused the " + limiter
+                        + ", which has no effect on callers in other JVMs; " + REMEDY, null);
+            }
+        }
+    }
+}

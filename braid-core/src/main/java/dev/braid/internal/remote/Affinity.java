@@ -1,0 +1,70 @@
+package dev.braid.internal.remote;
+
+import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.crew.KeyedSource.KeyedTask;
+import dev.braid.internal.plan.KeyLimit;
+import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.ContextSnapshot;
+import dev.braid.internal.run.TaskWorker;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the members that own the keys of a run's elements. Its lookups run user code, and may block. */
+final class Affinity {
+
+    /** An element's key. Instances are equal if their owners are, because tasks are deferred by owner. */
+    private record OwnedKey(@Nullable Object key, @Nullable String owner) {
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof OwnedKey that && Objects.equals(owner, that.owner);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hashCode(owner);
+        }
+    }
+
+    private final RemoteRun run;
+
+    Affinity(RemoteRun run) {
+        this.run = run;
+    }
+
+    /** Returns the limit that defers tasks while their owner is full. The key function sees the same state as in an attempt. */
+    KeyLimit limitPerOwner(RunPlan plan) {
+        ContextSnapshot state = ContextSnapshot.capture(plan.with(plan.threads().forWaiting())).betweenTasks(plan);
+        return new KeyLimit.PerMember(element -> tryLookUp(element, state), key -> limitOf((OwnedKey) key));
+    }
+
+    /** Returns the owner of a task's key; null if there is none. The key is normally known already, but its owner may have changed. */
+    @Nullable String ownerOf(TaskWorker task, Object element) {
+        return ownerOfKey(task.task() instanceof KeyedTask keyed && keyed.key() instanceof OwnedKey known ? known.key : keyOf(element));
+    }
+
+    private @Nullable OwnedKey tryLookUp(Object element, ContextSnapshot state) {
+        try {
+            Object key = state.<@Nullable Object, RuntimeException>call(() -> keyOf(element));
+            return new OwnedKey(key, ownerOfKey(key));
+        } catch (RuntimeException _) {
+            return null; // each attempt then computes the key itself, and fails there, where it can be retried
+        } catch (InterruptedException e) {
+            throw Exceptions.<RuntimeException>sneakyThrow(e);
+        }
+    }
+
+    private int limitOf(OwnedKey key) {
+        return key.owner == null ? Integer.MAX_VALUE : run.cluster().capacityOf(key.owner, run);
+    }
+
+    private @Nullable Object keyOf(Object element) {
+        Function<Object, ? extends @Nullable Object> key = run.options.affinity();
+        return key == null ? null : key.apply(element);
+    }
+
+    private @Nullable String ownerOfKey(@Nullable Object key) {
+        return key == null ? null : run.cluster().ownerOf(key);
+    }
+}

@@ -1,0 +1,127 @@
+package dev.braid.internal.remote;
+
+import dev.braid.internal.limit.RemoteTokens;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes rates hold for the moments at which functions start on members. Used under the lock of the {@link Cluster}.
+ *
+ * <p>A task takes its tokens before it looks for a member. In the opposite order, tasks would occupy resources and shared permits while
+ * they queue for the rate. If it is delayed by more than {@link #JITTER_NANOS} after that, or is rerun, it must {@linkplain RemoteTokens
+ * renew} them at the moment when it is sent. If none are available, its own thread waits for them, and then has it placed again.
+ *
+ * <p>Meanwhile the task keeps its resources and its permit, or it could miss its turn at two busy limits forever. It gives them up after
+ * {@link #HOLD_NANOS}, which doubles each time.
+ *
+ * <p>Tasks that wait at a member cannot be renewed, so only as many are sent in advance as the rates allow within the jitter and the
+ * network's latency. That is enough to sustain the rates.
+ */
+final class RateGate {
+
+    /** The time that it may take to send a task that does not have to wait. */
+    private static final long PROMPT_NANOS = 1_000_000;
+
+    /** The delay that counts as network jitter. */
+    private static final long JITTER_NANOS = 20_000_000;
+
+    /** Replaces the jitter for the tokens of an enclosing local task. They may have paid for other work, so only an outage renews them. */
+    private static final long OUTAGE_NANOS = 1_000_000_000;
+
+    private static final long HOLD_NANOS = 1_000_000_000;
+
+    /** What a task keeps while it waits for tokens, besides its permit. */
+    private record Hold(@Nullable SentReservation resources, long until) {}
+
+    private final SharedPermits permits;
+    private final AwakeClock clock;
+    private final Map<SentTask, Hold> holds = new LinkedHashMap<>();
+
+    /** The runs that have filled a member. They share the allowance for tasks in advance, because they may share their rates. */
+    private final Set<RemoteRun> sendingAhead = new HashSet<>();
+
+    RateGate(SharedPermits permits, AwakeClock clock) {
+        this.permits = permits;
+        this.clock = clock;
+    }
+
+    /** Returns whether a task may be sent now. Otherwise its thread is woken to wait for tokens, and {@code resources} are kept for it. */
+    boolean admit(SentTask task, MemberLink link, @Nullable SentReservation resources, Changes changes) {
+        RemoteTokens tokens = task.tokens;
+        if (tokens == null) {
+            return true;
+        }
+        RemoteRun run = task.run;
+        long delay = delayNanos(run, tokens, link);
+        boolean isLate = delay > (run.hasRates() ? JITTER_NANOS : OUTAGE_NANOS);
+        if (run.hasRates()) {
+            run.expectsLateTasks = task.hasAwaitedTokens ? run.expectsLateTasks : isLate;
+            task.isSentAhead = link.isFull(run);
+            limitAhead(run, tokens, link);
+        }
+        if (!isLate && tokens.isComplete()) {
+            if (delay > PROMPT_NANOS) {
+                tokens.postponeWindows();
+            }
+            return true;
+        }
+        if (tokens.tryRenew()) {
+            return true;
+        }
+        holds.put(task, new Hold(resources, clock.now() + (HOLD_NANOS << task.expiredHolds)));
+        task.isAwaitingTokens = true;
+        task.hasAwaitedTokens = true;
+        changes.actions.add(task::wake);
+        return false;
+    }
+
+    /** Ends a task's wait for tokens. Returns the resources that it still has, which the caller must use or release. */
+    @Nullable SentReservation leave(SentTask task) {
+        task.isAwaitingTokens = false;
+        Hold hold = holds.remove(task);
+        return hold == null ? null : hold.resources;
+    }
+
+    void expireHolds(Changes changes) {
+        long now = clock.now();
+        holds.entrySet().removeIf(entry -> {
+            Hold hold = entry.getValue();
+            if (now < hold.until) {
+                return false;
+            }
+            entry.getKey().expiredHolds++;
+            permits.release(entry.getKey(), changes);
+            if (hold.resources != null) {
+                hold.resources.release(changes);
+            }
+            return true;
+        });
+    }
+
+    void onClosed(RemoteRun run) {
+        sendingAhead.remove(run);
+    }
+
+    /** The round trips for reservations do not count: they delay every task alike, which does not change the rate. */
+    private static long delayNanos(RemoteRun run, RemoteTokens tokens, MemberLink link) {
+        if (!run.needsReservations()) {
+            return tokens.ageNanos();
+        }
+        return run.hasRates() ? tokens.ageNanos() - link.connection.latencyNanos() : 0; // a long wait need not be an outage
+    }
+
+    private void limitAhead(RemoteRun run, RemoteTokens tokens, MemberLink link) {
+        if (run.needsResources()) {
+            return;
+        }
+        if (!run.full.isEmpty()) {
+            sendingAhead.add(run);
+        }
+        long inTransit = link.connection.latencyNanos() * (run.needsReservations() ? 2 : 1);
+        double tasks = tokens.attemptsAhead(JITTER_NANOS + inTransit) / Math.max(1, sendingAhead.size());
+        run.capacity.limitAhead(tasks / Math.max(1, run.slotCount()));
+    }
+}

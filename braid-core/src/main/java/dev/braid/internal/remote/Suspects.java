@@ -1,0 +1,126 @@
+package dev.braid.internal.remote;
+
+import dev.braid.internal.remote.SentTask.Answer;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Identifies <em>poison tasks</em>, which crash each member that runs them, among the innocent tasks that are lost with them. Used under
+ * the lock of the {@link Cluster}, for all its runs.
+ *
+ * <p>A task that was lost twice is a suspect. At first a member runs one suspect at a time, and then one more for each suspect that has
+ * finished anywhere, so the cluster returns to full speed exponentially. A loss with several suspects proves nothing, and they start over.
+ *
+ * <p>A task is abandoned only if it was its member's only suspect, and only if that is unlikely to be a coincidence: few suspects are left,
+ * or it has happened before. If all its losses were at one member, that member is the likelier cause, so the task gets a chance elsewhere.
+ *
+ * <p>Each further chance may cost a member. So there is none after {@link #MAX_LOSSES}, or if it could take down the last member of a
+ * cluster that does not replace them.
+ */
+final class Suspects {
+
+    private static final int SUSPECT_LOSSES = 2;
+    private static final int MAX_LOSSES = 6;
+
+    /** With this many suspects or fewer, running them one at a time is cheap, and each of them may well be poison. */
+    private static final int FEW = 4;
+
+    /** How long a suspect waits for another member than the one that was lost with it each time. */
+    private static final long AVOID_NANOS = 1_000_000_000;
+
+    /**
+     * The members that were lost while they had a task.
+     *
+     * @param wasAlone whether the task was the only suspect in the last loss
+     * @param generation the {@linkplain Membership#generation generation} of the members at the first loss
+     * @param finished how many suspects had finished before the last loss
+     * @param time when the last loss happened
+     */
+    record Losses(List<String> members, boolean wasAlone, long generation, long finished, long time) {
+
+        static final Losses NONE = new Losses(List.of(), false, 0, 0, 0);
+
+        boolean makeSuspect() {
+            return members.size() >= SUSPECT_LOSSES;
+        }
+
+        private boolean areAtOneMember() {
+            return Collections.frequency(members, members.getFirst()) == members.size();
+        }
+    }
+
+    private final Membership members;
+    private final AwakeClock clock;
+    private final Set<SentTask> unfinished = new HashSet<>();
+    private long finished;
+
+    Suspects(Membership members, AwakeClock clock) {
+        this.members = members;
+        this.clock = clock;
+    }
+
+    /** Returns whether a task may run next to the suspects that a member has. */
+    boolean admits(MemberLink link, SentTask task) {
+        if (!task.isSuspect()) {
+            return true;
+        }
+        List<SentTask> others = link.suspects();
+        return others.isEmpty()
+                || (others.size() <= finished - task.losses.finished && !runsAlone(task) && others.stream().noneMatch(this::runsAlone));
+    }
+
+    /** Returns the member that a task does not use yet if there are others; null if there is none. */
+    @Nullable String avoidedBy(SentTask task) {
+        Losses losses = task.losses;
+        boolean avoids = task.isSuspect() && (losses.wasAlone || (losses.areAtOneMember() && clock.now() - losses.time < AVOID_NANOS));
+        return avoids ? losses.members.getLast() : null;
+    }
+
+    /** Records the loss of a member that may have started {@code tasks}. Returns the task to abandon, if any. */
+    @Nullable SentTask onLost(MemberLink link, List<SentTask> tasks) {
+        List<SentTask> suspects = tasks.stream().filter(SentTask::isSuspect).toList();
+        SentTask alone = suspects.size() == 1 ? suspects.getFirst() : null;
+        boolean isPoison = alone != null && isPoison(alone, link);
+        long now = clock.now();
+        for (SentTask task : tasks) {
+            List<String> lost = Stream.concat(task.losses.members.stream(), Stream.of(link.member)).toList();
+            task.losses = new Losses(lost, task == alone, lost.size() == 1 ? members.generation() : task.losses.generation, finished, now);
+            if (task.isSuspect()) {
+                unfinished.add(task);
+            }
+        }
+        return isPoison ? alone : null;
+    }
+
+    /** Records that a task has its answer. Returns whether other suspects may start now. */
+    boolean onCompleted(SentTask task, Answer answer) {
+        if (!task.isSuspect()) {
+            return false;
+        }
+        unfinished.remove(task);
+        finished += answer instanceof Answer.Ended && !task.cancelled ? 1 : 0;
+        return true;
+    }
+
+    private boolean runsAlone(SentTask task) {
+        return isOnLastChance(task) || unfinished.size() <= FEW || (isShrinking(task) && task.run.memberCount() == 2);
+    }
+
+    private boolean isPoison(SentTask task, MemberLink lost) {
+        long others = task.run.memberCount();
+        boolean isMemberToBlame = others > 0 && task.losses.members.stream().allMatch(lost.member::equals);
+        return isOnLastChance(task) || (unfinished.size() <= FEW && !isMemberToBlame) || (isShrinking(task) && others <= 1);
+    }
+
+    private static boolean isOnLastChance(SentTask task) {
+        return task.losses.wasAlone || task.losses.members.size() >= MAX_LOSSES - 1;
+    }
+
+    private boolean isShrinking(SentTask task) {
+        return !members.hasGainedMemberSince(task.losses.generation);
+    }
+}

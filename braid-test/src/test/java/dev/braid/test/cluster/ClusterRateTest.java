@@ -1,0 +1,232 @@
+package dev.braid.test.cluster;
+
+import static dev.braid.test.cluster.Calls.CALLS;
+import static dev.braid.test.cluster.Calls.numbers;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.Context;
+import dev.braid.DeadlineExceededException;
+import dev.braid.FanOut;
+import dev.braid.Permits;
+import dev.braid.Rate;
+import dev.braid.engine.MemberProfile;
+import dev.braid.engine.RemoteFanOut;
+import dev.braid.test.TestCluster;
+import dev.braid.test.VirtualTime;
+import dev.braid.test.junit.InVirtualTime;
+import dev.braid.test.junit.VirtualTimeTest;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A rate holds for the moments at which functions start on members, and no token is wasted for that. */
+@ExtendWith(Journal.class)
+class ClusterRateTest {
+
+    private static final List<String> MEMBERS = List.of("m0", "m1", "m2");
+
+    enum Needs {
+        SLOT, RESOURCE, SHARED_LIMIT, OWNER, PERMITS, HEDGE;
+
+        RemoteFanOut of(FanOut policy, TestCluster cluster) {
+            return switch (this) {
+                case SLOT -> policy.on(cluster);
+                case RESOURCE -> policy.on(cluster).withResource("gpu", 1);
+                case SHARED_LIMIT -> policy.on(cluster).withSharedLimit("partner", 48);
+                case OWNER -> policy.on(cluster).withAffinity(number -> number);
+                case PERMITS -> policy.withPermits(Permits.of(1_000)).on(cluster);
+                case HEDGE -> policy.withHedge(ofSeconds(5)).on(cluster);
+            };
+        }
+    }
+
+    /** Each allows 10 attempts per second. */
+    enum Pace {
+        WINDOW, BUCKET, WEIGHTED, WITH_QUOTA;
+
+        FanOut policy() {
+            return switch (this) {
+                case WINDOW -> CALLS.withRate(Rate.slidingWindow(10, ofSeconds(1)));
+                case BUCKET -> CALLS.withRate(Rate.of(10, ofSeconds(1)));
+                case WEIGHTED -> CALLS.withRate(Rate.slidingWindow(10_000, ofSeconds(1)).weighing(_ -> 1_000));
+                case WITH_QUOTA -> CALLS.withRate(Rate.of(10, ofSeconds(1)), Rate.slidingWindow(5_000, ofHours(1)));
+            };
+        }
+    }
+
+    static Stream<Arguments> policies() {
+        return Stream.of(Needs.values()).flatMap(needs -> Stream.of(Pace.values()).map(pace -> Arguments.of(needs, pace)));
+    }
+
+    private static TestCluster cluster() {
+        return Members.numbered(3, MemberProfile.ofSlots(16).withResource("gpu", 16));
+    }
+
+    private static long mostStartsIn(Duration period) {
+        List<Duration> starts = Journal.entries().stream().map(Journal.Entry::start).toList();
+        int most = 0;
+        for (int first = 0, last = 0; last < starts.size(); last++) {
+            while (starts.get(last).minus(starts.get(first)).compareTo(period) >= 0) {
+                first++;
+            }
+            most = Math.max(most, last - first + 1);
+        }
+        return most;
+    }
+
+    /** Allows for the 20 ms that count as network jitter. */
+    private static long mostStartsPerSecond() {
+        return mostStartsIn(ofMillis(980));
+    }
+
+    /** The service does not answer between seconds 2 and 15. */
+    private static void callStallingService(Integer number) throws Exception {
+        long now = VirtualTime.elapsed().toMillis();
+        Journal.work(ofMillis(now >= 2_000 && now < 15_000 ? 15_000 - now : 20));
+    }
+
+    private static void occupyAll(Needs needs, TestCluster cluster, Duration time) throws InterruptedException {
+        BackgroundThread.start(() -> needs.of(CALLS, cluster.newCaller()).forEach(numbers(48), _ -> Context.sleep(time)));
+        Context.sleep(ofMillis(100));
+    }
+
+    @ParameterizedTest
+    @MethodSource("policies")
+    @InVirtualTime
+    void the_rate_holds_after_a_stall(Needs needs, Pace pace) throws Exception {
+        needs.of(pace.policy(), cluster()).forEach(numbers(150), ClusterRateTest::callStallingService);
+
+        assertThat(mostStartsPerSecond()).isEqualTo(10);
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(27));
+    }
+
+    @ParameterizedTest
+    @MethodSource("policies")
+    @InVirtualTime
+    void the_rate_holds_for_reruns(Needs needs, Pace pace) throws Exception {
+        TestCluster cluster = cluster();
+        BackgroundThread.startAfter(ofMillis(3_550), () -> cluster.kill("m0"));
+
+        needs.of(pace.policy(), cluster).forEach(numbers(60), _ -> Journal.work(ofSeconds(3)));
+
+        assertThat(Journal.entries()).hasSizeGreaterThan(65);
+        assertThat(mostStartsPerSecond()).isEqualTo(10);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @InVirtualTime
+    void the_rate_of_local_tasks_holds_for_the_reruns_of_their_remote_tasks(Pace pace) throws Exception {
+        TestCluster cluster = cluster();
+        BackgroundThread.startAfter(ofMillis(3_550), () -> cluster.kill("m0"));
+
+        pace.policy().withTaskTimeout(ofMinutes(1))
+                .forEach(numbers(60), number -> CALLS.on(cluster).forEach(List.of(number), _ -> Journal.work(ofSeconds(3))));
+
+        assertThat(Journal.entries()).hasSizeGreaterThan(65);
+        assertThat(mostStartsPerSecond()).isEqualTo(10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RESOURCE, WINDOW", "RESOURCE, BUCKET", "SHARED_LIMIT, WINDOW", "SHARED_LIMIT, BUCKET"})
+    @InVirtualTime
+    void the_rate_holds_after_waiting_for_another_caller(Needs needs, Pace pace) throws Exception {
+        TestCluster cluster = cluster();
+        occupyAll(needs, cluster, ofSeconds(10));
+
+        needs.of(pace.policy(), cluster).forEach(numbers(100), _ -> Journal.work(ofMillis(20)));
+
+        assertThat(mostStartsPerSecond()).isEqualTo(10);
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(21));
+    }
+
+    @VirtualTimeTest(schedules = 5)
+    void after_a_network_outage_only_the_tasks_that_were_in_transit_start_late() throws Exception {
+        TestCluster cluster = cluster();
+        BackgroundThread.startAfter(ofMillis(1_550), () -> MEMBERS.forEach(cluster::hang));
+        BackgroundThread.startAfter(ofSeconds(9), () -> MEMBERS.forEach(cluster::resume));
+
+        Pace.BUCKET.policy().on(cluster).forEach(numbers(100), _ -> Journal.work(ofMillis(20)));
+
+        assertThat(mostStartsPerSecond()).isLessThanOrEqualTo(10 + 2L * MEMBERS.size());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RESOURCE", "SHARED_LIMIT"})
+    @InVirtualTime
+    void a_task_that_waits_is_charged_to_a_quota_once_and_from_its_start(Needs needs) throws Exception {
+        TestCluster cluster = cluster();
+        occupyAll(needs, cluster, ofSeconds(10));
+
+        needs.of(CALLS.withRate(Rate.slidingWindow(100, ofMinutes(1))), cluster).forEach(numbers(200), _ -> Journal.work(ofMillis(20)));
+
+        assertThat(mostStartsIn(ofMinutes(1))).isEqualTo(100);
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(71));
+    }
+
+    @VirtualTimeTest(schedules = 5)
+    void a_task_that_waits_respects_a_pause_and_leaves_its_resources_to_others() throws Exception {
+        TestCluster cluster = cluster();
+        Rate rate = Rate.slidingWindow(100, ofHours(1));
+        occupyAll(Needs.RESOURCE, cluster, ofSeconds(5));
+        Thread paused = BackgroundThread.start(
+                () -> Needs.RESOURCE.of(CALLS.withRate(rate), cluster).forEach(numbers(48), _ -> Journal.work(ofMillis(20))));
+        Context.sleep(ofSeconds(1));
+        rate.pause(ofMinutes(1));
+        Context.sleep(ofSeconds(4));
+
+        CALLS.on(cluster).withResource("gpu", 16).forEach(numbers(3), _ -> {});
+
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(7));
+        paused.join();
+        assertThat(Journal.entries().getFirst().start()).isGreaterThan(ofSeconds(61));
+    }
+
+    @VirtualTimeTest(schedules = 5)
+    void tasks_make_progress_while_others_saturate_both_the_rate_and_the_resource() throws Exception {
+        TestCluster cluster = Members.numbered(1, MemberProfile.ofSlots(4).withResource("gpu", 1));
+        FanOut paced = Pace.BUCKET.policy();
+        Thread local = BackgroundThread.start(() -> paced.withLimitPer(_ -> 0, 4).forEach(numbers(300), _ -> {}));
+        Thread other = BackgroundThread.start(
+                () -> Needs.RESOURCE.of(CALLS, cluster.newCaller()).forEach(numbers(40), _ -> Context.sleep(ofMillis(730))));
+
+        Needs.RESOURCE.of(paced, cluster).forEach(numbers(10), _ -> {});
+
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(10));
+        local.join();
+        other.join();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RESOURCE", "SHARED_LIMIT"})
+    @InVirtualTime
+    void P9_the_deadline_ends_a_wait_for_new_tokens_and_frees_the_reservations(Needs needs) throws Exception {
+        TestCluster cluster = cluster();
+        occupyAll(needs, cluster, ofSeconds(10));
+        RemoteFanOut policy = needs.of(Pace.WINDOW.policy().withTimeout(ofMillis(10_400)), cluster);
+
+        assertThatThrownBy(() -> policy.forEach(numbers(100), _ -> {})).isInstanceOf(DeadlineExceededException.class);
+        needs.of(CALLS, cluster).forEach(numbers(48), _ -> Context.sleep(ofSeconds(1)));
+
+        assertThat(VirtualTime.elapsed()).isBetween(ofMillis(11_500), ofMillis(11_600));
+    }
+
+    @VirtualTimeTest
+    void short_tasks_are_still_sent_in_advance_on_a_slow_network() throws Exception {
+        CALLS.withRate(Rate.of(1_000, ofSeconds(1))).on(new LossyEngine(1, 0)).forEach(numbers(1_000), _ -> {});
+
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(4)); // one task per slot and round trip would take 10 s
+        Context.sleep(ofSeconds(1));
+    }
+}
