@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  * <li>No task starts for a caller without the right secret, and no other caller is rejected.
  * <li>A caller without the right secret gets an error that mentions the secret, unless it reaches no member.
  * <li>A task's exception identifies the member that threw it.
+ * <li>Tasks start no faster than their rate limit allows, reruns and retries included, unless a fault has delayed them in transit.
  * <li>A retry avoids the members where its task has failed, unless the task is hedged or the other members are unreachable, slow or
- *     recently broken.
+ *     recently broken. If they may be busy, it may use its spare attempts anywhere.
  * <li>A task with affinity stays on its key's owner even after failing there, unless another fault is in effect.
  * </ul>
  *
@@ -128,6 +129,7 @@ final class Checker {
             checkRepetitions(call, own);
             checkRetries(call, own);
             checkLimits(call, own);
+            checkRate(call, own);
             runsByKind.computeIfAbsent(kind(call), _ -> new ArrayList<>()).addAll(own);
         }
         checkAffinity(runsByKind.getOrDefault(PlannedCall.Kind.AFFINITY, List.of()));
@@ -264,7 +266,9 @@ final class Checker {
         Predicate<String> isReached = member -> !troubles.separates(call.node(), member, call.from(), call.until());
         for (Span run : own) {
             List<String> failedAt = diskFailures(run, own);
-            if (failedAt.contains(run.node()) && isReached.test(run.node())) {
+            long untried = members(call).stream().filter(member -> !failedAt.contains(member)).count();
+            boolean mayReturn = PlannedCall.RETRIES - failedAt.size() >= untried && mayFindBusyMembers(call, own);
+            if (failedAt.contains(run.node()) && isReached.test(run.node()) && !mayReturn) {
                 members(call).stream()
                         .filter(member -> !failedAt.contains(member) && isReached.test(member) && !mayBeRested.contains(member))
                         .filter(member -> !troubles.hasSlowLink(call.node(), run.from()) && !troubles.hasSlowLink(member, run.from()))
@@ -272,6 +276,10 @@ final class Checker {
                         .ifPresent(member -> misplaced.put(run, "was retried where it had failed, although " + member + " was suitable"));
             }
         }
+    }
+
+    private static boolean mayFindBusyMembers(Span call, List<Span> own) {
+        return kind(call) == PlannedCall.Kind.RESOURCE || own.stream().map(run -> run.word(1)).distinct().count() > Node.SLOTS;
     }
 
     /** While the cluster is stable, neither retries nor later tasks leave the owner of their key because its disk is full. */
@@ -310,6 +318,20 @@ final class Checker {
         if (isUndisturbed(call)) {
             beyond(Integer.parseInt(call.word(1)), own).forEach(run -> report(run, "P8: has begun beyond the limit"));
             Node.MEMBERS.forEach(member -> beyond(Node.SLOTS, at(member, own)).forEach(run -> report(run, "P8: has begun beyond the slots")));
+        }
+    }
+
+    /** A busy machine may delay a start by a second without any caller noticing. */
+    private void checkRate(Span call, List<Span> own) {
+        if (kind(call) != PlannedCall.Kind.RATED) {
+            return;
+        }
+        int allowed = PlannedCall.STARTS_PER_SECOND * (slack > SILENCE ? 2 : 1) + 1;
+        List<Span> prompt = own.stream().filter(run -> !troubles.delays(call.node(), run.node(), run.from())).toList();
+        for (int i = allowed; i < prompt.size(); i++) {
+            if (prompt.get(i).from() - prompt.get(i - allowed).from() < SECOND) {
+                report(prompt.get(i), "has exceeded the rate limit");
+            }
         }
     }
 

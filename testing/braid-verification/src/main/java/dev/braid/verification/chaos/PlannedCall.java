@@ -8,6 +8,7 @@ import dev.braid.FanOut;
 import dev.braid.Hedge;
 import dev.braid.Observer;
 import dev.braid.Outcome;
+import dev.braid.Rate;
 import dev.braid.Retry;
 import dev.braid.engine.Engine;
 import dev.braid.engine.RemoteFanOut;
@@ -30,7 +31,12 @@ final class PlannedCall {
 
     static final int SHARED_LIMIT = 3;
 
-    private static final Retry RETRY = Retry.times(3).on(Job.DiskFullException.class);
+    static final int RETRIES = 3;
+
+    /** The rate limit of a {@link Kind#RATED} call. */
+    static final int STARTS_PER_SECOND = 10;
+
+    private static final Retry RETRY = Retry.times(RETRIES).on(Job.DiskFullException.class);
 
     enum Kind {
         MAP,
@@ -50,6 +56,9 @@ final class PlannedCall {
         SHARED_LIMIT,
         TAGGED,
         AFFINITY,
+
+        /** Under a rate limit, with short tasks and then with tasks that stall until the same moment. */
+        RATED,
 
         /** With elements and results whose class differs at one member. */
         VERSIONS,
@@ -105,6 +114,7 @@ final class PlannedCall {
         int size = switch (kind) {
             case MAP, STREAM, OUTCOMES -> random.nextInt(1, 100);
             case LARGE -> 2;
+            case RATED -> 60;
             default -> random.nextInt(3, Node.SLOTS + 1); // all run at once, also at one member
         };
         this.jobs = IntStream.range(0, size).mapToObj(this::job).toList();
@@ -127,7 +137,12 @@ final class PlannedCall {
             case MISFITS -> index == 0 ? new Machine.Stranger() : "";
             default -> "";
         };
-        return new Job(name, index, ending, random.nextInt(kind == Kind.LONG ? 15_000 : 200), luggage);
+        int millis = switch (kind) {
+            case LONG -> random.nextInt(15_000);
+            case RATED -> index < 5 || index >= 35 ? 5 : 6_000 - index * 1_000 / STARTS_PER_SECOND;
+            default -> random.nextInt(200);
+        };
+        return new Job(name, index, ending, millis, luggage);
     }
 
     private byte[] noise(int size) {
@@ -181,6 +196,7 @@ final class PlannedCall {
             case SHARED_LIMIT -> local.on(engine).withSharedLimit("partner", SHARED_LIMIT);
             case TAGGED -> local.on(engine).withTag(members.getFirst());
             case AFFINITY -> local.on(engine).withAffinity(Job::index);
+            case RATED -> local.withRate(Rate.of(STARTS_PER_SECOND, Duration.ofSeconds(1))).on(engine);
             case NESTED -> FanOut.limit(1).on(engine);
             default -> local.on(engine);
         };

@@ -93,6 +93,11 @@ final class Troubles {
                 .anyMatch(trouble -> trouble.affects(node, member) && trouble.overlaps(from, until));
     }
 
+    /** Returns whether a message from {@code node} that reaches {@code member} at this time may have been delayed. */
+    boolean delays(String node, String member, long time) {
+        return separates(node, member, time, time) || hasSlowLink(node, time) || hasSlowLink(member, time);
+    }
+
     /** Returns whether a node may have died of a fault. */
     boolean kills(String node, long time) {
         return deadly.stream().anyMatch(trouble -> trouble.member.equals(node) && trouble.from - BLUR_NANOS <= time);

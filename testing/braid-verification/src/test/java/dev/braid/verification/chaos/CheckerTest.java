@@ -97,4 +97,16 @@ class CheckerTest {
 
         assertThat(check(history, "0 CALL x c MAP 9 0 a b c, 21 FAILED x c no member")).singleElement().asString().contains("without a reason");
     }
+
+    @ParameterizedTest
+    @CsvSource({"11, 0", "13, 2"})
+    void starts_beyond_the_rate_are_found_even_if_another_member_was_killed(int starts, int findings) {
+        var killed = new History(0, List.of(new Fault(Fault.Kind.KILL, "b", "b", 1_000, 3_000)));
+        String journal = IntStream.range(0, starts)
+                .mapToObj(i -> "2 BEGUN a t%1$d c %1$d 1, 2 ENDED a t%1$d, ".formatted(i))
+                .collect(Collectors.joining("", "0 CALL x c RATED 99 0 a b, ", "3 RETURNED x c"));
+
+        assertThat(check(killed, journal)).hasSize(findings).allMatch(finding -> finding.contains("rate limit"));
+        assertThat(check(SPLIT, journal)).isEmpty();
+    }
 }
