@@ -1,16 +1,17 @@
 package dev.braid.examples.quota;
 
 import java.io.IOException;
+import java.io.Serializable;
 import java.time.Duration;
 
 /** The client of a language model that has a quota. */
 public interface Model {
 
     /** A request. The provider reserves its input and its maximum output, and refunds what the answer does not use. */
-    record Prompt(String text, int inputTokens, int maxOutputTokens) {}
+    record Prompt(String text, int inputTokens, int maxOutputTokens) implements Serializable {}
 
     /** A response, with the sum of the input and output tokens that it used. */
-    record Answer(String text, int usedTokens) {}
+    record Answer(String text, int usedTokens) implements Serializable {}
 
     /** A 429 response. */
     final class TooManyRequestsException extends IOException {

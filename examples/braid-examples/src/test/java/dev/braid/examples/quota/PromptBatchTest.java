@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.Context;
 import dev.braid.Outcomes;
 import dev.braid.examples.quota.Model.Prompt;
+import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
 import java.io.IOException;
 import java.time.Duration;
@@ -51,6 +52,9 @@ class PromptBatchTest {
         }
     }
 
+    /** For remote tasks, which cannot capture it. */
+    private static Provider providerOfMembers;
+
     private final Provider provider = new Provider();
     private final Random random = new Random(7);
     private final List<Prompt> prompts = Stream.generate(this::randomPrompt).limit(600).toList();
@@ -79,6 +83,23 @@ class PromptBatchTest {
         answerAll();
 
         assertThat(provider.rejectedAt).hasSizeBetween(1, 32);
+    }
+
+    @Test
+    void on_a_cluster_the_caller_pauses_after_a_429_and_gets_its_refunds() throws Exception {
+        providerOfMembers = provider;
+        provider.closedUntil = ofMinutes(2);
+        List<Prompt> batch = prompts.subList(0, 100);
+
+        Duration elapsed = VirtualTime.call(() -> {
+            var client = new RemotePromptBatch(TestCluster.of("a", "b"), prompt -> providerOfMembers.ask(prompt));
+            assertThat(Outcomes.getOrThrow(client.askAll(batch))).hasSameSizeAs(batch);
+            return VirtualTime.elapsed();
+        });
+
+        assertThat(provider.rejectedAt).isNotEmpty().allMatch(at -> at.toMillis() <= 50);
+        double idealSeconds = 120 + batch.stream().mapToInt(PromptBatchTest::usedBy).sum() / 500.0;
+        assertThat(elapsed.toMillis() / 1000.0).isLessThan(1.05 * idealSeconds);
     }
 
     private Duration answerAll() throws InterruptedException {
