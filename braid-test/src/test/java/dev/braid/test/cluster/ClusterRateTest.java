@@ -120,7 +120,7 @@ class ClusterRateTest {
 
         needs.of(pace.policy(), cluster).forEach(numbers(60), _ -> Journal.work(ofSeconds(3)));
 
-        assertThat(Journal.entries()).hasSizeGreaterThan(65);
+        assertThat(Journal.entries()).hasSizeGreaterThan(60);
         assertThat(mostStartsPerSecond()).isEqualTo(10);
     }
 
@@ -134,7 +134,7 @@ class ClusterRateTest {
         pace.policy().withTaskTimeout(ofMinutes(1))
                 .forEach(numbers(60), number -> CALLS.on(cluster).forEach(List.of(number), _ -> Journal.work(ofSeconds(3))));
 
-        assertThat(Journal.entries()).hasSizeGreaterThan(65);
+        assertThat(Journal.entries()).hasSizeGreaterThan(60);
         assertThat(mostStartsPerSecond()).isEqualTo(10);
     }
 

@@ -53,7 +53,7 @@ class PromptBatchTest {
     }
 
     /** For remote tasks, which cannot capture it. */
-    private static Provider providerOfMembers;
+    private static Provider providerOfMembers = new Provider();
 
     private final Provider provider = new Provider();
     private final Random random = new Random(7);
