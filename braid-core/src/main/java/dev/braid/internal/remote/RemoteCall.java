@@ -118,9 +118,13 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
                 case Answer.Ended(Event event, _) -> throw new AssertionError(event);
                 case Answer.NotRun(String reason) -> {
                     worker.context().throwIfCancelled(); // the run may be over, though this thread has not been interrupted yet
-                    throw unreadable == null
+                    EngineException failure = unreadable == null
                             ? new EngineException(task.name() + " " + reason)
                             : cannotRead(task, member, unreadable.toString(), unreadable);
+                    if (task.losses.suggestPoison()) {
+                        failure.addSuppressed(new PoisonTaskNote());
+                    }
+                    throw failure;
                 }
             }
         }

@@ -48,6 +48,11 @@ final class Suspects {
             return members.size() >= SUSPECT_LOSSES;
         }
 
+        /** Also true for a task that was never abandoned, because the last member was lost before it could be singled out. */
+        boolean suggestPoison() {
+            return members.size() > SUSPECT_LOSSES;
+        }
+
         private boolean areAtOneMember() {
             return Collections.frequency(members, members.getFirst()) == members.size();
         }

@@ -118,4 +118,20 @@ class SuspectsTest {
             });
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 19, 31, 50})
+    @InVirtualTime
+    void a_poison_task_that_kills_the_whole_cluster_is_still_marked(int poison) throws Exception {
+        cluster = Members.ofSlots(32, "a", "b", "c");
+
+        List<Outcome<String>> outcomes = CALLS.on(cluster).outcomes(numbers(1_000), number -> {
+            if (number == poison) {
+                cluster.kill(Journal.work(ofMillis(100)));
+            }
+            return Journal.work(ofSeconds(1));
+        });
+
+        assertThat(((Outcome.Failure<String>) outcomes.get(poison)).exception()).hasStackTraceContaining("may have crashed the members");
+    }
 }
