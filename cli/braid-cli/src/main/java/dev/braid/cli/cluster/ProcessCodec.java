@@ -17,7 +17,7 @@ import java.util.Optional;
 /**
  * Makes bytes of requests and replies, and reads them. Java's serialisation of these records would take longer than the start of a process.
  * The format has no version, because callers refuse members with another version of Braid. Builds of one version can still differ, so a
- * request grows only at its end, which older members ignore.
+ * request or reply grows only at its end, which older builds ignore.
  */
 final class ProcessCodec {
 
@@ -74,7 +74,8 @@ final class ProcessCodec {
                     .putBytes(ended.err().bytes())
                     .putLong(ended.err().size());
             case ProcessReply.Busy() -> new Output().putInt(BUSY);
-            case ProcessReply.NotStarted(int exitStatus, String message) -> new Output().putInt(NOT_STARTED).putInt(exitStatus).putText(message);
+            case ProcessReply.NotStarted(int exitStatus, String message, boolean isShortage) ->
+                    new Output().putInt(NOT_STARTED).putInt(exitStatus).putText(message).putInt(isShortage ? 1 : 0);
             case ProcessReply.NotStored(String message) -> new Output().putInt(NOT_STORED).putText(message);
         };
         return out.toArray();
@@ -93,7 +94,7 @@ final class ProcessCodec {
                     new StreamStart(getBytes(in), in.getLong()),
                     new StreamStart(getBytes(in), in.getLong()));
             case BUSY -> new ProcessReply.Busy();
-            case NOT_STARTED -> new ProcessReply.NotStarted(in.getInt(), getBytes(in).text());
+            case NOT_STARTED -> new ProcessReply.NotStarted(in.getInt(), getBytes(in).text(), in.hasRemaining() && in.getInt() != 0);
             case NOT_STORED -> new ProcessReply.NotStored(getBytes(in).text());
             default -> throw new IllegalArgumentException("a member sent a reply of unknown kind " + kind);
         };

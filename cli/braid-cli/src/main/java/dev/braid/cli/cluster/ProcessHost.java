@@ -86,7 +86,7 @@ public final class ProcessHost implements AutoCloseable {
     /** Runs a process until it has ended, by itself, by its timeout, or because the calling task was cancelled. */
     ProcessReply run(ProcessRequest request) throws InterruptedException {
         if (request.command().isEmpty()) {
-            return new ProcessReply.NotStarted(0, "the command is empty");
+            return new ProcessReply.NotStarted(0, "the command is empty", false);
         }
         if (!slots.tryAcquire(request.slotWait().toMillis(), TimeUnit.MILLISECONDS)) {
             return new ProcessReply.Busy();
@@ -125,7 +125,7 @@ public final class ProcessHost implements AutoCloseable {
             }
             return reply;
         } catch (SpawnException e) {
-            return new ProcessReply.NotStarted(e.exitStatus(), e.getMessage() + ProcessReply.memberSuffix(address.join()));
+            return new ProcessReply.NotStarted(e.exitStatus(), e.getMessage() + ProcessReply.memberSuffix(address.join()), e.isShortage());
         } catch (IOException e) {
             return new ProcessReply.NotStored(e.getMessage() + ProcessReply.memberSuffix(address.join()));
         } finally {

@@ -47,8 +47,12 @@ sealed interface ProcessReply {
     /** All slots are taken, so the process was not started. Another member may have a free one. */
     record Busy() implements ProcessReply {}
 
-    /** The program could not be started; {@code exitStatus} is the one of a shell. */
-    record NotStarted(int exitStatus, String message) implements ProcessReply {}
+    /**
+     * The program could not be started; {@code exitStatus} is the one of a shell.
+     *
+     * @param isShortage whether the member lacked a resource; always false from older members
+     */
+    record NotStarted(int exitStatus, String message, boolean isShortage) implements ProcessReply {}
 
     /** The output could not be stored, so the process was ended. */
     record NotStored(String message) implements ProcessReply {}

@@ -13,6 +13,7 @@ import dev.braid.cli.cluster.ProcessRequest.Failures;
 import dev.braid.cli.process.ProcessSpec;
 import dev.braid.cli.process.Sink;
 import dev.braid.cli.process.SpawnException;
+import dev.braid.cli.task.PoisonJobException;
 import dev.braid.cli.task.ProcessRunner;
 import dev.braid.engine.RemoteFanOut;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs processes at the members of a cluster. The output of a process arrives when it has ended. */
@@ -48,6 +50,9 @@ public final class RemoteProcessRunner implements ProcessRunner {
 
     /** Matches the library's name for the only task of a call, which means nothing to the user. */
     private static final Pattern TASK_NAME = Pattern.compile("(?<!\\S)" + RUN_NAME + "/0\\b");
+
+    /** The class that the library suppresses in the exception of a poison task. It is internal, so only its name is available here. */
+    private static final String POISON_NOTE = "dev.braid.internal.remote.PoisonTaskNote";
 
     private static final RemoteProcess PROCESS = new RemoteProcess();
 
@@ -135,7 +140,9 @@ public final class RemoteProcessRunner implements ProcessRunner {
                 yield ended.end();
             }
             case ProcessReply.Busy() -> throw new AssertionError(call);
-            case ProcessReply.NotStarted(int status, String message) -> throw SpawnException.elsewhere(status, call.withoutMember(message));
+            case ProcessReply.NotStarted(int status, String message, boolean isShortage) -> throw isShortage
+                    ? SpawnException.shortageElsewhere(call.withoutMember(message))
+                    : SpawnException.elsewhere(status, call.withoutMember(message));
             case ProcessReply.NotStored(String message) -> throw new IOException(call.withoutMember(message));
         };
     }
@@ -183,7 +190,9 @@ public final class RemoteProcessRunner implements ProcessRunner {
         } catch (TaskTimeoutException e) {
             return observer.reply().orElseGet(ProcessReply.Busy::new); // without a reply, the process has not started
         } catch (EngineException e) {
-            throw new IOException(TASK_NAME.matcher(String.valueOf(e.getMessage())).replaceAll("the job"), e);
+            String message = TASK_NAME.matcher(String.valueOf(e.getMessage())).replaceAll("the job");
+            boolean isPoison = Stream.of(e.getSuppressed()).anyMatch(note -> note.getClass().getName().equals(POISON_NOTE));
+            throw isPoison ? new PoisonJobException(message, e) : new IOException(message, e);
         } catch (CancelledException | DeadlineExceededException e) {
             return observer.reply().orElseThrow(InterruptedException::new);
         } catch (InterruptedException e) {

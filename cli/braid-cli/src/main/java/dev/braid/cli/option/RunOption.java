@@ -123,7 +123,8 @@ public enum RunOption {
                     + "and the run cannot be resumed. For files with such names, write ./+FILE or ./-")
             .withAliases("--jl")),
     RESUME(Section.FILES, flag("--resume", "run only the jobs that are not in the job log")
-            .withDetails("if a job has several entries, the last one counts")),
+            .withDetails("this includes jobs that failed only because the cluster was unavailable or a machine lacked resources. "
+                    + "If a job has several entries, the last one counts")),
     RESUME_FAILED(Section.FILES, flag("--resume-failed", "like --resume, but also rerun the jobs that failed")
             .withAliases("--resumefailed")),
     RESULTS(Section.FILES, option("--results", directory("results"), "also save each job's output in DIR")

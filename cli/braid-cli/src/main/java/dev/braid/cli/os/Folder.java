@@ -68,7 +68,8 @@ public final class Folder {
             }
             boolean exists = result == -Libc.EEXIST && libc.access(NativeStrings.of(arena, new Bytes(folder.latin1() + "/.")), 0) == 0;
             if (result < 0 && !exists) {
-                throw new IOException(folder + ": " + libc.describe(result));
+                String message = folder + ": " + libc.describe(result);
+                throw Libc.isShortage(result) ? new ResourceShortageException(message) : new IOException(message);
             }
         }
     }

@@ -36,9 +36,12 @@ public final class Libc {
     public static final int EEXIST = 17;
     public static final int ENOTDIR = 20;
     public static final int EISDIR = 21;
+    public static final int ENFILE = 23;
     public static final int EMFILE = 24;
+    public static final int ENOSPC = 28;
     public static final int EPIPE = 32;
     public static final int ENOSYS = 38;
+    public static final int EDQUOT = 122;
 
     /** Flag of {@code pipe2} and other functions: close the descriptor in children. */
     public static final int CLOEXEC = 0x80000;
@@ -370,6 +373,14 @@ public final class Libc {
         MemorySegment message = MemorySegment.ofAddress(call(function("strerror"), -result, 0, 0, 0, 0, 0)).reinterpret(1024);
         byte[] bytes = message.getString(0, ISO_8859_1).getBytes(ISO_8859_1); // getString supports only the standard charsets
         return new String(bytes, Charset.forName(System.getProperty("native.encoding"), UTF_8));
+    }
+
+    /** Returns whether a call failed for lack of processes, memory, file descriptors or disk space. */
+    public static boolean isShortage(int result) {
+        return switch (-result) {
+            case EAGAIN, ENOMEM, ENFILE, EMFILE, ENOSPC, EDQUOT -> true;
+            default -> false;
+        };
     }
 
     /** Calls a function that returns an int, or an address. */

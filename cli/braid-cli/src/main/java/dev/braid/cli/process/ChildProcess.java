@@ -98,7 +98,7 @@ public final class ChildProcess implements AutoCloseable {
         int result = libc.pipe(workspace.ints());
         if (result < 0) {
             String hint = result == -Libc.EMFILE ? "; lower -j, or raise ulimit -n" : "";
-            throw SpawnException.failed(file, "cannot create a pipe: " + libc.describe(result) + hint);
+            throw SpawnException.failed(file, result, "cannot create a pipe: " + libc.describe(result) + hint);
         }
         return workspace.firstInt();
     }

@@ -1,5 +1,6 @@
 package dev.braid.cli.process;
 
+import dev.braid.cli.os.Libc;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.ShellBuiltins;
 
@@ -12,17 +13,24 @@ public final class SpawnException extends Exception {
     private static final int NOT_FOUND = 127;
     private static final int NOT_STARTED = 126;
 
-    private final int exitStatus;
-    private final boolean isTemporary;
+    private enum Kind {
+        BAD_COMMAND,
+        SHORTAGE,
+        /** A shortage that is worth waiting out while other processes are running. */
+        TEMPORARY_SHORTAGE
+    }
 
-    private SpawnException(int exitStatus, String message, boolean isTemporary) {
+    private final int exitStatus;
+    private final Kind kind;
+
+    private SpawnException(int exitStatus, String message, Kind kind) {
         super(message);
         this.exitStatus = exitStatus;
-        this.isTemporary = isTemporary;
+        this.kind = kind;
     }
 
     private SpawnException(int exitStatus, String message) {
-        this(exitStatus, message, false);
+        this(exitStatus, message, Kind.BAD_COMMAND);
     }
 
     static SpawnException notFound(Bytes program) {
@@ -46,14 +54,31 @@ public final class SpawnException extends Exception {
         return new SpawnException(NOT_STARTED, program + ": could not be started: " + reason);
     }
 
+    /** A system call has failed with {@code result}, a negated error number. */
+    static SpawnException failed(Bytes program, int result, String reason) {
+        Kind kind = Libc.isShortage(result) ? Kind.SHORTAGE : Kind.BAD_COMMAND;
+        return new SpawnException(NOT_STARTED, program + ": could not be started: " + reason, kind);
+    }
+
     /** The system has no room for another process at the moment. */
     static SpawnException temporary(Bytes program, String reason) {
-        return new SpawnException(NOT_STARTED, program + ": could not be started: " + reason + "; lower -j, or raise ulimit -u", true);
+        String message = program + ": could not be started: " + reason + "; lower -j, or raise ulimit -u";
+        return new SpawnException(NOT_STARTED, message, Kind.TEMPORARY_SHORTAGE);
     }
 
     /** Another machine could not start the program, for the reason that {@code message} tells. */
     public static SpawnException elsewhere(int exitStatus, String message) {
         return new SpawnException(exitStatus, message);
+    }
+
+    /** Another machine lacked the resources to start the program. */
+    public static SpawnException shortageElsewhere(String message) {
+        return new SpawnException(NOT_STARTED, message, Kind.SHORTAGE);
+    }
+
+    /** Returns whether the machine lacked a resource, such as processes or file descriptors, so that the command is not at fault. */
+    public boolean isShortage() {
+        return kind != Kind.BAD_COMMAND;
     }
 
     boolean isNotFound() {
@@ -62,7 +87,7 @@ public final class SpawnException extends Exception {
 
     /** Returns whether the start may succeed after other processes have ended. */
     boolean isTemporary() {
-        return isTemporary;
+        return kind == Kind.TEMPORARY_SHORTAGE;
     }
 
     /** Returns the exit status that a shell would report: 127 if the program was not found, 126 if it could not be started. */

@@ -176,7 +176,7 @@ final class Spawner {
             case Libc.EACCES -> SpawnException.notExecutable(file);
             case Libc.ENOENT -> SpawnException.failed(file, "its interpreter does not exist, or the file has just been removed");
             case Libc.EAGAIN, Libc.ENOMEM -> SpawnException.temporary(file, libc.describe(result));
-            default -> SpawnException.failed(file, libc.describe(result));
+            default -> SpawnException.failed(file, result, libc.describe(result));
         };
     }
 }

@@ -35,12 +35,13 @@ public final class StoringReport implements Report {
     public TaskOutput open(Line line, int slot) {
         TaskOutput output = report.open(line, slot);
         if (line.arguments().stream().anyMatch(results::isNamedBy)) {
-            return new StoredOutput(output, Optional.empty(), "--results would replace this input; use another path for --results");
+            String problem = "--results would replace this input; use another path for --results";
+            return new StoredOutput(output, Optional.empty(), problem, "");
         }
         try {
-            return new StoredOutput(output, Optional.of(StoredFiles.create(new Bytes(folder.latin1() + "/" + line.number()))), "");
+            return new StoredOutput(output, Optional.of(StoredFiles.create(new Bytes(folder.latin1() + "/" + line.number()))), "", "");
         } catch (IOException e) {
-            return new StoredOutput(output, Optional.empty(), "its output could not be stored: " + e.getMessage());
+            return new StoredOutput(output, Optional.empty(), "", "its output could not be stored: " + e.getMessage());
         }
     }
 
@@ -93,7 +94,14 @@ public final class StoringReport implements Report {
     }
 
     /** Writes both outputs to files, if these could be created, and passes them on. */
-    private record StoredOutput(TaskOutput output, Optional<StoredFiles> files, String problem) implements TaskOutput {
+    private record StoredOutput(TaskOutput output, Optional<StoredFiles> files, String problem, String storageError) implements TaskOutput {
+
+        @Override
+        public void requireStorage() throws IOException {
+            if (!storageError.isEmpty()) {
+                throw new IOException(storageError);
+            }
+        }
 
         @Override
         public Sink out() {

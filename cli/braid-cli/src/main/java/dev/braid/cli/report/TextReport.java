@@ -13,6 +13,7 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Prints each output as a whole, if wanted with a tag before each line, and describes failures. */
 public final class TextReport implements Report {
@@ -21,12 +22,15 @@ public final class TextReport implements Report {
     private final ScratchSpace scratch;
     private final Tags tags;
     private final FailureText failures;
+    private final Predicate<TaskResult> isLeftForResume;
 
-    public TextReport(Screen screen, ScratchSpace scratch, Tags tags, Style style) {
+    /** @param isLeftForResume selects the jobs whose partial standard output is dropped, because a resumed run prints all of it */
+    public TextReport(Screen screen, ScratchSpace scratch, Tags tags, Style style, Predicate<TaskResult> isLeftForResume) {
         this.screen = screen;
         this.scratch = scratch;
         this.tags = tags;
         this.failures = new FailureText(style);
+        this.isLeftForResume = isLeftForResume;
     }
 
     @Override
@@ -50,7 +54,7 @@ public final class TextReport implements Report {
 
         @Override
         public void printOutput(TaskResult result, Screen target) {
-            if (out.size() > 0 && result.outcome() != LineOutcome.CANCELLED) {
+            if (out.size() > 0 && result.outcome() != LineOutcome.CANCELLED && !isLeftForResume.test(result)) {
                 target.write((toOut, toErr) -> copy(result, out, toOut));
             }
         }

@@ -14,6 +14,7 @@ import dev.braid.cli.plan.LogTarget;
 import dev.braid.cli.plan.RunOptions;
 import dev.braid.cli.plan.RunOptions.Records;
 import dev.braid.cli.plan.RunOptions.Resumption;
+import dev.braid.cli.report.BlockNote;
 import dev.braid.cli.report.EarlierRun;
 import dev.braid.cli.report.EarlierRun.Failures;
 import dev.braid.cli.report.JobLog;
@@ -28,6 +29,8 @@ import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** The files that record a run, and those that an earlier run of the same lines has left. Safe for use by many threads. */
 final class RecordFiles implements AutoCloseable {
@@ -38,12 +41,18 @@ final class RecordFiles implements AutoCloseable {
     private final Screen screen;
     private final Optional<LogTarget> target;
 
+    /** How many failed jobs of the earlier run were skipped so far; incremented by the thread that takes lines. */
+    private final AtomicLong skippedFailures = new AtomicLong();
+
     // Set before any line runs. Only a run that holds the lock may change the waiting outputs.
     private Optional<JobLogLock> lock = Optional.empty();
     private Optional<WaitingOutputs> waiting = Optional.empty();
     private EarlierRun earlier = EarlierRun.none();
     private Optional<VerifiedBlocks> blocks = Optional.empty();
     private Optional<JobLog> log = Optional.empty();
+
+    /** The entries of a log that this run appends to without resuming it. Read on first use, by {@link #hasUnrelatedEntry} only. */
+    private @Nullable EarlierRun unrelated;
 
     private RecordFiles(RunOptions options, JobCommand command, Screen screen) throws UsageException {
         this.options = options;
@@ -145,7 +154,19 @@ final class RecordFiles implements AutoCloseable {
         if (blocks.isEmpty()) {
             earlier.compare(line, command.formFor(line, 1), message -> screen.printError("braid run: " + message));
         }
+        if (earlier.hasFailed(line.number())) {
+            skippedFailures.incrementAndGet();
+        }
         return true;
+    }
+
+    /** Prints how many jobs were skipped although they had failed, if any. */
+    void warnOfSkippedFailures() {
+        long count = skippedFailures.get();
+        if (count > 0) {
+            screen.printError("braid run: skipped " + count + (count == 1 ? " job" : " jobs")
+                    + " that failed in an earlier run; use --resume-failed to rerun " + (count == 1 ? "it" : "them"));
+        }
     }
 
     /** Returns the result of a line that an earlier run has done and not printed; empty if the line must run. */
@@ -213,7 +234,39 @@ final class RecordFiles implements AutoCloseable {
     }
 
     private void append(TaskResult result) {
-        log.ifPresent(entries -> entries.append(result, blocks.flatMap(source -> source.takeNote(result.line()))));
+        Optional<BlockNote> note = blocks.flatMap(source -> source.takeNote(result.line()));
+        if (!isLeftForResume(result)) {
+            log.ifPresent(entries -> entries.append(result, note));
+        }
+    }
+
+    /** Returns whether a job is omitted from the log for lack of a verdict, so that {@code --resume} runs it. */
+    boolean isLeftForResume(TaskResult result) {
+        return log.isPresent() && !result.hasVerdict() && !hasPrintedLive(result) && !hasUnrelatedEntry(result.line());
+    }
+
+    /** Returns whether running a job again would duplicate output. */
+    private boolean hasPrintedLive(TaskResult result) {
+        return switch (options.output().delivery()) {
+            case LINES, PIECES -> result.outputBytes() > 0;
+            case ORDERED, UNORDERED -> false;
+        };
+    }
+
+    /** Returns whether {@code +FILE} has another run's entry with this job number, which would count for the job unless superseded. */
+    private synchronized boolean hasUnrelatedEntry(Line line) {
+        LogTarget file = target.orElseThrow();
+        if (file.mode() != LogTarget.Mode.APPEND || isResumed() || lock.isEmpty()) {
+            return false;
+        }
+        try {
+            if (unrelated == null) {
+                unrelated = EarlierRun.read(file.name(), Failures.SKIP);
+            }
+            return unrelated.isDone(line.number());
+        } catch (IOException e) {
+            return true; // a resumed run reports a logged failure, but would skip a stale success silently
+        }
     }
 
     /** Returns whether all entries of the job log could be written. */

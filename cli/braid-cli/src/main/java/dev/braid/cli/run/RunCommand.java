@@ -98,9 +98,7 @@ public final class RunCommand {
             }
             try (RecordFiles files = RecordFiles.open(options, command, screen);
                     Input input = input(command, files)) {
-                return options.isDryRun()
-                        ? new DryRun(command, jobs(options.pace().jobs()), screen).run(input)
-                        : run(command, input, files);
+                return options.isDryRun() ? dryRun(command, input, files) : run(command, input, files);
             }
         } catch (SpawnException e) {
             console.printError("braid run: " + e.getMessage());
@@ -139,13 +137,21 @@ public final class RunCommand {
         return command;
     }
 
+    private int dryRun(JobCommand command, Input input, RecordFiles files) {
+        int status = new DryRun(command, jobs(options.pace().jobs()), screen).run(input);
+        if (status != ExitStatus.BROKEN_PIPE) {
+            files.warnOfSkippedFailures();
+        }
+        return status;
+    }
+
     private int run(JobCommand command, Input input, RecordFiles files) throws UsageException {
         options.pace().room().check(console.machine());
         try (ScratchSpace scratch = new ScratchSpace(console.temporaryFolder());
                 Processes processes = new Processes(programs, options.limits().grace());
                 ProcessRunner runner = processRunner(processes);
                 RunViews _ = views) {
-            Report report = files.withResultFiles(report(scratch));
+            Report report = files.withResultFiles(report(scratch, files));
             RunCanceller canceller = new RunCanceller(console, screen, processes, runner, scratch);
             progressForm().ifPresent(form -> views.addProgress(form, options.output().delivery(), console));
             views.open(options.views(), canceller);
@@ -174,7 +180,7 @@ public final class RunCommand {
         MachineGate gate = new MachineGate(options.pace().room(), console.machine(), message -> screen.printError("braid run: " + message));
         FanOutRun run = new FanOutRun(options, jobs, context.withCancel(), input, runner, gate, report, files, tally, screen, trace);
         canceller.listen(run);
-        EndedRun endedRun = runAndReport(run, input, context);
+        EndedRun endedRun = runAndReport(run, input, files, context);
         trace.runEnded(endedRun, canceller.finishRun()).ifPresent(console::printError);
         int status = canceller.exitStatus(endedRun.status());
         return status == ExitStatus.OK && !files.isLogComplete() ? ExitStatus.FAILED : status;
@@ -210,7 +216,7 @@ public final class RunCommand {
         return jobs;
     }
 
-    private Report report(ScratchSpace scratch) {
+    private Report report(ScratchSpace scratch, RecordFiles files) {
         Tags tags = options.output().format() == Format.TAGGED
                 ? options.output().tagString().<Tags>map(Tags.Text::new).orElseGet(Tags.WholeLine::new)
                 : new Tags.None();
@@ -220,11 +226,11 @@ public final class RunCommand {
         return switch (options.output().delivery()) {
             case LINES -> LineReport.ofLines(screen, scratch, tags, style);
             case PIECES -> LineReport.ofPieces(screen, style);
-            case ORDERED, UNORDERED -> new TextReport(screen, scratch, tags, style);
+            case ORDERED, UNORDERED -> new TextReport(screen, scratch, tags, style, files::isLeftForResume);
         };
     }
 
-    private EndedRun runAndReport(FanOutRun run, Input input, Context context) {
+    private EndedRun runAndReport(FanOutRun run, Input input, RecordFiles files, Context context) {
         Summary summary = new Summary(tally, input, style);
         RunResult result;
         try (Context.Registration _ = context.onCancel(cause -> console.setStallTimeout(stallTimeout()))) {
@@ -235,7 +241,7 @@ public final class RunCommand {
         } finally {
             views.closeProgress();
         }
-        printSummary(result, summary);
+        printSummary(result, summary, files);
         return summary.toEndedRun(result.exitStatus(), result.end(), result.reason(), result.decisiveFailure());
     }
 
@@ -284,11 +290,12 @@ public final class RunCommand {
         return limit.isReached() && !tally.hasStartedAll(input) ? RunResult.halted(exitStatus, limit) : RunResult.complete(exitStatus);
     }
 
-    private void printSummary(RunResult result, Summary summary) {
+    private void printSummary(RunResult result, Summary summary, RecordFiles files) {
         Duration duration = Duration.ofNanos(System.nanoTime() - start);
         if (result.isQuiet()) {
             return;
         }
+        files.warnOfSkippedFailures();
         String stop = result.reason() + result.detail();
         if (result.exitStatus() != ExitStatus.OK && !stop.isEmpty()) {
             screen.printError(summary.stopped(stop, duration));

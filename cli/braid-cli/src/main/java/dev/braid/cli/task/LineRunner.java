@@ -4,6 +4,7 @@ import dev.braid.Context;
 import dev.braid.TaskTimeoutException;
 import dev.braid.cli.input.Line;
 import dev.braid.cli.os.Folder;
+import dev.braid.cli.os.ResourceShortageException;
 import dev.braid.cli.process.ProcessSpec;
 import dev.braid.cli.process.SpawnException;
 import dev.braid.cli.process.TerminationStatus;
@@ -21,6 +22,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +46,9 @@ public final class LineRunner {
     private final Trace trace;
     private final BiFunction<Line, Integer, TaskOutput> outputs;
     private final SlotAllocator slots = new SlotAllocator();
+
+    /** The numbers of poison jobs. That verdict stands even if they have left no member for a retry. */
+    private final Set<Long> poisonJobs = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates a runner.
@@ -91,6 +97,7 @@ public final class LineRunner {
         private Instant start = Instant.now();
         private String member = "";
         private boolean hasTimedOutAtMember;
+        private boolean hasVerdict = true;
         private CommandForm form;
 
         /** Set by the thread that reports the failure first. */
@@ -116,14 +123,21 @@ public final class LineRunner {
             if (!problem.isEmpty()) {
                 return resultWithoutRun(LineOutcome.FAILED, null, problem);
             }
-            listener.onStart(form, slot);
             try {
+                output.requireStorage();
+                listener.onStart(form, slot);
                 return runProcess();
             } catch (SpawnException e) {
+                hasVerdict = !e.isShortage();
                 return resultWithoutRun(LineOutcome.FAILED, new TerminationStatus(e.exitStatus(), 0), String.valueOf(e.getMessage()));
             } catch (InterruptedException e) {
+                hasVerdict = false;
                 return resultWithoutRun(outcomeOfStop(Context.current()), null, ""); // interrupted while waiting for room
+            } catch (PoisonJobException e) {
+                poisonJobs.add(line.number());
+                return resultWithoutRun(LineOutcome.FAILED, null, String.valueOf(e.getMessage()));
             } catch (IOException e) {
+                hasVerdict = false;
                 return resultWithoutRun(LineOutcome.FAILED, null, String.valueOf(e.getMessage()));
             } catch (RuntimeException e) {
                 // Stops the run, such as output that cannot be printed, and is no failure of this line.
@@ -136,7 +150,12 @@ public final class LineRunner {
             Optional<Bytes> processFolder = command.folder(line, slot);
             Map<String, String> variables = variables();
             if (processFolder.isPresent()) {
-                Folder.createAll(processFolder.get());
+                try {
+                    Folder.createAll(processFolder.get());
+                } catch (IOException e) {
+                    hasVerdict = !(e instanceof ResourceShortageException); // the name may come from the input
+                    return resultWithoutRun(LineOutcome.FAILED, null, String.valueOf(e.getMessage()));
+                }
                 variables.put("PWD", Folder.realName(processFolder.get()).filter(Bytes::isText).map(Bytes::text).orElse("")); // none rather than a wrong one
             }
             List<Bytes> fallback = launch.fallback().map(other -> other.fill(line, slot)).orElse(List.of());
@@ -215,7 +234,7 @@ public final class LineRunner {
         private TaskResult result(LineOutcome outcome, @Nullable TerminationStatus termination, String problem) {
             TaskResult result = new TaskResult(
                     line.withoutInput(), form, number, slot, member, start, Instant.now(),
-                    outcome, termination, problem, outputBytes, output);
+                    outcome, hasVerdict || poisonJobs.contains(line.number()), termination, problem, outputBytes, output);
             taskTrace.onEnd(result, this::commandForShell);
             if (outcome.isFailure()) {
                 onFailure();

@@ -42,6 +42,7 @@ public interface ProcessRunner extends AutoCloseable {
      * Runs a process until it has ended, by itself or because the current context was cancelled. Blocking.
      *
      * @throws InterruptedException if the current context was cancelled before the process started
+     * @throws PoisonJobException if the process appears to crash the machines that run it
      * @throws IOException if the output cannot be stored, or no machine can run the process
      */
     ProcessEnd run(ProcessSpec process, Sink out, Sink err, Listener listener) throws SpawnException, InterruptedException, IOException;

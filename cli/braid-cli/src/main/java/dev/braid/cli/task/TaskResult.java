@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param form creates the command from the line
  * @param attempt from 1
  * @param member the address of the cluster member that ran the attempt; empty if none did
+ * @param hasVerdict false if the failure says nothing about the job, because the cluster was unavailable or a machine lacked resources
  * @param termination null if the process was not started, or was ended because its output could not be stored
  * @param problem further details for the user; empty if there are none
  * @param outputBytes the length of the standard output
@@ -29,6 +30,7 @@ public record TaskResult(
         Instant start,
         Instant end,
         LineOutcome outcome,
+        boolean hasVerdict,
         @Nullable TerminationStatus termination,
         String problem,
         long outputBytes,
@@ -39,18 +41,19 @@ public record TaskResult(
     /** Returns the result of a line that an earlier run has done, and whose output is printed now. */
     public static TaskResult ofEarlierRun(Line line, CommandForm form, LineOutcome outcome, FinishedOutput output) {
         Instant now = Instant.now();
-        return new TaskResult(line, form, 1, 0, "", now, now, outcome, null, "", 0, output);
+        return new TaskResult(line, form, 1, 0, "", now, now, outcome, true, null, "", 0, output);
     }
 
     /** Returns a copy with the same output in another place. */
     public TaskResult withOutput(FinishedOutput other) {
-        return new TaskResult(line, form, attempt, slot, member, start, end, outcome, termination, problem, outputBytes, other);
+        return new TaskResult(line, form, attempt, slot, member, start, end, outcome, hasVerdict, termination, problem, outputBytes, other);
     }
 
     /** Returns a copy for a line that was to run again when the run was stopped. */
     public TaskResult cancelled() {
         return new TaskResult(
-                line, form, attempt, slot, member, start, end, LineOutcome.CANCELLED, termination, problem, outputBytes, output);
+                line, form, attempt, slot, member, start, end,
+                LineOutcome.CANCELLED, hasVerdict, termination, problem, outputBytes, output);
     }
 
     /** Returns the command that was run. */

@@ -49,6 +49,13 @@ class ProcessCodecTest {
         assertThat(ProcessCodec.write(request)).startsWith(older);
     }
 
+    @Test void a_failed_start_at_an_older_member_is_not_a_shortage() {
+        byte[] older = {0, 0, 0, 2, 0, 0, 0, 126, 0, 0, 0, 1, 'x'};
+
+        assertThat(ProcessCodec.readReply(older)).isEqualTo(new ProcessReply.NotStarted(126, "x", false));
+        assertThat(ProcessCodec.write(new ProcessReply.NotStarted(126, "x", true))).startsWith(older);
+    }
+
     static List<ProcessReply> replies() {
         StreamStart none = new StreamStart(EMPTY, 0);
         StreamStart large = new StreamStart(new Bytes("\u00ff".repeat(ProcessHost.PIECE_BYTES)), 7_000_000_000L);
@@ -56,7 +63,8 @@ class ProcessCodecTest {
                 new ProcessReply.Ended("[::1]:5701", NO_TEXT, 4_000_000, new ProcessEnd(new TerminationStatus(255, 0), false, true), 1, large, none),
                 new ProcessReply.Ended("host:1", EMPTY, 2, new ProcessEnd(new TerminationStatus(0, 15), true, false), Long.MAX_VALUE, none, large),
                 new ProcessReply.Busy(),
-                new ProcessReply.NotStarted(127, "größe: there is no such program"),
+                new ProcessReply.NotStarted(127, "größe: there is no such program", false),
+                new ProcessReply.NotStarted(126, "too many open files", true),
                 new ProcessReply.NotStored("the disk is full"));
     }
 

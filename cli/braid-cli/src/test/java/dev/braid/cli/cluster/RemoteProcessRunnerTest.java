@@ -90,6 +90,14 @@ class RemoteProcessRunnerTest {
         assertThat(job.member).isEqualTo(MEMBER);
     }
 
+    @Test void a_shortage_at_a_member_is_a_shortage_for_the_caller() {
+        Job job = new Job(Optional.empty(), "true");
+        cluster.failure = Optional.of(new JobFailedException("no room", new ProcessReply.NotStarted(126, "no room", true)));
+
+        assertThatThrownBy(job.start().end::get).cause()
+                .isInstanceOfSatisfying(SpawnException.class, thrown -> assertThat(thrown.isShortage()).isTrue());
+    }
+
     @Test void a_job_whose_output_cannot_be_stored_has_a_member() {
         Job job = new Job(Optional.empty(), "seq", "1000000").start();
 
@@ -111,7 +119,7 @@ class RemoteProcessRunnerTest {
             }
         };
 
-        assertThatThrownBy(job.start().end::get).cause().isInstanceOf(IOException.class)
+        assertThatThrownBy(job.start().end::get).cause().isExactlyInstanceOf(IOException.class)
                 .hasMessageStartingWith("the job was not run")
                 .hasMessageContaining("is out of order");
     }
@@ -234,7 +242,7 @@ class RemoteProcessRunnerTest {
         volatile Consumer<byte[]> onResponse = _ -> {};
 
         /** A test may set it before it starts a job, to make the job's call fail. */
-        Optional<EngineException> failure = Optional.empty();
+        Optional<RuntimeException> failure = Optional.empty();
 
         private final TaskServer server = new TaskServer(1, OneMember.class.getClassLoader(), null);
 

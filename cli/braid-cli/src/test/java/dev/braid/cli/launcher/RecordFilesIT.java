@@ -62,6 +62,23 @@ class RecordFilesIT {
     }
 
     @Test
+    void a_job_that_lacked_file_descriptors_is_omitted_from_the_log() throws Exception {
+        // The spare descriptors let the JVM open its jars. The job needs six, because its block does not fit into the pipe at once.
+        Result result = new Shell(directory).run("""
+                mkfifo in
+                braid run -j1 --pipe --joblog log wc < in & p=$!
+                exec 3> in
+                until [ -s log ]; do kill -0 $p || exit; sleep 0.01; done
+                prlimit --pid $p --nofile=$(($(ls /proc/$p/fd | wc -l) + 2))
+                seq 100000 >&3; exec 3>&-
+                wait $p; echo $?; cut -f1 log
+                """);
+
+        assertThat(result.err()).contains("cannot create a pipe");
+        assertThat(result.out()).isEqualTo("1\nSeq\n");
+    }
+
+    @Test
     void a_huge_job_number_in_a_damaged_log_does_not_exhaust_the_heap() throws Exception {
         Files.writeString(directory.resolve("log"), "999999999\t:\t0.0\t0.0\t0\t0\t1\t0\tx\n");
 

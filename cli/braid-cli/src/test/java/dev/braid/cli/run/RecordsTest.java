@@ -158,13 +158,15 @@ class RecordsTest {
             Files.writeString(waiting.resolve(line + ".out"), "stored " + line + "\n");
         }
         Files.writeString(waiting.resolve("4.err"), "failed 4\n");
+        String warning = "braid run: skipped 1 job that failed in an earlier run; use --resume-failed to rerun it\n";
 
         assertThat(Command.reading(numbers(1, 5)).run("--joblog", log.toString(), "--resume", "echo")).satisfies(result -> {
             assertThat(result.status()).as("the failure of line 4 is told only now").isEqualTo(1);
             assertThat(result.out()).isEqualTo("1\nstored 2\n3\nstored 4\n5\n");
-            assertThat(result.err()).startsWith("failed 4\nbraid run: 4 done, 1 failed");
+            assertThat(result.err()).startsWith("failed 4\n" + warning + "braid run: 4 done, 1 failed");
         });
-        assertThat(Command.reading(numbers(1, 5)).run("--joblog", log.toString(), "--resume", "echo")).isEqualTo(new Result(0, "", ""));
+        assertThat(Command.reading(numbers(1, 5)).run("--joblog", log.toString(), "--resume", "echo"))
+                .isEqualTo(new Result(0, "", warning));
     }
 
     @Test
