@@ -71,6 +71,11 @@ public final class RateAcquisition implements AttemptTokens {
         this.ticket = Long.MIN_VALUE / 2 + TICKETS.incrementAndGet();
     }
 
+    @Override
+    public long nanosSinceCharge() {
+        return claims[0].nanosSinceCharge();
+    }
+
     RateClaim[] claims() {
         return claims;
     }

@@ -38,6 +38,11 @@ public sealed interface RateAlgorithm permits SlidingWindowLog, TokenBucket {
     /** Returns how many of a charge's {@code tokens} have certainly not come back yet. */
     long outstanding(long now, long mark, long tokens);
 
+    /** Returns whether a charge's tokens have not even started to come back, so that its time makes no difference yet. */
+    default boolean isQueued(long now, long mark, long tokens) {
+        return false;
+    }
+
     /** Records that an attempt that was charged {@code tokens} at {@code supposed} starts only now. */
     void postpone(long supposed, long now, long tokens);
 

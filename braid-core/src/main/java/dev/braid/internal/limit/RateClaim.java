@@ -192,6 +192,10 @@ final class RateClaim {
 
     // For RemoteTokens
 
+    long nanosSinceCharge() {
+        return host.nanoTime() - checkedAt;
+    }
+
     /** Returns whether none of the attempt's tokens has come back yet. */
     boolean isOutstanding() {
         synchronized (limiter) {
@@ -211,8 +215,10 @@ final class RateClaim {
     void moveToNow() {
         synchronized (limiter) {
             long now = limiter.now(host);
-            cancelCharge(now);
-            chargeAt(now);
+            if (charge == null || !limiter.algorithm().isQueued(now, mark, cost)) {
+                cancelCharge(now);
+                chargeAt(now);
+            }
         }
     }
 

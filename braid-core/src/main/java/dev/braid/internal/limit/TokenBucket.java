@@ -89,6 +89,11 @@ public final class TokenBucket implements RateAlgorithm, RateAlgorithm.Charge {
     }
 
     @Override
+    public boolean isQueued(long now, long mark, long tokens) {
+        return outstanding(now, mark, Long.MAX_VALUE) > tokens;
+    }
+
+    @Override
     public void refund(long now, long tokens) {
         refill(now);
         used -= tokens;

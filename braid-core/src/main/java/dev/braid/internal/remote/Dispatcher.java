@@ -391,9 +391,7 @@ final class Dispatcher {
         }
         run.capacity.recordSize(task.argument.size() + event.size());
         run.stalled.remove(link);
-        if (task.isSentAhead) {
-            Objects.requireNonNull(task.tokens).postponeQuotas();
-        }
+        rates.onEnded(task, link, nanos);
         changes.resize(run);
         complete(task, new Answer.Ended(event, link), changes);
     }

@@ -48,6 +48,9 @@ final class MemberLink {
     /** See {@link Membership#generation}. */
     long generation;
 
+    /** When the member last started to accept tasks or to respond again, on the host's clock. */
+    long availableSince;
+
     /** Whether a thread is sending the requests that are due. */
     boolean isSending;
 

@@ -161,6 +161,7 @@ final class Membership {
             updateLoad(link);
             if (now.isUsable) {
                 newestUsable = Math.max(newestUsable, link.generation);
+                link.availableSince = clock.withGaps();
             } else {
                 forgetFailures(link);
             }

@@ -28,9 +28,6 @@ final class RateGate {
     /** The delay that counts as network jitter. */
     private static final long JITTER_NANOS = 20_000_000;
 
-    /** Replaces the jitter for the tokens of an enclosing local task. They may have paid for other work, so only an outage renews them. */
-    private static final long OUTAGE_NANOS = 1_000_000_000;
-
     private static final long HOLD_NANOS = 1_000_000_000;
 
     /** What a task keeps while it waits for tokens, besides its permit. */
@@ -55,8 +52,8 @@ final class RateGate {
             return true;
         }
         RemoteRun run = task.run;
-        long delay = delayNanos(run, tokens, link);
-        boolean isLate = delay > (run.hasRates() ? JITTER_NANOS : OUTAGE_NANOS);
+        long delay = delayNanos(task, tokens, link);
+        boolean isLate = delay > JITTER_NANOS;
         if (run.hasRates()) {
             run.expectsLateTasks = task.hasAwaitedTokens ? run.expectsLateTasks : isLate;
             task.isSentAhead = link.isFull(run);
@@ -101,16 +98,30 @@ final class RateGate {
         });
     }
 
+    /** Corrects the charge of a task that ran for {@code nanos}, if it may have waited at its member. */
+    void onEnded(SentTask task, MemberLink link, long nanos) {
+        if (task.isSentAhead && task.tokens != null) {
+            task.tokens.postponeQuotas();
+            if (task.tokens.ageNanos() - nanos > JITTER_NANOS + link.connection.latencyNanos()) {
+                task.tokens.postponeWindows();
+            }
+        }
+    }
+
     void onClosed(RemoteRun run) {
         sendingAhead.remove(run);
     }
 
-    /** The round trips for reservations do not count: they delay every task alike, which does not change the rate. */
-    private static long delayNanos(RemoteRun run, RemoteTokens tokens, MemberLink link) {
-        if (!run.needsReservations()) {
-            return tokens.ageNanos();
+    /**
+     * The round trips for reservations do not count: they delay every task alike, which does not change the rate. The tokens of an
+     * enclosing local task may have paid for other work too, so only an outage makes them late.
+     */
+    private long delayNanos(SentTask task, RemoteTokens tokens, MemberLink link) {
+        long age = tokens.ageNanos();
+        if (!task.run.hasRates() && !task.hasAwaitedTokens && age <= clock.withGaps() - link.availableSince) {
+            return 0;
         }
-        return run.hasRates() ? tokens.ageNanos() - link.connection.latencyNanos() : 0; // a long wait need not be an outage
+        return task.run.needsReservations() ? age - link.connection.latencyNanos() : age;
     }
 
     private void limitAhead(RemoteRun run, RemoteTokens tokens, MemberLink link) {

@@ -29,19 +29,23 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
     /** The number of unreadable results after which a task fails. Each one costs a full execution of the task. */
     private static final int MAX_UNREADABLE = 3;
 
+    /** A local task that makes its remote call later than this has probably used its tokens for something else. */
+    private static final long FIRST_ACTION_NANOS = 50_000_000;
+
     private final RemoteRun run;
     private final ObjectCodec codec;
 
     /** The local task that makes this call, if it has a retry policy. */
     private final @Nullable TaskWorker retriedCaller;
 
-    /** The tokens of that task, if it has a rate limit. */
+    /** The tokens of that task, if it has a rate limit and starts with this call. */
     private final @Nullable AttemptTokens callerTokens;
 
     RemoteCall(RemoteRun run, @Nullable TaskWorker caller) {
         this.run = run;
         this.codec = new ObjectCodec(ContextClassLoader.current(), run.cluster().resultFilter());
-        this.callerTokens = caller == null ? null : caller.tokens();
+        AttemptTokens tokens = caller == null ? null : caller.tokens();
+        this.callerTokens = tokens != null && tokens.nanosSinceCharge() < FIRST_ACTION_NANOS ? tokens : null;
         this.retriedCaller = caller == null ? null : RetryLayer.retriedTask(caller);
     }
 

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A task is abandoned only if it was its member's only suspect, and only if that is unlikely to be a coincidence: few suspects are left,
  * or it has happened before. If all its losses were at one member, that member is the likelier cause, so the task gets a chance elsewhere.
  *
- * <p>Each further chance may cost a member. So there is none after {@link #MAX_LOSSES}, or if it could take down the last member of a
- * cluster that does not replace them.
+ * <p>Each further chance may cost a member. So there is none after {@link #MAX_LOSSES}, and none in a cluster that does not replace its
+ * members, which a few poison tasks could use up. There, suspects run one at a time, unless only one member is left anyway.
  */
 final class Suspects {
 
@@ -112,13 +112,12 @@ final class Suspects {
     }
 
     private boolean runsAlone(SentTask task) {
-        return isOnLastChance(task) || unfinished.size() <= FEW || (isShrinking(task) && task.run.memberCount() == 2);
+        return isOnLastChance(task) || unfinished.size() <= FEW || (isShrinking(task) && task.run.memberCount() > 1);
     }
 
     private boolean isPoison(SentTask task, MemberLink lost) {
-        long others = task.run.memberCount();
-        boolean isMemberToBlame = others > 0 && task.losses.members.stream().allMatch(lost.member::equals);
-        return isOnLastChance(task) || (unfinished.size() <= FEW && !isMemberToBlame) || (isShrinking(task) && others <= 1);
+        boolean isMemberToBlame = task.run.memberCount() > 0 && task.losses.members.stream().allMatch(lost.member::equals);
+        return isOnLastChance(task) || (unfinished.size() <= FEW && !isMemberToBlame) || isShrinking(task);
     }
 
     private static boolean isOnLastChance(SentTask task) {

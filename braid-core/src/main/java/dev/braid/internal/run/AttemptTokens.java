@@ -1,4 +1,7 @@
 package dev.braid.internal.run;
 
-/** The rate limit tokens of a running attempt. Opaque in this layer, which only keeps them where a remote call can find them. */
-public interface AttemptTokens {}
+/** The rate limit tokens of a running attempt. This layer only keeps them where a remote call can find them. */
+public interface AttemptTokens {
+
+    long nanosSinceCharge();
+}

@@ -229,4 +229,40 @@ class ClusterRateTest {
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(4)); // one task per slot and round trip would take 10 s
         Context.sleep(ofSeconds(1));
     }
+
+    @VirtualTimeTest(schedules = 5)
+    void a_daily_bucket_is_charged_once_if_tasks_overtake_each_other() throws Exception {
+        TestCluster cluster = Members.numbered(3, MemberProfile.ofSlots(8).withResource("gpu", 1));
+        RemoteFanOut policy = Needs.RESOURCE.of(CALLS.withRate(Rate.of(100, ofHours(24)).burst(100)), cluster);
+
+        CALLS.forEach(numbers(20), _ -> policy.forEach(numbers(5), _ -> Journal.work(ofMillis(100))));
+
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(5));
+    }
+
+    @VirtualTimeTest
+    void a_rerun_does_not_wait_for_a_quota_that_the_local_task_has_used_for_other_work() throws Exception {
+        TestCluster cluster = cluster();
+        BackgroundThread.startAfter(ofSeconds(2), () -> cluster.kill("m0"));
+
+        CALLS.withRate(Rate.slidingWindow(10, ofHours(1))).forEach(numbers(10), number -> {
+            Context.sleep(ofSeconds(1));
+            CALLS.on(cluster).forEach(List.of(number), _ -> Journal.work(ofSeconds(3)));
+        });
+
+        assertThat(VirtualTime.elapsed()).isBetween(ofSeconds(5), ofSeconds(6));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SLOT", "RESOURCE", "SHARED_LIMIT"})
+    @InVirtualTime
+    void the_rate_of_local_tasks_holds_when_their_remote_tasks_have_waited_for_a_member(Needs needs) throws Exception {
+        TestCluster cluster = TestCluster.of();
+        BackgroundThread.startAfter(ofSeconds(5), () -> Members.start(cluster, "a", MemberProfile.ofSlots(16).withResource("gpu", 16)));
+
+        Pace.BUCKET.policy()
+                .forEach(numbers(40), number -> needs.of(CALLS, cluster).forEach(List.of(number), _ -> Journal.work(ofMillis(5))));
+
+        assertThat(mostStartsPerSecond()).isEqualTo(10);
+    }
 }

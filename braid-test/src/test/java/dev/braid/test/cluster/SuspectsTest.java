@@ -95,7 +95,7 @@ class SuspectsTest {
     enum AfterCrash { RESTARTS, STAYS_DOWN }
 
     @ParameterizedTest
-    @CsvSource({"1, RESTARTS, 6", "2, RESTARTS, 6", "3, RESTARTS, 6", "4, STAYS_DOWN, 3", "5, STAYS_DOWN, 4", "8, STAYS_DOWN, 6"})
+    @CsvSource({"1, RESTARTS, 6", "2, RESTARTS, 6", "3, RESTARTS, 6", "4, STAYS_DOWN, 3", "8, STAYS_DOWN, 3"})
     void a_poison_task_fails_alone_after_a_bounded_number_of_kills(int members, AfterCrash afterCrash, int maxKills) throws Exception {
         for (int poison : List.of(0, 7, 19, 31, 50)) {
             Journal.clear();
