@@ -17,6 +17,7 @@ final class Backlog implements SentReservation.Claimant {
      * @param target the owner of its key, if the task waits for that member only
      * @param type the class of its element, if that matters
      * @param sibling the member with the other attempt of a hedged task
+     * @param losses null unless the task is a suspect
      */
     record Constraints(
             RemoteRun run,
@@ -27,12 +28,12 @@ final class Backlog implements SentReservation.Claimant {
             Set<String> avoided,
             int retriesLeft,
             Set<MemberLink> refusing,
-            Suspects.Losses losses) {
+            Suspects.@Nullable Losses losses) {
 
         static Constraints of(SentTask task, @Nullable MemberLink target) {
             Class<?> type = task.run.hasDoubts() && task.heedsDoubts() ? task.type : null;
             Set<MemberLink> refusing = Set.copyOf(task.refusals.keySet());
-            Suspects.Losses losses = task.isSuspect() ? task.losses : Suspects.Losses.NONE;
+            Suspects.Losses losses = task.isSuspect() ? task.losses : null;
             return new Constraints(
                     task.run, task.owner, target, type, task.siblingLink(), task.avoided, task.retry.retriesLeft(), refusing, losses);
         }

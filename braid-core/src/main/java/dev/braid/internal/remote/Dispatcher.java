@@ -225,7 +225,7 @@ final class Dispatcher {
         dequeue(task, changes);
         task.run.lastLink = link;
         task.run.outliers.onSent(link, task);
-        if (task.run.hasRetries() && task.run.retrySlots.onSent(task)) {
+        if (task.retry.isRetry() && task.run.retrySlots.onSent(task)) {
             changes.resize(task.run);
         }
     }
@@ -391,7 +391,6 @@ final class Dispatcher {
         }
         run.capacity.recordSize(task.argument.size() + event.size());
         run.stalled.remove(link);
-        rates.onEnded(task, link, nanos);
         changes.resize(run);
         complete(task, new Answer.Ended(event, link), changes);
     }

@@ -1,6 +1,7 @@
 package dev.braid.internal.remote;
 
 import dev.braid.internal.limit.RemoteTokens;
+import dev.braid.internal.wire.Event;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -57,10 +58,11 @@ final class RateGate {
         if (run.hasRates()) {
             run.expectsLateTasks = task.hasAwaitedTokens ? run.expectsLateTasks : isLate;
             task.isSentAhead = link.isFull(run);
+            task.latencyNanos = link.connection.latencyNanos();
             limitAhead(run, tokens, link);
         }
         if (!isLate && tokens.isComplete()) {
-            if (delay > PROMPT_NANOS) {
+            if (delay > PROMPT_NANOS && !task.isSentAhead) {
                 tokens.postponeWindows();
             }
             return true;
@@ -98,12 +100,14 @@ final class RateGate {
         });
     }
 
-    /** Corrects the charge of a task that ran for {@code nanos}, if it may have waited at its member. */
-    void onEnded(SentTask task, MemberLink link, long nanos) {
-        if (task.isSentAhead && task.tokens != null) {
-            task.tokens.postponeQuotas();
-            if (task.tokens.ageNanos() - nanos > JITTER_NANOS + link.connection.latencyNanos()) {
-                task.tokens.postponeWindows();
+    /** Corrects the charge of a task that may have waited at its member. Called by the task's thread, without the lock. */
+    static void onAnswered(SentTask task, Event outcome) {
+        RemoteTokens tokens = task.tokens;
+        if (tokens != null && task.isSentAhead) {
+            long ranFor = outcome instanceof Event.Returned returned ? returned.nanos() : 0;
+            tokens.postponeQuotas();
+            if (tokens.ageNanos() - ranFor > JITTER_NANOS + task.latencyNanos) {
+                tokens.postponeWindows();
             }
         }
     }

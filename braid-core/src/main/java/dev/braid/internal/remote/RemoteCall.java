@@ -148,6 +148,10 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         }
         if (answer instanceof Answer.Ended ended) {
             recordMember(worker, ended);
+            RateGate.onAnswered(task, ended.event());
+            if (RetryLayer.retriedTask(worker) != null) {
+                run.retrySlots.onAnswered(task, ended.event());
+            }
         }
         return answer;
     }

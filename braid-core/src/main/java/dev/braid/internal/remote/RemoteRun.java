@@ -2,6 +2,7 @@ package dev.braid.internal.remote;
 
 import dev.braid.Propagator;
 import dev.braid.Rate;
+import dev.braid.Retry;
 import dev.braid.TaskFunction;
 import dev.braid.internal.attempt.AttemptAccess;
 import dev.braid.internal.attempt.HedgeSource;
@@ -114,8 +115,10 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         return !plan.attempts().shared().rates().isEmpty();
     }
 
-    boolean hasRetries() {
-        return plan.attempts().retry() != null;
+    /** Returns whether the retry policy may reject a result. */
+    boolean retriesResults() {
+        Retry retry = plan.attempts().retry();
+        return retry != null && AttemptAccess.RETRY.get().apply(retry).results() != null;
     }
 
     long slotCount() {
@@ -131,7 +134,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     long capacityWith(long tasksLeft) {
         long least = sumOverMembers(capacity::leastTasksFor);
         long wanted = sumOverMembers(capacity::tasksFor);
-        long lent = Math.min(retrySlots.lent(), sumOverMembers(capacity::waitingRetriesFor));
+        long lent = retrySlots.lent() == 0 ? 0 : Math.min(retrySlots.lent(), sumOverMembers(capacity::waitingRetriesFor));
         return Math.clamp(Math.max(least, Math.min(wanted, tasksLeft / 2)) + lent, 1, options.maxTasks());
     }
 

@@ -43,8 +43,11 @@ record RetryPlacement(Set<String> tried, int retriesLeft, long since, long backo
 
     /** Returns the members that the attempt does not use yet if there are others. Called under the lock of the {@link Cluster}. */
     Set<String> avoided(RemoteRun run, Membership members, AwakeClock clock) {
+        if (!isRetry()) {
+            return tried;
+        }
         long patience = Math.max(MIN_WAIT_NANOS, run.capacity.typicalNanosOr(DEFAULT_WAIT_NANOS)) + backoffNanos;
-        if (!isRetry() || clock.withGaps() - since < patience) {
+        if (clock.withGaps() - since < patience) {
             return tried;
         }
         long present = tried.stream().map(members::get).filter(link -> link != null && link.serves(run)).count();

@@ -2,6 +2,7 @@ package dev.braid.internal.remote;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.plan.RetryListener;
+import dev.braid.internal.wire.Event;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -62,6 +63,9 @@ final class RetrySlots implements RetryListener {
     @GuardedBy("this")
     private final Map<Long, LastAttempt> byIndex = new HashMap<>();
 
+    /** Whether any attempt has been recorded; written under the lock. */
+    private volatile boolean isRecording;
+
     /** The number of lent slots; written under the lock. */
     private volatile int lent;
 
@@ -79,10 +83,16 @@ final class RetrySlots implements RetryListener {
         return slots == null ? 0 : slots.lent.size();
     }
 
-    /** Records that a task occupies a slot. Returns whether it had lent one. */
-    synchronized boolean onSent(SentTask task) {
-        OwnerSlots slots = byOwner.computeIfAbsent(task.owner, _ -> new OwnerSlots());
-        return takeBack(byIndex.put(task.index, new LastAttempt(slots, task.sequence, task.retry.isRetry())));
+    /** Called before the listener methods for an attempt that ran. Until one may be retried, nothing is recorded or locked. */
+    void onAnswered(SentTask task, Event outcome) {
+        if (isRecording || outcome instanceof Event.Threw || task.run.retriesResults()) {
+            record(task);
+        }
+    }
+
+    /** Records that a retry occupies a slot again. Returns whether its task had lent one. */
+    synchronized boolean onSent(SentTask retry) {
+        return takeBack(byIndex.remove(retry.index));
     }
 
     @Override
@@ -96,16 +106,22 @@ final class RetrySlots implements RetryListener {
 
     @Override
     public void onSucceeded(long index) {
-        if (lendAfter(index)) {
+        if (isRecording && lendAfter(index)) {
             onChanged.run();
         }
     }
 
     @Override
     public void onFinished(long index) {
-        if (giveUp(index)) {
+        if (isRecording && giveUp(index)) {
             onChanged.run();
         }
+    }
+
+    private synchronized void record(SentTask task) {
+        isRecording = true;
+        OwnerSlots slots = byOwner.computeIfAbsent(task.owner, _ -> new OwnerSlots());
+        byIndex.put(task.index, new LastAttempt(slots, task.sequence, task.retry.isRetry()));
     }
 
     private synchronized boolean lendAfter(long index) {

@@ -61,6 +61,7 @@ final class SentTask implements SentReservation.Claimant {
     boolean isAwaitingTokens;
     boolean hasAwaitedTokens;
     boolean isSentAhead; // whether it may have had to wait at its member
+    long latencyNanos; // of the connection to that member
     int expiredHolds;
 
     /** Creates an attempt of the calling task. */
