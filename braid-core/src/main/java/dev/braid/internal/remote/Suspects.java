@@ -112,7 +112,8 @@ final class Suspects {
     }
 
     private boolean runsAlone(SentTask task) {
-        return isOnLastChance(task) || unfinished.size() <= FEW || (isShrinking(task) && task.run.memberCount() > 1);
+        long suspectsAtLoss = unfinished.size() + finished - task.losses.finished;
+        return isOnLastChance(task) || suspectsAtLoss <= FEW || (isShrinking(task) && task.run.memberCount() > 1);
     }
 
     private boolean isPoison(SentTask task, MemberLink lost) {
