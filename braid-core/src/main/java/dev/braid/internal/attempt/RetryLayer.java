@@ -96,7 +96,9 @@ public final class RetryLayer extends WorkerFunction {
             }
             discardResult(worker, attempt);
             listener.onRetry(worker.index());
-            await(worker, pause, earlier);
+            do {
+                await(worker, pause, earlier);
+            } while (pause > 0 && listener.prolongsBackoff(worker.index()) && !outlastsDeadline(worker.context(), pause));
         }
     }
 
@@ -179,13 +181,15 @@ public final class RetryLayer extends WorkerFunction {
 
     /** Returns the reason not to retry, or null if the retry is allowed, in which case it has been charged to the budget. */
     private @Nullable String refusal(ContextNode context, long pause) {
-        long deadline = context.deadlineNanos();
-        if (pause > 0
-                && deadline != ContextNode.NO_DEADLINE
-                && deadline - context.host().nanoTime() <= pause) {
+        if (pause > 0 && outlastsDeadline(context, pause)) {
             return "a wait of " + Durations.text(pause) + " would outlast the deadline";
         }
         return retry.budget() != null && !retry.budget().withdraw() ? "the retry budget is exhausted" : null;
+    }
+
+    private static boolean outlastsDeadline(ContextNode context, long pause) {
+        long deadline = context.deadlineNanos();
+        return deadline != ContextNode.NO_DEADLINE && deadline - context.host().nanoTime() <= pause;
     }
 
     private static void await(TaskWorker worker, long pause, List<Throwable> earlier) throws Exception {

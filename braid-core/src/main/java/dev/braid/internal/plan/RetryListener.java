@@ -8,6 +8,11 @@ public interface RetryListener {
     /** The attempt has failed, and the task is about to wait for its next one. */
     default void onRetry(long index) {}
 
+    /** Returns whether the task should repeat its backoff instead of starting the next attempt. */
+    default boolean prolongsBackoff(long index) {
+        return false;
+    }
+
     /** The task has a result that the retry policy accepts. */
     default void onSucceeded(long index) {}
 

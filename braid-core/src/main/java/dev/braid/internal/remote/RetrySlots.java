@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p>During an outage of the called service, each additional task would only use up its attempts too. A failure rate shows that too late.
  * So each slot is lent only after proof that the service still works: the success of an attempt that was sent after the failed one. Tasks
  * with affinity are judged separately for each owner, because one shard may be down alone.
+ *
+ * <p>The tasks that had lent their slots before an outage would fail in addition to those that use the slots. So they stay in backoff for
+ * as long as the others keep probing the service in vain.
  */
 final class RetrySlots implements RetryListener {
 
@@ -31,19 +34,25 @@ final class RetrySlots implements RetryListener {
     private static final int COOLDOWN_AFTER_RETRY = 8;
     private static final int COOLDOWN_AFTER_LAST_RETRY = 100;
 
+    /** This many failures in a row indicate an outage. */
+    private static final int OUTAGE_FAILURES = 4;
+
     /** The tasks with one owner, or those without any. Attempts are identified by {@link SentTask#sequence}. */
     private static final class OwnerSlots {
         final NavigableSet<Long> idle = new TreeSet<>();
         final Set<Long> lent = new HashSet<>();
+        long failuresInARow;
         private double failureRate;
         private int cooldown;
 
         void onFailure(int successesNeeded) {
+            failuresInARow++;
             failureRate += (1 - failureRate) / MEMORY;
             cooldown = Math.max(cooldown, successesNeeded);
         }
 
         void onSuccess() {
+            failuresInARow = 0;
             failureRate -= failureRate / MEMORY;
             cooldown = Math.max(0, cooldown - 1);
         }
@@ -102,6 +111,15 @@ final class RetrySlots implements RetryListener {
             failed.slots.idle.add(failed.sequence);
             failed.slots.onFailure(failed.isRetry ? COOLDOWN_AFTER_RETRY : 0);
         }
+    }
+
+    @Override
+    public synchronized boolean prolongsBackoff(long index) {
+        LastAttempt failed = byIndex.get(index);
+        return failed != null
+                && failed.slots.lent.contains(failed.sequence)
+                && failed.slots.failuresInARow >= OUTAGE_FAILURES
+                && !failed.slots.idle.isEmpty();
     }
 
     @Override

@@ -58,6 +58,7 @@ class PlacementGridTest {
         return Stream.of(
                 Arguments.of(new Workload("outage, backoff 2 s", 8, 8).outage(30).backoff(2), 198),
                 Arguments.of(new Workload("outage, backoff 10 s", 4, 4).outage(30).backoff(10).retries(1), 16),
+                Arguments.of(new Workload("outage after slots were lent", 4, 4).outage(30).backoff(10).retries(1).flaky(0.2), 25),
                 Arguments.of(new Workload("outage, slow failures", 8, 8).outage(30).backoff(2).brokenMillis(3_000), 16),
                 Arguments.of(new Workload("outage, hot key", 4, 4).outage(30).backoff(2).tasks(100).key(_ -> 0), 52));
     }
