@@ -51,7 +51,7 @@ final class CapacityEstimator {
         return averageNanos == 0 ? unknown : (long) averageNanos;
     }
 
-    /** Returns how many tasks may wait for a retry in addition to those of a member with {@code slots}. */
+    /** Returns how many extra tasks may wait for a retry, for a member with {@code slots}. */
     long waitingRetriesFor(int slots) {
         return Math.clamp(affordableTasks() - slots, 0, WAITING_RETRIES_PER_SLOT * slots);
     }

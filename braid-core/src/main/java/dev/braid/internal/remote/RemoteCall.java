@@ -80,7 +80,7 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         return own == null && hasOneTask() ? retriedCaller : own;
     }
 
-    /** Returns the tokens that pay for this attempt: its own, or those of a local task whose call has only this task. Null if none. */
+    /** Returns the attempt's tokens, or else the calling task's tokens if the call has only one task; null if there are none. */
     private @Nullable RemoteTokens tokensOf(TaskWorker worker) {
         AttemptTokens taken = worker.tokens() == null && callerTokens != null && hasOneTask() ? callerTokens : worker.tokens();
         if (taken == null) {
