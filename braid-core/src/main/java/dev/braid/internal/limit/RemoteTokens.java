@@ -3,6 +3,8 @@ package dev.braid.internal.limit;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.run.AttemptTokens;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The tokens of an attempt that starts on another machine, possibly long after it was charged. A late attempt <em>renews</em> them: it
@@ -15,19 +17,33 @@ public final class RemoteTokens {
 
     private static final long QUOTA_NANOS = 10_000_000_000L;
 
-    /** The share of a quota that may wait at members. A burst that uses the whole quota thus needs at most 50 round trips. */
-    private static final double QUOTA_SHARE = 0.02;
+    private static final long MAX_ENCLOSING_REFILL_NANOS = 60_000_000_000L;
 
     private final RateClaim[] claims;
     private final ContextNode context;
     private long takenAt;
     private boolean isComplete = true;
 
-    /** Takes over the tokens of a running attempt. Cancelling {@code context} aborts a renewal. */
-    public RemoteTokens(AttemptTokens tokens, ContextNode context) {
-        this.claims = ((RateAcquisition) tokens).claims(); // its only implementation
+    private RemoteTokens(RateClaim[] claims, ContextNode context) {
+        this.claims = claims;
         this.context = context;
         this.takenAt = context.host().nanoTime();
+    }
+
+    /** Takes over the tokens of a running attempt. Cancelling {@code context} aborts a renewal. */
+    public static RemoteTokens of(AttemptTokens tokens, ContextNode context) {
+        return new RemoteTokens(claimsOf(tokens), context);
+    }
+
+    /**
+     * Takes over the tokens of a local task that makes a remote call. They may have been meant for other work, so this leaves out rates
+     * that a burst can exhaust for more than a minute. Returns an empty result if none is left.
+     */
+    public static Optional<RemoteTokens> ofEnclosingTask(AttemptTokens tokens, ContextNode context) {
+        RateClaim[] claims = Stream.of(claimsOf(tokens))
+                .filter(claim -> claim.limiter.algorithm().capacity() == 1 || claim.limiter.refillNanos() <= MAX_ENCLOSING_REFILL_NANOS)
+                .toArray(RateClaim[]::new);
+        return claims.length == 0 ? Optional.empty() : Optional.of(new RemoteTokens(claims, context));
     }
 
     /** Returns the time since the tokens were taken or last renewed. */
@@ -40,13 +56,13 @@ public final class RemoteTokens {
         return isComplete;
     }
 
-    /** Returns how many attempts like this one may wait at members: what the rates allow in {@code nanos}, or a share of a quota. */
+    /** Returns how many attempts like this one the rates allow in {@code nanos}. Quotas are ignored: they can be corrected afterward. */
     public double attemptsAhead(long nanos) {
         double attempts = Integer.MAX_VALUE;
         for (RateClaim claim : claims) {
-            RateAlgorithm rate = claim.limiter.algorithm();
-            double tokens = Math.max(nanos / rate.nanosPerToken(), isQuota(claim) ? QUOTA_SHARE * rate.capacity() : 0);
-            attempts = Math.min(attempts, tokens / claim.cost());
+            if (!isQuota(claim)) {
+                attempts = Math.min(attempts, nanos / claim.limiter.algorithm().nanosPerToken() / claim.cost());
+            }
         }
         return attempts;
     }
@@ -134,6 +150,10 @@ public final class RemoteTokens {
         }
         takenAt = context.host().nanoTime();
         isComplete = true;
+    }
+
+    private static RateClaim[] claimsOf(AttemptTokens tokens) {
+        return ((RateAcquisition) tokens).claims(); // its only implementation
     }
 
     private static boolean isKept(RateClaim claim) {

@@ -257,6 +257,8 @@ final class MemberRun implements Source {
     void onThrew(MemberTask task, Throwable failure) {
         if (abandoned || failure instanceof ExpiredException) {
             notRun(task);
+        } else if (failure instanceof RunFunction.LateException) {
+            session.onEnded(task, new Event.Late(task.id()));
         } else if (!(failure instanceof RunFunction.RefusedException)) {
             long nanos = failure instanceof CancellationException ? Event.Threw.CANCELLATION : task.nanos();
             session.onEnded(task, new Event.Threw(task.id(), nanos, ThrownCodec.write(failure)));

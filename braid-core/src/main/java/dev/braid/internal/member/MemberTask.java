@@ -2,6 +2,7 @@ package dev.braid.internal.member;
 
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.host.Host;
 import dev.braid.internal.member.ResourcePool.Reservation;
 import dev.braid.internal.run.CancellableTask;
 import dev.braid.internal.wire.Command;
@@ -62,6 +63,10 @@ public final class MemberTask extends CancellableTask {
     /** Returns how many members have started this task, this one included. */
     public int attempt() {
         return begin.attempt();
+    }
+
+    boolean hasMissedStartDeadline(Host host) {
+        return begin.startBy() != Command.Begin.ANY_TIME && host.nanoTime() - begin.startBy() > 0;
     }
 
     String name() {

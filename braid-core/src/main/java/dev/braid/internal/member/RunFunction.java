@@ -34,6 +34,16 @@ final class RunFunction {
         }
     }
 
+    /** Thrown instead of starting a task after its start deadline. */
+    static final class LateException extends Exception {
+
+        private static final long serialVersionUID = 1;
+
+        LateException() {
+            super(null, null, false, false);
+        }
+    }
+
     /** The function with what all its tasks find. */
     private record Loaded(TaskFunction<Object, @Nullable Object, Exception> function, ContextSnapshot context) {}
 
@@ -65,8 +75,12 @@ final class RunFunction {
     }
 
     /** Returns a call of the function for {@code task}, with the caller's state set. */
-    Callable<@Nullable Object> prepare(MemberTask task) throws RefusedException, InterruptedException {
+    Callable<@Nullable Object> prepare(MemberTask task) throws RefusedException, LateException, InterruptedException {
         Loaded known = load();
+        // Tasks pile up while the function is being loaded. Reading the element does not count, because it would take as long next time.
+        if (task.hasMissedStartDeadline(member.host())) {
+            throw new LateException();
+        }
         ContextSnapshot observed;
         Object argument;
         try {

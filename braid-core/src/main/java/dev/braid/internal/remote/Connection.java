@@ -84,6 +84,7 @@ final class Connection {
     private long newestResponse; // its time, on the clock of the member
     private int slots; // by that response
     private int otherTasks; // likewise
+    private int revision; // likewise
     private long clockOffset; // what the member's clock is ahead, at least
     private long roundTripNanos; // the shortest so far
     private long jitterNanos; // the average difference between the transit times of successive responses (RFC 3550)
@@ -172,7 +173,7 @@ final class Connection {
         lastActivity = clock.now();
         if (!isWaiting()) {
             lastContact = lastActivity;
-            contactThere = clock.withGaps() + clockOffset;
+            contactThere = memberTime();
         }
         long firstTask = firstUnsentTask;
         Batch batch = commands.take();
@@ -207,6 +208,7 @@ final class Connection {
             newestResponse = contactThere = response.time();
             slots = response.slots();
             otherTasks = response.otherTasks();
+            revision = response.revision();
             long offset = response.time() - clock.withGaps();
             jitterNanos += token == 0 ? 0 : (Math.min(Math.abs(offset - clockOffset), MAX_JITTER_NANOS) - jitterNanos) / JITTER_MEMORY;
             clockOffset = offset;
@@ -256,6 +258,19 @@ final class Connection {
     /** Estimates how long it takes to get the answer to a command, which may first have to wait for a request that is under way. */
     long latencyNanos() {
         return 2 * roundTripNanos + 4 * jitterNanos;
+    }
+
+    /** Returns the current time on the member's clock, minus the transit time of its last response. */
+    long memberTime() {
+        return clock.withGaps() + clockOffset;
+    }
+
+    long unconfirmedBytes() {
+        return commands.bytes();
+    }
+
+    boolean supportsStartDeadlines() {
+        return revision > 0;
     }
 
     boolean supportsStandby() {

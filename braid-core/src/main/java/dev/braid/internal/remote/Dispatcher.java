@@ -85,7 +85,7 @@ final class Dispatcher {
         }
         dispatch(backlog, changes);
         if (task.backlog != null && !task.run.needsResources()) {
-            Objects.requireNonNull(task.tokens).release(); // another task has taken the slot
+            Objects.requireNonNull(task.pacing).tokens.release(); // another task has taken the slot
         }
     }
 
@@ -302,6 +302,7 @@ final class Dispatcher {
                 case Event.Returned(long id, _, long nanos, _) -> onEnded(link, remove.apply(id), nanos, event, changes);
                 case Event.Threw(long id, long nanos, _) -> onEnded(link, remove.apply(id), nanos, event, changes);
                 case Event.Unfinished unfinished -> onUnfinished(link, remove.apply(unfinished.task()), unfinished, changes);
+                case Event.Late(long id) -> onLate(link, remove.apply(id), changes);
                 case Event.TaskRefused(long id, String reason) -> onRefused(link, remove.apply(id), reason, changes);
                 case Event.RunRefused(int id, String reason) -> link.run(id).ifPresent(run -> onRunRefused(link, run, reason, changes));
                 case Event.Granted(long reservation) -> grants.add(reservation);
@@ -374,11 +375,7 @@ final class Dispatcher {
     /** Marks a task as cancelled, and ends it if no member has it. */
     void cancel(SentTask task, Changes changes) {
         task.cancelled = true;
-        if (task.backlog != null || parked.contains(task) || task.isAwaitingTokens) {
-            SentReservation resources = rates.leave(task);
-            if (resources != null) {
-                resources.release(changes);
-            }
+        if (task.backlog != null || parked.contains(task) || rates.cancelWait(task, changes)) {
             complete(task, new Answer.NotRun(null), changes);
         }
     }
@@ -416,6 +413,12 @@ final class Dispatcher {
         }
         task.run.stalled.add(link);
         task.run.hasStalled = true;
+        place(task, changes);
+    }
+
+    private void onLate(MemberLink link, SentTask task, Changes changes) {
+        link.startDeadlines.onMissed(task);
+        Objects.requireNonNull(task.pacing).tokens.release();
         place(task, changes);
     }
 

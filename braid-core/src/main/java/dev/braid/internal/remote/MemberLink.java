@@ -31,6 +31,7 @@ final class MemberLink {
 
     final String member;
     final Connection connection;
+    final StartDeadlines startDeadlines;
 
     /** When the link was made, on the {@link AwakeClock}. */
     final long since;
@@ -73,6 +74,7 @@ final class MemberLink {
         this.onLoadChanged = onLoadChanged;
         this.member = member;
         this.connection = connection;
+        this.startDeadlines = new StartDeadlines(connection);
         this.since = since;
     }
 
@@ -170,7 +172,7 @@ final class MemberLink {
     /** Returns whether the task would get a slot here at once, or soon enough to be sent in advance. */
     boolean hasRoomFor(SentTask task) {
         RemoteRun run = task.run;
-        if (task.tokens != null && connection.isMissingResponse()) {
+        if (task.pacing != null && connection.isMissingResponse()) {
             return false; // all tasks that are sent meanwhile would start together
         }
         // A member returns the tasks that wait behind slow ones. A task with a key would then be sent to its owner again and again.
@@ -203,7 +205,8 @@ final class MemberLink {
         }
         onLoadChanged.accept(this);
         var begin = new Command.Begin(
-                task.id, task.run.id, task.index, task.nextAttempt(), held == null ? 0 : held.id, task.argument, task.observed);
+                task.id, task.run.id, task.index, task.nextAttempt(), held == null ? 0 : held.id, task.argument, task.observed,
+                startDeadlines.assign(task));
         if (connection.unsent() >= (siblings - slots()) / URGENT_PART) {
             connection.send(begin);
         } else {
@@ -237,7 +240,7 @@ final class MemberLink {
     List<SentTask> withdrawRateLimited() {
         return withdraw(command -> command instanceof Command.Begin begin
                 && !Outbox.isLarge(begin)
-                && Objects.requireNonNull(tasks.get(begin.task())).tokens != null);
+                && Objects.requireNonNull(tasks.get(begin.task())).pacing != null);
     }
 
     private List<SentTask> withdraw(Predicate<Message> isUnwanted) {

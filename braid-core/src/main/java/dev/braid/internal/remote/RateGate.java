@@ -5,6 +5,7 @@ import dev.braid.internal.wire.Event;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #HOLD_NANOS}, which doubles each time.
  *
  * <p>Tasks that wait at a member cannot be renewed, so only as many are sent in advance as the rates allow within the jitter and the
- * network's latency. That is enough to sustain the rates.
+ * network's latency. That is enough to sustain the rates. A member returns a task that misses its {@linkplain StartDeadlines deadline}.
  */
 final class RateGate {
 
@@ -30,6 +31,21 @@ final class RateGate {
     private static final long JITTER_NANOS = 20_000_000;
 
     private static final long HOLD_NANOS = 1_000_000_000;
+
+    /** The tokens of one task, and what has happened to it at the gate. */
+    static final class Pacing {
+
+        final RemoteTokens tokens;
+        private boolean isWaiting;
+        private boolean hasWaited;
+        private boolean isSentAhead; // whether it may have had to wait at its member
+        private long latencyNanos; // of the connection to that member
+        private int expiredHolds;
+
+        Pacing(RemoteTokens tokens) {
+            this.tokens = tokens;
+        }
+    }
 
     /** What a task keeps while it waits for tokens, besides its permit. */
     private record Hold(@Nullable SentReservation resources, long until) {}
@@ -48,21 +64,22 @@ final class RateGate {
 
     /** Returns whether a task may be sent now. Otherwise its thread is woken to wait for tokens, and {@code resources} are kept for it. */
     boolean admit(SentTask task, MemberLink link, @Nullable SentReservation resources, Changes changes) {
-        RemoteTokens tokens = task.tokens;
-        if (tokens == null) {
+        Pacing pacing = task.pacing;
+        if (pacing == null) {
             return true;
         }
+        RemoteTokens tokens = pacing.tokens;
         RemoteRun run = task.run;
-        long delay = delayNanos(task, tokens, link);
+        long delay = delayNanos(run, pacing, link);
         boolean isLate = delay > JITTER_NANOS;
         if (run.hasRates()) {
-            run.expectsLateTasks = task.hasAwaitedTokens ? run.expectsLateTasks : isLate;
-            task.isSentAhead = link.isFull(run);
-            task.latencyNanos = link.connection.latencyNanos();
+            run.expectsLateTasks = pacing.hasWaited ? run.expectsLateTasks : isLate;
+            pacing.isSentAhead = link.isFull(run);
+            pacing.latencyNanos = link.connection.latencyNanos();
             limitAhead(run, tokens, link);
         }
         if (!isLate && tokens.isComplete()) {
-            if (delay > PROMPT_NANOS && !task.isSentAhead) {
+            if (delay > PROMPT_NANOS && !pacing.isSentAhead) {
                 tokens.postponeWindows();
             }
             return true;
@@ -70,16 +87,28 @@ final class RateGate {
         if (tokens.tryRenew()) {
             return true;
         }
-        holds.put(task, new Hold(resources, clock.now() + (HOLD_NANOS << task.expiredHolds)));
-        task.isAwaitingTokens = true;
-        task.hasAwaitedTokens = true;
+        holds.put(task, new Hold(resources, clock.now() + (HOLD_NANOS << pacing.expiredHolds)));
+        pacing.isWaiting = true;
+        pacing.hasWaited = true;
         changes.actions.add(task::wake);
         return false;
     }
 
+    /** Aborts a task's wait for tokens and releases its resources. Returns false if it was not waiting. */
+    boolean cancelWait(SentTask task, Changes changes) {
+        if (task.pacing == null || !task.pacing.isWaiting) {
+            return false;
+        }
+        SentReservation resources = leave(task);
+        if (resources != null) {
+            resources.release(changes);
+        }
+        return true;
+    }
+
     /** Ends a task's wait for tokens. Returns the resources that it still has, which the caller must use or release. */
     @Nullable SentReservation leave(SentTask task) {
-        task.isAwaitingTokens = false;
+        Objects.requireNonNull(task.pacing).isWaiting = false;
         Hold hold = holds.remove(task);
         return hold == null ? null : hold.resources;
     }
@@ -91,7 +120,7 @@ final class RateGate {
             if (now < hold.until) {
                 return false;
             }
-            entry.getKey().expiredHolds++;
+            Objects.requireNonNull(entry.getKey().pacing).expiredHolds++;
             permits.release(entry.getKey(), changes);
             if (hold.resources != null) {
                 hold.resources.release(changes);
@@ -102,11 +131,12 @@ final class RateGate {
 
     /** Corrects the charge of a task that may have waited at its member. Called by the task's thread, without the lock. */
     static void onAnswered(SentTask task, Event outcome) {
-        RemoteTokens tokens = task.tokens;
-        if (tokens != null && task.isSentAhead) {
+        Pacing pacing = task.pacing;
+        if (pacing != null && pacing.isSentAhead) {
+            RemoteTokens tokens = pacing.tokens;
             long ranFor = outcome instanceof Event.Returned returned ? returned.nanos() : 0;
             tokens.postponeQuotas();
-            if (tokens.ageNanos() - ranFor > JITTER_NANOS + task.latencyNanos) {
+            if (tokens.ageNanos() - ranFor > JITTER_NANOS + pacing.latencyNanos) {
                 tokens.postponeWindows();
             }
         }
@@ -120,12 +150,12 @@ final class RateGate {
      * The round trips for reservations do not count: they delay every task alike, which does not change the rate. The tokens of an
      * enclosing local task may have paid for other work too, so only an outage makes them late.
      */
-    private long delayNanos(SentTask task, RemoteTokens tokens, MemberLink link) {
-        long age = tokens.ageNanos();
-        if (!task.run.hasRates() && !task.hasAwaitedTokens && age <= clock.withGaps() - link.availableSince) {
+    private long delayNanos(RemoteRun run, Pacing pacing, MemberLink link) {
+        long age = pacing.tokens.ageNanos();
+        if (!run.hasRates() && !pacing.hasWaited && age <= clock.withGaps() - link.availableSince) {
             return 0;
         }
-        return task.run.needsReservations() ? age - link.connection.latencyNanos() : age;
+        return run.needsReservations() ? age - link.connection.latencyNanos() : age;
     }
 
     private void limitAhead(RemoteRun run, RemoteTokens tokens, MemberLink link) {

@@ -9,6 +9,7 @@ import dev.braid.internal.context.Failures;
 import dev.braid.internal.host.ContextClassLoader;
 import dev.braid.internal.limit.RemoteTokens;
 import dev.braid.internal.observe.TaskObservation;
+import dev.braid.internal.remote.RateGate.Pacing;
 import dev.braid.internal.remote.SentTask.Answer;
 import dev.braid.internal.run.AttemptTokens;
 import dev.braid.internal.run.TaskWorker;
@@ -55,12 +56,12 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         TaskWorker worker = TaskWorker.requireCurrent();
         HedgeSource hedge = worker.run().source() instanceof HedgeSource source ? source : null;
         long index = hedge == null ? worker.index() : hedge.taskIndex();
-        RemoteTokens tokens = tokensOf(worker);
+        Pacing pacing = pacingOf(worker);
         Payload argument = ObjectCodec.writeTask(() -> run.label() + "/" + index, element);
         TaskWorker retried = retriedTask(worker);
         RetryPlacement retry = retried == null ? RetryPlacement.FIRST_ATTEMPT : RetryPlacement.of(retried);
         String owner = run.affinity.ownerOf(HedgeSource.taskOf(worker), element);
-        var task = new SentTask(run, index, element.getClass(), owner, retry, tokens, argument, run.captureObservers());
+        var task = new SentTask(run, index, element.getClass(), owner, retry, pacing, argument, run.captureObservers());
         if (hedge != null) {
             task.sibling = run.addAttempt(task, hedge);
         }
@@ -80,17 +81,19 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         return own == null && hasOneTask() ? retriedCaller : own;
     }
 
-    /** Returns the attempt's tokens, or else the calling task's tokens if the call has only one task; null if there are none. */
-    private @Nullable RemoteTokens tokensOf(TaskWorker worker) {
-        AttemptTokens taken = worker.tokens() == null && callerTokens != null && hasOneTask() ? callerTokens : worker.tokens();
-        if (taken == null) {
-            return null;
+    /** Takes over the attempt's tokens, or else the calling task's tokens if the call has only one task. Returns null if there are none. */
+    private @Nullable Pacing pacingOf(TaskWorker worker) {
+        AttemptTokens own = worker.tokens();
+        if (own == null) {
+            return callerTokens != null && hasOneTask()
+                    ? RemoteTokens.ofEnclosingTask(callerTokens, worker.context()).map(Pacing::new).orElse(null)
+                    : null;
         }
-        var tokens = new RemoteTokens(taken, worker.context());
+        RemoteTokens tokens = RemoteTokens.of(own, worker.context());
         if (run.expectsLateTasks) {
             tokens.release(); // otherwise each task would use two tokens
         }
-        return tokens;
+        return new Pacing(tokens);
     }
 
     private boolean hasOneTask() {

@@ -4,7 +4,7 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.Timer;
-import dev.braid.internal.limit.RemoteTokens;
+import dev.braid.internal.remote.RateGate.Pacing;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.Payload;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ final class SentTask implements SentReservation.Claimant {
     final Class<?> type; // of the element
     final @Nullable String owner; // the member that has its data
     final RetryPlacement retry;
-    final @Nullable RemoteTokens tokens; // null without a rate limit
+    final @Nullable Pacing pacing; // null without a rate limit
     final Payload argument;
     final Payload observed; // what observers have captured for the function
     private final ContextNode context = CurrentContext.node();
@@ -57,23 +57,16 @@ final class SentTask implements SentReservation.Claimant {
     Suspects.Losses losses = Suspects.Losses.NONE;
     int unfinished; // how many others have begun the task without an end that counts
 
-    // The state of the RateGate, also guarded by the cluster.
-    boolean isAwaitingTokens;
-    boolean hasAwaitedTokens;
-    boolean isSentAhead; // whether it may have had to wait at its member
-    long latencyNanos; // of the connection to that member
-    int expiredHolds;
-
     /** Creates an attempt of the calling task. */
     SentTask(
-            RemoteRun run, long index, Class<?> type, @Nullable String owner, RetryPlacement retry, @Nullable RemoteTokens tokens,
+            RemoteRun run, long index, Class<?> type, @Nullable String owner, RetryPlacement retry, @Nullable Pacing pacing,
             Payload argument, Payload observed) {
         this.run = run;
         this.index = index;
         this.type = type;
         this.owner = owner;
         this.retry = retry;
-        this.tokens = tokens;
+        this.pacing = pacing;
         this.argument = argument;
         this.observed = observed;
     }
@@ -86,7 +79,7 @@ final class SentTask implements SentReservation.Claimant {
 
     /** Returns the next attempt of a task that has ended with a result that cannot be used. */
     SentTask again() {
-        var next = new SentTask(run, index, type, owner, retry, tokens, argument, observed);
+        var next = new SentTask(run, index, type, owner, retry, pacing, argument, observed);
         next.sibling = sibling;
         next.refusals.putAll(refusals);
         next.losses = losses;
@@ -97,8 +90,8 @@ final class SentTask implements SentReservation.Claimant {
 
     /** Records that the function may have started, so that a rerun needs new tokens. */
     void spendTokens() {
-        if (tokens != null) {
-            tokens.spend();
+        if (pacing != null) {
+            pacing.tokens.spend();
         }
     }
 
@@ -159,7 +152,7 @@ final class SentTask implements SentReservation.Claimant {
             waiter.await();
             while (answer == null) {
                 waiter = newWaiter();
-                Objects.requireNonNull(tokens).renew();
+                Objects.requireNonNull(pacing).tokens.renew();
                 run.cluster().onTokensRenewed(this);
                 waiter.await();
             }

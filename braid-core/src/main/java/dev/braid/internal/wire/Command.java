@@ -35,8 +35,13 @@ public sealed interface Command extends Message {
      * @param attempt how many members have begun this task, this one included
      * @param reservation has the resources of the task, and ends with it; 0 if the task needs none
      * @param observed what observers have captured for the function: a {@link SentContext} as bytes; empty if nothing
+     * @param startBy the time on the member's clock after which it reports the task as {@link Event.Late}, or {@link #ANY_TIME}
      */
-    record Begin(long task, int run, long index, int attempt, long reservation, Payload argument, Payload observed) implements Command {
+    record Begin(long task, int run, long index, int attempt, long reservation, Payload argument, Payload observed, long startBy)
+            implements Command {
+
+        /** The only value that members before {@link Response#REVISION} 1 can read. */
+        public static final long ANY_TIME = Long.MAX_VALUE;
 
         @Override
         public Payload payload() {
@@ -45,7 +50,7 @@ public sealed interface Command extends Message {
 
         @Override
         public Begin with(Payload payload) {
-            return new Begin(task, run, index, attempt, reservation, payload, observed);
+            return new Begin(task, run, index, attempt, reservation, payload, observed, startBy);
         }
 
         @Override
@@ -84,8 +89,8 @@ public sealed interface Command extends Message {
                 function.write(out);
                 out.writeLong(remainingNanos);
             }
-            case Begin(long task, int run, long index, int attempt, long reservation, Payload argument, Payload observed) -> {
-                out.writeByte(1);
+            case Begin(long task, int run, long index, int attempt, long reservation, Payload argument, Payload observed, long startBy) -> {
+                out.writeByte(startBy == Begin.ANY_TIME ? 1 : 7);
                 out.writeLong(task);
                 out.writeInt(run);
                 out.writeLong(index);
@@ -93,6 +98,9 @@ public sealed interface Command extends Message {
                 out.writeLong(reservation);
                 argument.write(out);
                 observed.write(out);
+                if (startBy != Begin.ANY_TIME) {
+                    out.writeLong(startBy);
+                }
             }
             case Cancel(long task) -> {
                 out.writeByte(2);
@@ -130,7 +138,9 @@ public sealed interface Command extends Message {
     static Command read(byte kind, DataInput in) throws IOException {
         return switch (kind) {
             case 0 -> new Open(in.readInt(), RunSettings.read(in), Payload.read(in), in.readLong());
-            case 1 -> new Begin(in.readLong(), in.readInt(), in.readLong(), in.readInt(), in.readLong(), Payload.read(in), Payload.read(in));
+            case 1, 7 -> new Begin(
+                    in.readLong(), in.readInt(), in.readLong(), in.readInt(), in.readLong(), Payload.read(in), Payload.read(in),
+                    kind == 1 ? Begin.ANY_TIME : in.readLong());
             case 2 -> new Cancel(in.readLong());
             case 3 -> new End(in.readInt());
             case 4 -> new Reserve(in.readLong(), Frames.readList(in, Need::read), in.readBoolean());

@@ -51,6 +51,9 @@ public sealed interface Event extends Message {
      */
     record Unfinished(long task, boolean begun) implements Event {}
 
+    /** A task was not started, because its {@linkplain Command.Begin#startBy start deadline} had passed. */
+    record Late(long task) implements Event {}
+
     /**
      * The member cannot read the element of a task.
      *
@@ -94,6 +97,10 @@ public sealed interface Event extends Message {
                 out.writeByte(2);
                 out.writeLong(task);
                 out.writeBoolean(begun);
+            }
+            case Late(long task) -> {
+                out.writeByte(9);
+                out.writeLong(task);
             }
             case RunRefused(int run, String reason) -> {
                 out.writeByte(3);
@@ -140,6 +147,7 @@ public sealed interface Event extends Message {
             case 6 -> new Expired();
             case 7 -> new Offer(Set.copyOf(Frames.readList(in, Frames::readText)), readResources(in));
             case 8 -> new Warning(Frames.readText(in));
+            case 9 -> new Late(in.readLong());
             default -> throw new IOException("unknown event type " + kind);
         };
     }

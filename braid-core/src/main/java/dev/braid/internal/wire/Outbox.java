@@ -76,6 +76,11 @@ public final class Outbox {
         return allBytes >= WINDOW_BYTES;
     }
 
+    /** Returns the approximate size of the unconfirmed messages. */
+    public long bytes() {
+        return allBytes;
+    }
+
     public Batch take() {
         int start = sent;
         while (canSend()) {

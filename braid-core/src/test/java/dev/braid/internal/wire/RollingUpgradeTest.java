@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
 import dev.braid.Outcome;
+import dev.braid.Rate;
 import dev.braid.engine.Engine;
 import dev.braid.engine.MemberProfile;
 import dev.braid.engine.TaskServer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -46,7 +48,7 @@ public class RollingUpgradeTest {
     private static final List<Message> COMMANDS = List.of(
             new Command.Open(
                     1, new RunSettings("run", "holder", List.of(new ClassVersion("C", 2)), 3, 4, 5, true, false, true), Payload.EMPTY, 6),
-            new Command.Begin(1, 2, 3, 4, 5, Payload.EMPTY, Payload.EMPTY),
+            new Command.Begin(1, 2, 3, 4, 5, Payload.EMPTY, Payload.EMPTY, Command.Begin.ANY_TIME),
             new Command.Cancel(1),
             new Command.End(2),
             new Command.Reserve(1, List.of(Need.permitOf("api", 20)), true),
@@ -68,6 +70,7 @@ public class RollingUpgradeTest {
 
     private final Map<String, TaskServer> servers = Map.of("a", server(), "b", server(), "c", server());
     private final Set<Class<?>> sentKinds = ConcurrentHashMap.newKeySet();
+    private final Set<Long> startDeadlines = ConcurrentHashMap.newKeySet();
 
     @Test void a_request_only_extends_the_released_one() {
         var request = new Request(1, 2, 3, 4, true, 5, new Batch(6, COMMANDS), 0);
@@ -77,7 +80,7 @@ public class RollingUpgradeTest {
     }
 
     @Test void a_response_only_extends_the_released_one() {
-        var response = new Response(1, 2, 3, 4, new Batch(5, EVENTS), Response.NOT_REPORTED);
+        var response = new Response(1, 2, 3, 4, new Batch(5, EVENTS), Response.NOT_REPORTED, 0);
 
         assertThat(Response.of(RESPONSE)).isEqualTo(response);
         assertThat(response.toBytes()).startsWith(RESPONSE);
@@ -100,6 +103,13 @@ public class RollingUpgradeTest {
         contend(0, 0);
 
         assertThat(sentKinds).contains(Command.Standby.class, Event.Warning.class);
+        assertThat(startDeadlines).isNotEmpty().doesNotContain(Command.Begin.ANY_TIME);
+    }
+
+    @Test void a_member_that_reports_no_revision_gets_no_start_deadlines() throws Exception {
+        contend(0, Integer.BYTES);
+
+        assertThat(startDeadlines).containsExactly(Command.Begin.ANY_TIME);
     }
 
     /** One caller holds all resources, while another waits for them with a different number for the same shared limit. */
@@ -126,8 +136,8 @@ public class RollingUpgradeTest {
     }
 
     private static FutureTask<List<Integer>> start(Engine engine, int limit, List<Integer> tasks) {
-        var call = new FutureTask<List<Integer>>(() ->
-                FanOut.unlimited().on(engine).withResource("gpu", 1).withSharedLimit("api", limit).map(tasks, RollingUpgradeTest::hold));
+        var call = new FutureTask<List<Integer>>(() -> FanOut.unlimited().withRate(Rate.of(1_000, Duration.ofSeconds(1)))
+                .on(engine).withResource("gpu", 1).withSharedLimit("api", limit).map(tasks, RollingUpgradeTest::hold));
         Thread.startVirtualThread(call);
         return call;
     }
@@ -166,6 +176,9 @@ public class RollingUpgradeTest {
         protected CompletionStage<byte[]> send(String member, byte[] request) {
             for (Message command : Request.of(request).commands().messages()) {
                 sentKinds.add(command.getClass());
+                if (command instanceof Command.Begin begin) {
+                    startDeadlines.add(begin.startBy());
+                }
                 boolean isForResource = command instanceof Command.Standby
                         || (command instanceof Command.Reserve reserve && !reserve.needs().getFirst().isPermit());
                 if (isForResource && asked.add(member)) {

@@ -14,14 +14,18 @@ import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.Permits;
 import dev.braid.Rate;
+import dev.braid.engine.Engine;
 import dev.braid.engine.MemberProfile;
 import dev.braid.engine.RemoteFanOut;
+import dev.braid.engine.TaskServer;
 import dev.braid.test.TestCluster;
 import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.InVirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +75,13 @@ class ClusterRateTest {
 
     private static TestCluster cluster() {
         return Members.numbered(3, MemberProfile.ofSlots(16).withResource("gpu", 16));
+    }
+
+    private static TestCluster clusterThatHangs() {
+        TestCluster cluster = cluster();
+        BackgroundThread.startAfter(ofMillis(1_550), () -> MEMBERS.forEach(cluster::hang));
+        BackgroundThread.startAfter(ofSeconds(6), () -> MEMBERS.forEach(cluster::resume));
+        return cluster;
     }
 
     private static long mostStartsIn(Duration period) {
@@ -151,15 +162,49 @@ class ClusterRateTest {
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(21));
     }
 
+    @ParameterizedTest
+    @MethodSource("policies")
+    @InVirtualTime
+    void the_rate_holds_for_tasks_that_are_in_transit_while_members_hang(Needs needs, Pace pace) throws Exception {
+        needs.of(pace.policy(), clusterThatHangs()).forEach(numbers(100), _ -> Journal.work(ofMillis(20)));
+
+        assertThat(Journal.entries()).hasSize(100);
+        assertThat(mostStartsPerSecond()).isEqualTo(10);
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(15));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @InVirtualTime
+    void the_rate_of_local_tasks_holds_for_remote_tasks_that_are_in_transit_while_members_hang(Pace pace) throws Exception {
+        TestCluster cluster = clusterThatHangs();
+
+        pace.policy().forEach(numbers(100), number -> CALLS.on(cluster).forEach(List.of(number), _ -> Journal.work(ofMillis(20))));
+
+        assertThat(mostStartsPerSecond()).isEqualTo(10);
+    }
+
     @VirtualTimeTest(schedules = 5)
-    void after_a_network_outage_only_the_tasks_that_were_in_transit_start_late() throws Exception {
-        TestCluster cluster = cluster();
-        BackgroundThread.startAfter(ofMillis(1_550), () -> MEMBERS.forEach(cluster::hang));
-        BackgroundThread.startAfter(ofSeconds(9), () -> MEMBERS.forEach(cluster::resume));
+    void tasks_still_start_if_the_network_stays_slow() throws Exception {
+        var server = new TaskServer(64, getClass().getClassLoader(), null);
+        Engine congested = new Engine() {
+            @Override
+            protected List<String> members() {
+                return List.of("a");
+            }
 
-        Pace.BUCKET.policy().on(cluster).forEach(numbers(100), _ -> Journal.work(ofMillis(20)));
+            @Override
+            protected CompletionStage<byte[]> send(String member, byte[] request) {
+                var arrival = new CompletableFuture<byte[]>();
+                BackgroundThread.startAfter(ofMillis(VirtualTime.elapsed().toSeconds() < 1 ? 0 : 700), () -> arrival.complete(request));
+                return arrival.thenCompose(server::answer);
+            }
+        };
 
-        assertThat(mostStartsPerSecond()).isLessThanOrEqualTo(10 + 2L * MEMBERS.size());
+        Pace.BUCKET.policy().withTimeout(ofMinutes(1)).on(congested).forEach(numbers(200), _ -> {});
+
+        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(25));
+        Context.sleep(ofSeconds(5));
     }
 
     @ParameterizedTest
@@ -240,13 +285,15 @@ class ClusterRateTest {
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(5));
     }
 
-    @VirtualTimeTest
-    void a_rerun_does_not_wait_for_a_quota_that_the_local_task_has_used_for_other_work() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"PT1M, PT1S", "PT1H, PT0S"})
+    @InVirtualTime
+    void a_rerun_does_not_wait_for_a_quota_that_the_local_task_may_need_for_other_work(Duration period, Duration before) throws Exception {
         TestCluster cluster = cluster();
         BackgroundThread.startAfter(ofSeconds(2), () -> cluster.kill("m0"));
 
-        CALLS.withRate(Rate.slidingWindow(10, ofHours(1))).forEach(numbers(10), number -> {
-            Context.sleep(ofSeconds(1));
+        CALLS.withRate(Rate.slidingWindow(10, period)).forEach(numbers(10), number -> {
+            Context.sleep(before);
             CALLS.on(cluster).forEach(List.of(number), _ -> Journal.work(ofSeconds(3)));
         });
 

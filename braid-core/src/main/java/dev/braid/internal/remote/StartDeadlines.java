@@ -1,0 +1,55 @@
+package dev.braid.internal.remote;
+
+import dev.braid.internal.wire.Command;
+
+/**
+ * Decides by when a member must start a task with a rate limit. Without a deadline, the tasks that are in transit while the member or the
+ * network hangs would start together afterward. Used under the lock of the {@link Cluster}.
+ *
+ * <p>The allowance doubles whenever it was too short, so that tasks still start on a link that stays slow.
+ */
+final class StartDeadlines {
+
+    /** Covers the time for which a task that is sent in advance normally waits at the member. */
+    private static final long BASE_NANOS = 200_000_000;
+
+    /** Allows for a link with 1 Mbit/s. */
+    private static final long NANOS_PER_BYTE = 8_000;
+
+    /** The allowance is halved again after this long without a change. */
+    private static final long DECAY_NANOS = 60_000_000_000L;
+
+    private final Connection connection;
+    private int doublings;
+    private long changedAt; // on the member's clock
+    private long lastTask;
+    private long firstTaskSinceDoubling;
+
+    StartDeadlines(Connection connection) {
+        this.connection = connection;
+    }
+
+    /** Returns the {@linkplain Command.Begin#startBy deadline} for a task that is about to be sent. */
+    long assign(SentTask task) {
+        if (task.pacing == null || !connection.supportsStartDeadlines()) {
+            return Command.Begin.ANY_TIME;
+        }
+        long now = connection.memberTime();
+        while (doublings > 0 && now - changedAt >= DECAY_NANOS) {
+            doublings--;
+            changedAt += DECAY_NANOS;
+        }
+        lastTask = task.id;
+        long transfer = NANOS_PER_BYTE * (connection.unconfirmedBytes() + task.argument.size());
+        return now + ((BASE_NANOS + connection.latencyNanos() + transfer) << doublings);
+    }
+
+    /** Records that a task has missed its deadline. All tasks that were sent with the same allowance count as one miss. */
+    void onMissed(SentTask task) {
+        if (task.id >= firstTaskSinceDoubling) {
+            doublings++;
+            changedAt = connection.memberTime();
+            firstTaskSinceDoubling = lastTask + 1;
+        }
+    }
+}
