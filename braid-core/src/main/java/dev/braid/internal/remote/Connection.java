@@ -33,7 +33,7 @@ final class Connection {
     private static final long UNKNOWN_PAUSE_NANOS = 500_000_000;
 
     /** A greater delay is an outage, which says nothing about later responses. */
-    private static final long MAX_JITTER_NANOS = 50_000_000;
+    private static final long MAX_JITTER_NANOS = 100_000_000;
 
     private static final int JITTER_MEMORY = 16;
 
@@ -257,7 +257,7 @@ final class Connection {
 
     /** Estimates how long it takes to get the answer to a command, which may first have to wait for a request that is under way. */
     long latencyNanos() {
-        return 2 * roundTripNanos + 4 * jitterNanos;
+        return 2 * roundTripNanos + 8 * jitterNanos;
     }
 
     /** Returns the current time on the member's clock, minus the transit time of its last response. */
