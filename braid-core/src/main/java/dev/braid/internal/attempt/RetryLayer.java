@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /** Retries a task according to its {@link Retry}. It is the outermost layer, so the other policies apply to each attempt. */
 public final class RetryLayer extends WorkerFunction {
 
+    private static final long RECHECK_NANOS = 100_000_000;
+
     private final RetryRule retry;
     private final RetryListener listener;
     private final TaskFunction<Object, @Nullable Object, Exception> function;
@@ -96,9 +98,7 @@ public final class RetryLayer extends WorkerFunction {
             }
             discardResult(worker, attempt);
             listener.onRetry(worker.index());
-            do {
-                await(worker, pause, earlier);
-            } while (pause > 0 && listener.prolongsBackoff(worker.index()) && !outlastsDeadline(worker.context(), pause));
+            await(worker, pause, earlier);
         }
     }
 
@@ -192,7 +192,7 @@ public final class RetryLayer extends WorkerFunction {
         return deadline != ContextNode.NO_DEADLINE && deadline - context.host().nanoTime() <= pause;
     }
 
-    private static void await(TaskWorker worker, long pause, List<Throwable> earlier) throws Exception {
+    private void await(TaskWorker worker, long pause, List<Throwable> earlier) throws Exception {
         worker.endAttempt(); // clears a leftover interrupt, which would abort the backoff; cancellation stays in effect
         try {
             if (pause == 0) {
@@ -203,12 +203,23 @@ public final class RetryLayer extends WorkerFunction {
             worker.run().onBackoff();
             worker.setWait(() -> "waiting to retry");
             new Waiter().awaitNanos(pause);
+            awaitListener(worker, pause);
             context.throwIfCancelledWithoutYield(); // the wait does not report a cancellation that arrives just as it finishes
         } catch (Throwable thrown) {
             Failures.suppress(thrown, earlier);
             throw thrown;
         } finally {
             worker.setWait(null);
+        }
+    }
+
+    private void awaitListener(TaskWorker worker, long pause) throws InterruptedException {
+        while (pause > 0 && !outlastsDeadline(worker.context(), pause + RECHECK_NANOS)) {
+            var waiter = new Waiter();
+            if (!listener.prolongsBackoff(worker.index(), waiter::signal)) {
+                return;
+            }
+            waiter.awaitNanos(RECHECK_NANOS);
         }
     }
 

@@ -8,8 +8,8 @@ public interface RetryListener {
     /** The attempt has failed, and the task is about to wait for its next one. */
     default void onRetry(long index) {}
 
-    /** Returns whether the task should repeat its backoff instead of starting the next attempt. */
-    default boolean prolongsBackoff(long index) {
+    /** Returns whether the task should keep waiting after its backoff, and ask again shortly or when {@code wakeUp} is called. */
+    default boolean prolongsBackoff(long index, Runnable wakeUp) {
         return false;
     }
 

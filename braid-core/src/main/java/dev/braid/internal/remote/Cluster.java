@@ -536,6 +536,12 @@ public final class Cluster {
         return slots == 0 ? Integer.MAX_VALUE : run.capacityOf(owner, slots);
     }
 
+    /** Returns how many of a run's slots have no task: at {@code owner}, or at all members if that is null or gone. */
+    synchronized long emptySlots(@Nullable String owner, RemoteRun run) {
+        MemberLink link = owner == null ? null : members.get(owner);
+        return link == null ? run.slotCount() - run.tasksAtMembers : link.slots() - link.taskCount(run);
+    }
+
     @Override
     public synchronized String toString() {
         return members.toString();

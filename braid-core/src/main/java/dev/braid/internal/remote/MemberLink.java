@@ -155,6 +155,10 @@ final class MemberLink {
         return tasks.size();
     }
 
+    int taskCount(RemoteRun run) {
+        return runs.getOrDefault(run, 0);
+    }
+
     List<SentTask> suspects() {
         return tasks.values().stream().filter(SentTask::isSuspect).toList();
     }
@@ -177,12 +181,12 @@ final class MemberLink {
         }
         // A member returns the tasks that wait behind slow ones. A task with a key would then be sent to its owner again and again.
         boolean wouldComeBack = run.stalled.contains(this) || (task.owner != null && run.hasStalled);
-        return !isFull(run) || (!wouldComeBack && runs.getOrDefault(run, 0) < run.capacity.tasksFor(slots()));
+        return !isFull(run) || (!wouldComeBack && taskCount(run) < run.capacity.tasksFor(slots()));
     }
 
     /** Returns whether {@code run} has a task here for each slot. */
     boolean isFull(RemoteRun run) {
-        return runs.getOrDefault(run, 0) >= slots();
+        return taskCount(run) >= slots();
     }
 
     /** Sends a task, with the granted resources that it will hold, if it needs any. */
@@ -193,6 +197,7 @@ final class MemberLink {
             connection.send(new Command.Open(task.run.id, task.run.settings, task.run.function, task.remainingNanos()));
         }
         task.link = this;
+        task.run.tasksAtMembers++;
         task.member = member;
         task.id = nextTask++;
         tasks.put(task.id, task);
@@ -262,7 +267,7 @@ final class MemberLink {
         if (task == null) {
             throw new IllegalStateException(member + " reported a task that was never sent to it");
         }
-        task.link = null;
+        detach(task);
         runs.computeIfPresent(task.run, (_, count) -> count - 1);
         if (!isFull(task.run)) {
             task.run.full.remove(this);
@@ -274,10 +279,15 @@ final class MemberLink {
     /** The member is lost. Returns its tasks. */
     List<SentTask> removeAll() {
         List<SentTask> lost = new ArrayList<>(tasks.values());
-        lost.forEach(task -> task.link = null);
+        lost.forEach(MemberLink::detach);
         tasks.clear();
         reservations.clear();
         return lost;
+    }
+
+    private static void detach(SentTask task) {
+        task.link = null;
+        task.run.tasksAtMembers--;
     }
 
     // Reservations

@@ -55,7 +55,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     private final Map<HedgeSource, SentTask> firstAttempts = new ConcurrentHashMap<>();
 
     final Affinity affinity = new Affinity(this);
-    final RetrySlots retrySlots = new RetrySlots(this::onSlotsLent);
+    final RetrySlots retrySlots = new RetrySlots(this);
 
     /** Whether the last task waited for longer than its tokens count; written by the {@link RateGate}, read by starting tasks. */
     volatile boolean expectsLateTasks;
@@ -67,6 +67,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     final Set<MemberLink> full = new HashSet<>(); // the members of its group at which it has a task for each slot
     final Set<Backlog> backlogs = new LinkedHashSet<>(); // its waiting tasks, except those bound to the owner of their key
     @Nullable MemberLink lastLink; // the member that got its latest task
+    int tasksAtMembers;
     long lastUsable; // the last time that a member was known to accept this run's tasks, if none does now
     boolean over; // whether it was cancelled, so that no more tasks start
     final CapacityEstimator capacity = new CapacityEstimator();
@@ -143,7 +144,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         return (int) (capacity.tasksFor(slots) + Math.min(retrySlots.lentAt(owner), capacity.waitingRetriesFor(slots)));
     }
 
-    private void onSlotsLent() {
+    void onLentSlotsChanged() {
         cluster.updateCapacity(this);
         Objects.requireNonNull(source).applyKeyLimits();
     }

@@ -60,12 +60,15 @@ class PlacementGridTest {
                 Arguments.of(new Workload("outage, backoff 10 s", 4, 4).outage(30).backoff(10).retries(1), 16),
                 Arguments.of(new Workload("outage after slots were lent", 4, 4).outage(30).backoff(10).retries(1).flaky(0.2), 25),
                 Arguments.of(new Workload("outage, slow failures", 8, 8).outage(30).backoff(2).brokenMillis(3_000), 16),
+                Arguments.of(new Workload("40% fail", 8, 8).outage(30).outageShare(0.4).backoff(10).retries(1), 14),
+                Arguments.of(new Workload("overload, 12 of 16 admitted", 8, 8).admitted(12).backoff(10).retries(1), 8),
+                Arguments.of(new Workload("overload, hot key", 16, 16).admitted(12).backoff(10).retries(1).key(_ -> 0), 9),
                 Arguments.of(new Workload("outage, hot key", 4, 4).outage(30).backoff(2).tasks(100).key(_ -> 0), 52));
     }
 
     @ParameterizedTest
     @MethodSource("outages")
-    void an_outage_of_the_called_service_fails_no_additional_tasks(Workload workload, int unavoidable) throws Exception {
+    void an_outage_or_overload_of_the_called_service_fails_no_additional_tasks(Workload workload, int unavoidable) throws Exception {
         assertThat(workload.run().failed()).isBetween(1, unavoidable);
     }
 }

@@ -36,6 +36,7 @@ final class Workload {
     private final String name;
     private final int[] slots;
     private final Map<Integer, Integer> attempts = new HashMap<>();
+    private final Random service = new Random(2);
     private int tasks = 400;
     private int retries = 3;
     private int backoff; // in seconds, like the next two
@@ -49,7 +50,10 @@ final class Workload {
     private double stragglers;
     private double missing; // the share of tasks that fail at the first members
     private int missingAt = 1;
-    private int outage; // for how many seconds all attempts fail, from second 10
+    private int outage; // for how many seconds the next share of attempts fail, from second 10
+    private double outageShare = 1;
+    private int admitted = Integer.MAX_VALUE; // how many concurrent attempts the called service accepts, from second 2
+    private int inService;
     private IntUnaryOperator key;
     double allowed = 1.5; // the time, divided by the ideal
 
@@ -128,6 +132,16 @@ final class Workload {
         return this;
     }
 
+    Workload outageShare(double value) {
+        outageShare = value;
+        return this;
+    }
+
+    Workload admitted(int value) {
+        admitted = value;
+        return this;
+    }
+
     Workload key(IntUnaryOperator value) {
         key = value;
         return this;
@@ -182,12 +196,15 @@ final class Workload {
         int member = Integer.parseInt(Members.current().substring(1));
         long second = VirtualTime.elapsed().toSeconds();
         boolean isMissing = missing > 0 && member < missingAt && job.id % Math.round(1 / missing) == 0;
-        if (member < broken || isMissing || (second >= 10 && second < 10 + outage)) {
+        boolean isDown = second >= 10 && second < 10 + outage && service.nextDouble() < outageShare;
+        if (member < broken || isMissing || isDown || (second >= 2 && inService >= admitted)) {
             Context.sleep(ofMillis(brokenMillis));
             throw new IOException("unavailable");
         }
         int attempt = attempts.merge(job.id, 1, Integer::sum);
+        inService++;
         Context.sleep(ofMillis(attempt == 1 ? job.firstMillis : job.millis).multipliedBy(slowdownOf(member)));
+        inService--;
         if (attempt <= job.failures) {
             throw new IOException("transient");
         }
