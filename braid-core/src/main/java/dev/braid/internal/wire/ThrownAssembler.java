@@ -28,8 +28,8 @@ final class ThrownAssembler {
         this.codec = codec;
     }
 
-    static Throwable assemble(Payload parts, ObjectCodec codec) throws IOException {
-        return new ThrownAssembler(ThrownPart.readAll(codec.filtered(parts, null)), codec).get(0);
+    static Throwable assemble(Payload parts, ThrownText rootText, ObjectCodec codec) throws IOException {
+        return new ThrownAssembler(ThrownPart.readAll(codec.filtered(parts, null), rootText), codec).get(0);
     }
 
     private Throwable get(int index) {
@@ -46,7 +46,7 @@ final class ThrownAssembler {
         String problem = part.problem();
         if (!part.object().isEmpty()) {
             try {
-                Object object = codec.readObject(part.object(), read -> read instanceof ThrownPart.Link(int index) ? get(index) : read);
+                Object object = codec.readObject(part.object(), read -> resolve(read, part));
                 if (object instanceof Throwable thrown && isIntact(thrown, part)) {
                     return thrown;
                 }
@@ -58,6 +58,13 @@ final class ThrownAssembler {
         Throwable standIn = standIn(part, problem, cause);
         suppressed.forEach(standIn::addSuppressed);
         return standIn;
+    }
+
+    private Object resolve(Object read, ThrownPart part) {
+        if (read instanceof ThrownPart.Stack) {
+            return part.text().frames();
+        }
+        return read instanceof ThrownPart.Link(int index) ? get(index) : read;
     }
 
     /** An exception may cast its cause, or derive its message from it. Either can go wrong if the cause is a stand-in. */

@@ -1,6 +1,7 @@
 package dev.braid.internal.wire;
 
 import dev.braid.internal.context.SafeText;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -43,16 +44,17 @@ public final class ThrownCodec {
 
     private static Payload write(Throwable thrown, Payload object, String problem) {
         boolean needsParts = object.isEmpty() || (object.size() <= ThrownPart.MAX_BYTES && mayBeUnknownToCaller(thrown));
-        Payload parts = needsParts ? ThrownPart.writeAll(thrown) : Payload.EMPTY;
+        ThrownText text = ThrownText.of(thrown);
+        Payload parts = needsParts ? ThrownPart.writeAll(thrown, text) : Payload.EMPTY;
         return new Payload(Frames.write(out -> {
             object.write(out);
             Frames.writeText(out, problem);
-            ThrownText.of(thrown).write(out);
+            text.write(out);
             parts.write(out);
         }));
     }
 
-    /** Parts double the size, so they are omitted if they would not help: the caller has the JDK's classes and Braid's. */
+    /** Parts are omitted if they would not help: the caller has the JDK's classes and Braid's. */
     private static boolean mayBeUnknownToCaller(Throwable thrown) {
         List<Throwable> chain = new ArrayList<>(List.of(thrown));
         for (int i = 0; i < chain.size(); i++) {
@@ -81,8 +83,8 @@ public final class ThrownCodec {
             ThrownText text = ThrownText.read(in);
             Payload parts = Frames.hasMore(in) ? Payload.read(in) : Payload.EMPTY;
             try {
-                return parts.isEmpty() ? text.standIn(problem, null) : ThrownAssembler.assemble(parts, codec);
-            } catch (RejectedObjectException | StackOverflowError e) { // too large for a filter, or too deep for this thread
+                return parts.isEmpty() ? text.standIn(problem, null) : ThrownAssembler.assemble(parts, text, codec);
+            } catch (IOException | StackOverflowError e) { // unreadable, too large for a filter, or too deep for this thread
                 return text.standIn(problem, null);
             }
         });

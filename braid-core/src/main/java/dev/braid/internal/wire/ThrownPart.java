@@ -10,6 +10,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Function;
@@ -37,8 +38,14 @@ record ThrownPart(Payload object, String problem, ThrownText text, List<String> 
         private static final long serialVersionUID = 1;
     }
 
+    /** Takes the place of the exception's stack trace, which its text already contains. */
+    record Stack() implements Serializable {
+
+        private static final long serialVersionUID = 1;
+    }
+
     /** Writes {@code root} and then the exceptions that it links to, directly or not. Returns an empty payload if they are too large. */
-    static Payload writeAll(Throwable root) {
+    static Payload writeAll(Throwable root, ThrownText rootText) {
         List<Throwable> all = new ArrayList<>(List.of(root));
         var indexes = new IdentityHashMap<Throwable, Integer>();
         indexes.put(root, 0);
@@ -49,7 +56,7 @@ record ThrownPart(Payload object, String problem, ThrownText text, List<String> 
         var bytes = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(bytes)) {
             for (int i = 0; i < all.size() && bytes.size() <= MAX_BYTES; i++) {
-                write(out, all.get(i), indexOf);
+                write(out, all.get(i), rootText, indexOf);
             }
             return bytes.size() <= MAX_BYTES ? new Payload(bytes.toByteArray()) : Payload.EMPTY;
         } catch (IOException | OutOfMemoryError e) {
@@ -57,25 +64,30 @@ record ThrownPart(Payload object, String problem, ThrownText text, List<String> 
         }
     }
 
-    static List<ThrownPart> readAll(Payload payload) throws IOException {
+    static List<ThrownPart> readAll(Payload payload, ThrownText rootText) throws IOException {
         var in = new DataInputStream(new ByteArrayInputStream(payload.all()));
         List<ThrownPart> parts = new ArrayList<>();
         while (Frames.hasMore(in)) {
             parts.add(new ThrownPart(
-                    Payload.read(in), Frames.readText(in), ThrownText.read(in), Frames.readList(in, Frames::readText), in.readInt(),
-                    Frames.readList(in, DataInput::readInt)));
+                    Payload.read(in), Frames.readText(in), ThrownText.readRelativeTo(rootText, in), Frames.readList(in, Frames::readText),
+                    in.readInt(), Frames.readList(in, DataInput::readInt)));
         }
         return parts;
     }
 
-    private static void write(DataOutput out, Throwable thrown, Function<Throwable, Integer> indexOf) throws IOException {
+    private static void write(DataOutput out, Throwable thrown, ThrownText rootText, Function<Throwable, Integer> indexOf)
+            throws IOException {
         Throwable cause = SafeText.cause(thrown);
         Throwable[] suppressed = thrown.getSuppressed();
+        ThrownText text = ThrownText.of(thrown);
         writeObject(out, thrown, object -> {
+            if (object instanceof StackTraceElement[] frames && Arrays.equals(frames, text.frames())) {
+                return new Stack();
+            }
             boolean isLinked = object != thrown && (object == cause || UnserializablePart.contains(suppressed, object));
             return isLinked ? new Link(indexOf.apply((Throwable) object)) : object;
         });
-        ThrownText.of(thrown).write(out);
+        text.writeRelativeTo(rootText, out);
         writeTypes(out, thrown);
         out.writeInt(cause == null ? NO_CAUSE : indexOf.apply(cause));
         out.writeInt(suppressed.length);

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes an exception in a form that any caller can read, whatever its classes and filters. */
@@ -36,6 +37,23 @@ record ThrownText(String type, @Nullable String message, List<StackTraceElement>
         return new ThrownText(Frames.readText(in), readNullable(in), Frames.readList(in, ThrownText::readFrame));
     }
 
+    /** Like {@link #write}, but omits the outermost frames that it shares with {@code root}. */
+    void writeRelativeTo(ThrownText root, DataOutput out) throws IOException {
+        int mismatch = Arrays.mismatch(stack.reversed().toArray(), root.stack.reversed().toArray());
+        int shared = mismatch < 0 ? stack.size() : mismatch;
+        new ThrownText(type, message, stack.subList(0, stack.size() - shared)).write(out);
+        out.writeInt(root.stack.size() - shared);
+    }
+
+    static ThrownText readRelativeTo(ThrownText root, DataInput in) throws IOException {
+        ThrownText own = read(in);
+        return new ThrownText(own.type, own.message, Stream.concat(own.stack.stream(), root.stack.stream().skip(in.readInt())).toList());
+    }
+
+    StackTraceElement[] frames() {
+        return stack.toArray(new StackTraceElement[0]);
+    }
+
     boolean matchesMessage(Throwable thrown) {
         return String.valueOf(message).equals(String.valueOf(thrown.getMessage()));
     }
@@ -50,7 +68,7 @@ record ThrownText(String type, @Nullable String message, List<StackTraceElement>
     }
 
     Throwable restoreStack(Throwable thrown) {
-        thrown.setStackTrace(stack.toArray(new StackTraceElement[0]));
+        thrown.setStackTrace(frames());
         return thrown;
     }
 

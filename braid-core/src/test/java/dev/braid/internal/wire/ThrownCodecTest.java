@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.EngineException;
 import java.io.IOException;
+import java.io.NotSerializableException;
+import java.io.ObjectOutputStream;
+import java.util.stream.IntStream;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 
 /** Exceptions stay compatible with peers that neither write nor read their parts. */
@@ -48,5 +52,44 @@ class ThrownCodecTest {
         assertThat(thrown).isInstanceOf(EngineException.class)
                 .hasMessage("java.io.IOException: 503 (the exception itself could not be sent: a socket)");
         assertThat(thrown.getStackTrace()).containsExactly(FRAME);
+    }
+
+    @Test
+    void the_parts_do_not_repeat_the_stack_trace() throws IOException {
+        var thrown = new IOException("503", new SSLException("handshake"));
+        StackTraceElement[] stack = IntStream.range(0, 100)
+                .mapToObj(line -> new StackTraceElement("Crawler", "fetch", "Crawler.java", line))
+                .toArray(StackTraceElement[]::new);
+        thrown.setStackTrace(stack);
+        thrown.getCause().setStackTrace(stack);
+
+        assertThat(ThrownPart.writeAll(thrown, ThrownText.of(thrown)).size()).isBetween(1, ObjectCodec.write(thrown).size() / 3);
+    }
+
+    @Test
+    void each_rebuilt_exception_has_its_own_stack_trace() {
+        var deeper = new StackTraceElement("Socket", "read", "Socket.java", 3);
+        var elsewhere = new StackTraceElement("Pool", "close", "Pool.java", 5);
+        var thrown = new IOException("503", new SSLException("handshake"));
+        thrown.addSuppressed(new UnserializableException());
+        thrown.setStackTrace(new StackTraceElement[] {elsewhere, FRAME});
+        thrown.getCause().setStackTrace(new StackTraceElement[] {deeper, deeper, FRAME});
+        thrown.getSuppressed()[0].setStackTrace(new StackTraceElement[] {elsewhere});
+
+        Throwable read = ThrownCodec.read(ThrownCodec.write(thrown), new ObjectCodec(getClass().getClassLoader(), null));
+
+        assertThat(read).hasCauseExactlyInstanceOf(SSLException.class);
+        assertThat(read.getStackTrace()).containsExactly(elsewhere, FRAME);
+        assertThat(read.getCause().getStackTrace()).containsExactly(deeper, deeper, FRAME);
+        assertThat(read.getSuppressed()[0].getStackTrace()).containsExactly(elsewhere);
+    }
+
+    private static final class UnserializableException extends IOException {
+
+        private static final long serialVersionUID = 1;
+
+        private void writeObject(ObjectOutputStream out) throws IOException {
+            throw new NotSerializableException("a socket");
+        }
     }
 }
