@@ -199,7 +199,7 @@ final class RateClaim {
     /** Returns whether none of the attempt's tokens has come back yet. */
     boolean isOutstanding() {
         synchronized (limiter) {
-            return charge != null && limiter.algorithm().outstanding(limiter.now(host), mark, cost) == cost;
+            return isOutstandingAt(limiter.now(host));
         }
     }
 
@@ -214,10 +214,16 @@ final class RateClaim {
     /** Moves the charge to the current time. Tokens that have already come back are charged again, as a debt if necessary. */
     void moveToNow() {
         synchronized (limiter) {
+            moveTo(limiter.now(host));
+        }
+    }
+
+    /** Moves the charge to the current time, unless any of its tokens has come back. */
+    void postponeIfOutstanding() {
+        synchronized (limiter) {
             long now = limiter.now(host);
-            if (charge == null || !limiter.algorithm().isQueued(now, mark, cost)) {
-                cancelCharge(now);
-                chargeAt(now);
+            if (isOutstandingAt(now)) {
+                moveTo(now);
             }
         }
     }
@@ -235,6 +241,17 @@ final class RateClaim {
             charge = renewal.charge;
             mark = renewal.mark;
             countedBy = renewal.countedBy;
+        }
+    }
+
+    private boolean isOutstandingAt(long now) {
+        return charge != null && limiter.algorithm().outstanding(now, mark, cost) == cost;
+    }
+
+    private void moveTo(long now) {
+        if (charge == null || !limiter.algorithm().isQueued(now, mark, cost)) {
+            cancelCharge(now);
+            chargeAt(now);
         }
     }
 

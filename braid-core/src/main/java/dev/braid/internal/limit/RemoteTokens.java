@@ -85,20 +85,14 @@ public final class RemoteTokens {
         isComplete = false;
     }
 
-    /** Counts the attempt in its quotas from now on, because it has started at an unknown time after it was sent. */
-    public void postponeQuotas() {
+    /**
+     * Counts a delayed attempt in its quotas and sliding windows from now on. Even a short delay lets a whole burst overlap with the next
+     * one.
+     */
+    public void postpone() {
         for (RateClaim claim : claims) {
-            if (isKept(claim)) {
-                claim.moveToNow();
-            }
-        }
-    }
-
-    /** Counts the attempt in its sliding windows from now on. Even a short delay lets a whole burst overlap with the next one. */
-    public void postponeWindows() {
-        for (RateClaim claim : claims) {
-            if (claim.limiter.algorithm() instanceof SlidingWindowLog && claim.isOutstanding()) {
-                claim.moveToNow();
+            if (claim.limiter.algorithm() instanceof SlidingWindowLog || isQuota(claim)) {
+                claim.postponeIfOutstanding();
             }
         }
     }

@@ -80,7 +80,7 @@ final class RateGate {
         }
         if (!isLate && tokens.isComplete()) {
             if (delay > PROMPT_NANOS && !pacing.isSentAhead) {
-                tokens.postponeWindows();
+                tokens.postpone();
             }
             return true;
         }
@@ -135,9 +135,8 @@ final class RateGate {
         if (pacing != null && pacing.isSentAhead) {
             RemoteTokens tokens = pacing.tokens;
             long ranFor = outcome instanceof Event.Returned returned ? returned.nanos() : 0;
-            tokens.postponeQuotas();
             if (tokens.ageNanos() - ranFor > JITTER_NANOS + pacing.latencyNanos) {
-                tokens.postponeWindows();
+                tokens.postpone();
             }
         }
     }
