@@ -8,6 +8,7 @@ module dev.braid.cli {
     requires java.net.http; // for the tracing classes
     requires java.sql; // for the classes of clusters
     requires jdk.unsupported; // signals
+    requires static com.google.errorprone.annotations;
     requires static org.jspecify;
 
     exports dev.braid.cli.cluster;

@@ -30,8 +30,8 @@ public final class ClusterTraining {
     /** Runs a process by way of the library's protocol, and trains the provider. Blocking. */
     public static void run(Bytes temporaryFolder) throws SpawnException, InterruptedException, IOException {
         try (ProcessHost host = ProcessHost.start(MEMBER.slots(), temporaryFolder, GRACE);
-                ProcessRunner runner =
-                        RemoteProcessRunner.of(new LocalCluster(), Optional.empty(), MEMBER.version(), Optional.empty(), GRACE, _ -> {})) {
+                ProcessRunner runner = RemoteProcessRunner.of(
+                        new LocalCluster(), Optional.empty(), MEMBER.version(), Optional.empty(), GRACE, Optional.empty(), _ -> {})) {
             host.setAddress(MEMBER.address());
             Sink nowhere = (_, _) -> {};
             runner.run(new ProcessSpec(List.of(Bytes.of("echo")), Map.of("BRAID_SEQ", "1")), nowhere, nowhere, new ProcessHost.StartedProcess());

@@ -37,6 +37,7 @@ final class ProcessCodec {
                 .putInt(request.failures() == Failures.THROWN ? 1 : 0)
                 .putDuration(request.slotWait())
                 .putWords(request.fallback())
+                .putLong(request.reservation())
                 .toArray();
     }
 
@@ -54,7 +55,8 @@ final class ProcessCodec {
         Optional<Duration> timeout = Optional.of(getDuration(in)).filter(Duration::isPositive);
         Failures failures = in.getInt() == 0 ? Failures.RETURNED : Failures.THROWN;
         return new ProcessRequest(
-                command, variables, grace, timeout, failures, getDuration(in), in.hasRemaining() ? getWords(in) : List.of());
+                command, variables, grace, timeout, failures, getDuration(in), in.hasRemaining() ? getWords(in) : List.of(),
+                in.hasRemaining() ? in.getLong() : ProcessRequest.NO_RESERVATION);
     }
 
     static byte[] write(ProcessReply reply) {

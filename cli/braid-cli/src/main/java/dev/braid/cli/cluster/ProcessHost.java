@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -33,13 +32,15 @@ public final class ProcessHost implements AutoCloseable {
     /** Callers fetch output at once. One that has not done so for this long is lost. */
     private static final Duration MAX_UNREAD = Duration.ofMinutes(1);
 
+    private static final long RESERVATION_MILLIS = 500;
+
     private static final long POLL_MILLIS = 10;
 
     /** Set once, when the member starts. Requests arrive as objects, which find this process's host here. */
     private static final AtomicReference<@Nullable ProcessHost> CURRENT = new AtomicReference<>();
 
     private final CompletableFuture<String> address = new CompletableFuture<>();
-    private final Semaphore slots;
+    private final JobSlots slots;
     private final ScratchSpace scratch;
     private final Processes processes;
     private final AtomicLong outputCount = new AtomicLong();
@@ -65,7 +66,7 @@ public final class ProcessHost implements AutoCloseable {
     }
 
     private ProcessHost(int slots, Bytes temporaryFolder, Duration grace) {
-        this.slots = new Semaphore(slots);
+        this.slots = new JobSlots(slots, CompletableFuture.delayedExecutor(RESERVATION_MILLIS, TimeUnit.MILLISECONDS));
         this.scratch = new ScratchSpace(temporaryFolder);
         this.processes = new Processes(new ProgramFinder(Environment.get("PATH")), grace, Processes.Inheritance.NOTHING);
     }
@@ -83,12 +84,16 @@ public final class ProcessHost implements AutoCloseable {
         address.complete(member);
     }
 
+    boolean tryReserve(ProcessRequest request) throws InterruptedException {
+        return slots.tryReserve(request.reservation(), request.slotWait());
+    }
+
     /** Runs a process until it has ended, by itself, by its timeout, or because the calling task was cancelled. */
     ProcessReply run(ProcessRequest request) throws InterruptedException {
         if (request.command().isEmpty()) {
             return new ProcessReply.NotStarted(0, "the command is empty", false);
         }
-        if (!slots.tryAcquire(request.slotWait().toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!slots.tryAcquire(request.reservation(), request.slotWait())) {
             return new ProcessReply.Busy();
         }
         try {

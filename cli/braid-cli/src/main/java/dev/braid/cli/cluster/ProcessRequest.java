@@ -17,17 +17,28 @@ import java.util.Optional;
  * @param failures how the caller wants to receive the reply for a failed job
  * @param slotWait how long the process waits for a slot before its caller looks for another member
  * @param fallback the command to run instead if the member lacks the program; empty for none
+ * @param reservation identifies the slot to use or, if the command is empty, to reserve; older members ignore it
  */
 record ProcessRequest(
         List<Bytes> command, Map<String, String> variables, Duration grace,
-        Optional<Duration> timeout, Failures failures, Duration slotWait, List<Bytes> fallback) {
+        Optional<Duration> timeout, Failures failures, Duration slotWait, List<Bytes> fallback, long reservation) {
 
     static final Duration MAX_SLOT_WAIT = Duration.ofMillis(500);
+    static final long NO_RESERVATION = 0;
 
     ProcessRequest(
             List<Bytes> command, Map<String, String> variables, Duration grace,
             Optional<Duration> timeout, Failures failures, Duration slotWait) {
-        this(command, variables, grace, timeout, failures, slotWait, List.of());
+        this(command, variables, grace, timeout, failures, slotWait, List.of(), NO_RESERVATION);
+    }
+
+    static ProcessRequest toReserve(long reservation, Duration slotWait) {
+        return new ProcessRequest(
+                List.of(), Map.of(), Duration.ZERO, Optional.empty(), Failures.RETURNED, slotWait, List.of(), reservation);
+    }
+
+    boolean reservesSlot() {
+        return command.isEmpty() && reservation != NO_RESERVATION;
     }
 
     ProcessSpec toSpec() {

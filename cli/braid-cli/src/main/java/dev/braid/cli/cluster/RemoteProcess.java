@@ -11,6 +11,9 @@ final class RemoteProcess implements RemoteFunction<byte[], byte[], RuntimeExcep
     @Override
     public byte[] apply(byte[] bytes) throws InterruptedException {
         ProcessRequest request = ProcessCodec.readRequest(bytes);
+        if (request.reservesSlot()) {
+            throw ProcessHost.current().tryReserve(request) ? new SlotReservedException() : new MemberBusyException();
+        }
         ProcessReply reply = ProcessHost.current().run(request);
         if (request.failures() == ProcessRequest.Failures.THROWN && !Context.current().isCancelled()) {
             throwUnlessSucceeded(reply);

@@ -15,6 +15,7 @@ import dev.braid.cli.process.Sink;
 import dev.braid.cli.process.SpawnException;
 import dev.braid.cli.task.PoisonJobException;
 import dev.braid.cli.task.ProcessRunner;
+import dev.braid.engine.Engine;
 import dev.braid.engine.RemoteFanOut;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,9 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +47,10 @@ public final class RemoteProcessRunner implements ProcessRunner {
     private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(2);
 
     /** Short, because another member may be idle. It doubles with each busy member, so that a full cluster is not flooded. */
-    private static final long FIRST_SLOT_WAIT_MILLIS = 10;
+    private static final Duration FIRST_SLOT_WAIT = Duration.ofMillis(10);
+
+    /** How many keys are tried in order to find one that a given member owns. */
+    private static final int AFFINITY_KEYS = 1_000;
 
     private static final String RUN_NAME = "cluster";
 
@@ -60,16 +66,19 @@ public final class RemoteProcessRunner implements ProcessRunner {
     private final Optional<String> tag;
     private final Optional<Duration> timeout;
     private final Duration grace;
+    private final Optional<StartPacer> pacer;
     private final Consumer<String> onMember;
     private final Semaphore fetches = new Semaphore(MAX_FETCHES);
     private final AtomicInteger running = new AtomicInteger();
 
     private RemoteProcessRunner(
-            Cluster cluster, Optional<String> tag, Optional<Duration> timeout, Duration grace, Consumer<String> onMember) {
+            Cluster cluster, Optional<String> tag, Optional<Duration> timeout, Duration grace,
+            Optional<StartPacer> pacer, Consumer<String> onMember) {
         this.cluster = cluster;
         this.tag = tag;
         this.timeout = timeout;
         this.grace = grace;
+        this.pacer = pacer;
         this.onMember = onMember;
     }
 
@@ -79,22 +88,24 @@ public final class RemoteProcessRunner implements ProcessRunner {
      * @param version of Braid that the members must have
      * @param timeout for each process; its member measures it, from when the process has a slot
      * @param grace how long processes may take to end before they are killed
+     * @param pacer empty without a rate limit
      * @param printError prints a message for the user, such as the loss of a member
      * @param onMember receives the address of the member that has run a process, on the thread of its task
      * @throws EngineException if the cluster cannot run processes; the message says why
      */
     public static RemoteProcessRunner connect(
-            ClusterOptions options, String version, Optional<Duration> timeout, Duration grace,
+            ClusterOptions options, String version, Optional<Duration> timeout, Duration grace, Optional<StartPacer> pacer,
             Consumer<String> printError, Consumer<String> onMember) {
-        return of(ClusterLoader.provider().connect(options, printError), options.tag(), version, timeout, grace, onMember);
+        return of(ClusterLoader.provider().connect(options, printError), options.tag(), version, timeout, grace, pacer, onMember);
     }
 
     /** Returns a runner that owns {@code cluster}. */
     static RemoteProcessRunner of(
-            Cluster cluster, Optional<String> tag, String version, Optional<Duration> timeout, Duration grace, Consumer<String> onMember) {
+            Cluster cluster, Optional<String> tag, String version, Optional<Duration> timeout, Duration grace,
+            Optional<StartPacer> pacer, Consumer<String> onMember) {
         try {
             cluster.requireSlots(version, tag);
-            RemoteProcessRunner runner = new RemoteProcessRunner(cluster, tag, timeout, grace, onMember);
+            RemoteProcessRunner runner = new RemoteProcessRunner(cluster, tag, timeout, grace, pacer, onMember);
             runner.checkAccess();
             return runner;
         } catch (EngineException e) {
@@ -150,6 +161,10 @@ public final class RemoteProcessRunner implements ProcessRunner {
     /** A finished call. */
     private record Call(String member, ProcessReply reply) {
 
+        boolean isBusy() {
+            return reply instanceof ProcessReply.Busy;
+        }
+
         String withoutMember(String message) {
             return message.replace(ProcessReply.memberSuffix(member), "");
         }
@@ -158,31 +173,88 @@ public final class RemoteProcessRunner implements ProcessRunner {
     private Call callUntilAccepted(ProcessSpec process, Listener listener) throws InterruptedException, IOException {
         running.incrementAndGet();
         try {
-            for (long wait = FIRST_SLOT_WAIT_MILLIS; ; wait = Math.min(2 * wait, ProcessRequest.MAX_SLOT_WAIT.toMillis())) {
-                byte[] request = ProcessCodec.write(new ProcessRequest(
-                        process.command(), process.variables(), grace, timeout, Failures.THROWN,
-                        Duration.ofMillis(wait), process.fallback()));
-                var observer = new CallObserver();
-                ProcessReply reply = call(request, observer);
-                if (!(reply instanceof ProcessReply.Busy)) {
-                    return new Call(observer.member, reply);
-                }
-                if (Context.current().isCancelled()) {
-                    throw new InterruptedException();
-                }
-                listener.onRequeue();
-            }
+            return pacer.isPresent() ? callInTurn(process, listener, pacer.get()) : callWhenFree(process, listener);
         } finally {
             running.decrementAndGet();
         }
     }
 
+    private Call callWhenFree(ProcessSpec process, Listener listener) throws InterruptedException, IOException {
+        for (Duration wait = FIRST_SLOT_WAIT; ; wait = nextSlotWait(wait)) {
+            Call call = tryRun(process, wait, ProcessRequest.NO_RESERVATION, Optional.empty());
+            if (!call.isBusy()) {
+                return call;
+            }
+            listener.onRequeue();
+        }
+    }
+
+    private Call callInTurn(ProcessSpec process, Listener listener, StartPacer turns) throws InterruptedException, IOException {
+        long turn = turns.awaitTurn();
+        long reservation = ProcessRequest.NO_RESERVATION;
+        Optional<Integer> affinity = Optional.empty();
+        for (Duration wait = FIRST_SLOT_WAIT; ; wait = nextSlotWait(wait)) { // only older members use the longer waits
+            listener.onTurn();
+            Call call = tryRun(process, wait, reservation, affinity);
+            if (!call.isBusy()) {
+                return call;
+            }
+            turns.returnTurn(turn);
+            listener.onRequeue();
+            reservation = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+            affinity = reserveSlot(reservation).flatMap(this::keyOwnedBy);
+            turn = turns.awaitNextTurn();
+        }
+    }
+
+    /** Waits for a slot and returns its member; empty if that member's version of Braid has no reservations. */
+    private Optional<String> reserveSlot(long reservation) throws InterruptedException, IOException {
+        for (Duration wait = FIRST_SLOT_WAIT; ; wait = nextSlotWait(wait)) {
+            var observer = new CallObserver();
+            try {
+                if (!(call(ProcessRequest.toReserve(reservation, wait), Optional.empty(), observer) instanceof ProcessReply.Busy)) {
+                    return Optional.empty();
+                }
+            } catch (SlotReservedException _) {
+                return Optional.of(observer.member);
+            }
+        }
+    }
+
+    /** The library cannot address a member by name, only as the owner of a key. */
+    private Optional<Integer> keyOwnedBy(String member) {
+        Engine engine = cluster.engine();
+        try {
+            return IntStream.range(0, AFFINITY_KEYS).boxed().filter(key -> engine.groupByOwner(List.of(key)).containsKey(member)).findAny();
+        } catch (EngineException _) {
+            return Optional.empty(); // no member is left, which the next call reports
+        }
+    }
+
+    private static Duration nextSlotWait(Duration wait) throws InterruptedException {
+        if (Context.current().isCancelled()) {
+            throw new InterruptedException();
+        }
+        return Duration.ofMillis(Math.min(2 * wait.toMillis(), ProcessRequest.MAX_SLOT_WAIT.toMillis()));
+    }
+
+    private Call tryRun(ProcessSpec process, Duration slotWait, long reservation, Optional<Integer> affinity)
+            throws InterruptedException, IOException {
+        var request = new ProcessRequest(
+                process.command(), process.variables(), grace, timeout, Failures.THROWN, slotWait, process.fallback(), reservation);
+        var observer = new CallObserver();
+        ProcessReply reply = call(request, affinity, observer);
+        return new Call(observer.member, reply);
+    }
+
     /** Returns the reply of the member that has run the process, also if the current context was cancelled meanwhile. */
-    private ProcessReply call(byte[] request, CallObserver observer) throws InterruptedException, IOException {
+    private ProcessReply call(ProcessRequest request, Optional<Integer> affinity, CallObserver observer)
+            throws InterruptedException, IOException {
         FanOut policy = FanOut.limit(1).withName(RUN_NAME).withGrace(NO_WARNING).withObserver(observer);
         policy = timeout.map(TIMEOUT_MARGIN::plus).map(policy::withTaskTimeout).orElse(policy);
         try {
-            return ProcessCodec.readReply(onCluster(policy).map(List.of(request), PROCESS).getFirst());
+            RemoteFanOut remote = affinity.isEmpty() ? onCluster(policy) : onCluster(policy).withAffinity(_ -> affinity.get());
+            return ProcessCodec.readReply(remote.map(List.of(ProcessCodec.write(request)), PROCESS).getFirst());
         } catch (JobFailedException e) {
             return e.reply();
         } catch (MemberBusyException e) {

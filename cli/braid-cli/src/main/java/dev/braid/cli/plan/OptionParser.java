@@ -1,6 +1,5 @@
 package dev.braid.cli.plan;
 
-import dev.braid.Rate;
 import dev.braid.cli.cluster.ClusterOptions;
 import dev.braid.cli.console.Console;
 import dev.braid.cli.console.UsageException;
@@ -11,6 +10,7 @@ import dev.braid.cli.option.RunOption;
 import dev.braid.cli.option.SecretOptions;
 import dev.braid.cli.os.FileStatus;
 import dev.braid.cli.os.Folder;
+import dev.braid.cli.plan.RunOptions.JobRate;
 import dev.braid.cli.plan.RunOptions.Pace;
 import dev.braid.cli.plan.RunOptions.Records;
 import dev.braid.cli.plan.RunOptions.Resumption;
@@ -204,11 +204,11 @@ public final class OptionParser {
         return new Retries(attempts, backoff);
     }
 
-    private Optional<Rate> rate() throws UsageException {
+    private Optional<JobRate> rate() throws UsageException {
         Optional<Duration> delay = duration(RunOption.DELAY);
         Optional<GivenOption> given = args.last(RunOption.RATE);
         if (given.isEmpty()) {
-            return delay.map(interval -> Rate.of(1, interval));
+            return delay.map(interval -> JobRate.of(1, interval));
         }
         if (delay.isPresent()) {
             throw new UsageException("--delay and --rate: both limit how often jobs start; omit one of them");
@@ -217,7 +217,7 @@ public final class OptionParser {
                 .orElseThrow(() -> given.get().invalid("not a rate; use a value such as 10/s, 100/m or 1/500ms")));
     }
 
-    private static Optional<Rate> rate(String text) {
+    private static Optional<JobRate> rate(String text) {
         Matcher match = RATE.matcher(text);
         if (!match.matches()) {
             return Optional.empty();
@@ -227,8 +227,8 @@ public final class OptionParser {
         return DurationText.parse(Character.isDigit(period.charAt(0)) ? period : "1" + period)
                 .filter(duration -> starts > 0 && duration.isPositive())
                 .map(duration -> starts == Math.rint(starts)
-                        ? Rate.of((int) starts, duration)
-                        : Rate.of(1, Duration.ofNanos(Math.max(1, (long) (duration.toNanos() / starts)))));
+                        ? JobRate.of((int) starts, duration)
+                        : JobRate.of(1, Duration.ofNanos(Math.max(1, (long) (duration.toNanos() / starts)))));
     }
 
     private HaltPolicy halt() throws UsageException {

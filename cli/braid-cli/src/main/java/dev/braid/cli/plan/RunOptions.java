@@ -35,7 +35,15 @@ public record RunOptions(
      * @param rate how often processes start
      * @param room what the machine must have left for another process
      */
-    public record Pace(int jobs, Retries retries, Optional<Rate> rate, MachineRoom room) {}
+    public record Pace(int jobs, Retries retries, Optional<JobRate> rate, MachineRoom room) {}
+
+    /** A rate limit that admits one job per {@code interval}. */
+    public record JobRate(Rate limit, Duration interval) {
+
+        static JobRate of(int starts, Duration period) {
+            return new JobRate(Rate.of(starts, period), period.dividedBy(starts));
+        }
+    }
 
     /**
      * How failing lines are retried.

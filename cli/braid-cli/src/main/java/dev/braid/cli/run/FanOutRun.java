@@ -11,6 +11,7 @@ import dev.braid.cli.output.Screen;
 import dev.braid.cli.plan.Delivery;
 import dev.braid.cli.plan.HaltPolicy.Event;
 import dev.braid.cli.plan.RunOptions;
+import dev.braid.cli.plan.RunOptions.JobRate;
 import dev.braid.cli.plan.RunOptions.Pace;
 import dev.braid.cli.report.Report;
 import dev.braid.cli.report.Tally;
@@ -121,7 +122,7 @@ final class FanOutRun {
             policy = options.limits().task().map(policy::withTaskTimeout).orElse(policy);
         }
         policy = pace.retries().isNone() && pace.room().memory() == 0 ? policy : policy.withRetry(retry());
-        return pace.rate().map(policy::withRate).orElse(policy);
+        return pace.rate().map(JobRate::limit).map(policy::withRate).orElse(policy);
     }
 
     /** Leaves the number of attempts and their backoff to the counter, because a process that the gate has ended is not counted. */

@@ -6,6 +6,7 @@ import dev.braid.DeadlineExceededException;
 import dev.braid.EngineException;
 import dev.braid.TaskTimeoutException;
 import dev.braid.cli.cluster.RemoteProcessRunner;
+import dev.braid.cli.cluster.StartPacer;
 import dev.braid.cli.console.Console;
 import dev.braid.cli.console.ExitStatus;
 import dev.braid.cli.console.UsageException;
@@ -167,6 +168,7 @@ public final class RunCommand {
                 ? new LocalProcessRunner(processes, grace, variables)
                 : RemoteProcessRunner.connect(
                         options.cluster().get(), Version.number(), options.limits().task(), grace,
+                        options.pace().rate().map(rate -> new StartPacer(rate.limit(), rate.interval())),
                         message -> screen.printError("braid run: " + message), views::ranAt);
     }
 

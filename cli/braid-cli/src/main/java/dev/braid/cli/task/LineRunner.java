@@ -185,6 +185,11 @@ public final class LineRunner {
         }
 
         @Override
+        public void onTurn() {
+            start = Instant.now();
+        }
+
+        @Override
         public void onMember(String address) {
             member = address;
         }

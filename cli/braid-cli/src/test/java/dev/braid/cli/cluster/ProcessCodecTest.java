@@ -24,6 +24,7 @@ class ProcessCodecTest {
 
     static List<ProcessRequest> requests() {
         return List.of(
+                ProcessRequest.toReserve(7, Duration.ofMillis(10)),
                 new ProcessRequest(List.of(), Map.of(), Duration.ZERO, Optional.empty(), Failures.RETURNED, Duration.ZERO),
                 new ProcessRequest(List.of(Bytes.of("cp"), EMPTY, NO_TEXT), Map.of("NAME", "jörg €", "REMOVED", ""),
                         Duration.ofMillis(1_500), Optional.of(Duration.ofNanos(1)), Failures.THROWN, Duration.ofMillis(10)),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.braid.CancellableContext;
 import dev.braid.Context;
 import dev.braid.EngineException;
+import dev.braid.Rate;
 import dev.braid.cli.cluster.ProcessRequest.Failures;
 import dev.braid.cli.process.ProcessSpec;
 import dev.braid.cli.process.SpawnException;
@@ -47,6 +48,7 @@ class RemoteProcessRunnerTest {
     private final Path directory;
     private final ProcessHost host;
     private final OneMember cluster = new OneMember();
+    private Optional<StartPacer> pacer = Optional.empty();
 
     RemoteProcessRunnerTest(@TempDir Path directory) {
         this.directory = directory;
@@ -174,6 +176,49 @@ class RemoteProcessRunnerTest {
         assertThat(job.out.toString(StandardCharsets.UTF_8)).isEqualTo("why\n");
     }
 
+    @Test void jobs_that_have_waited_for_another_run_keep_their_rate() throws Exception {
+        Job holder = holdSlot();
+        List<Job> jobs = startPacedJobsOnFullMember(4, Duration.ofMillis(200));
+
+        long freedAt = System.nanoTime();
+        holder.cancel();
+        for (Job job : jobs) {
+            assertThat(job.end.get().termination().isSuccess()).isTrue();
+        }
+
+        assertThat(Duration.ofNanos(System.nanoTime() - freedAt)).isGreaterThan(Duration.ofMillis(2 * 200));
+        holder.end.get();
+    }
+
+    @Test void a_full_member_costs_no_turn_and_the_wait_for_a_turn_can_be_interrupted() throws Exception {
+        Job holder = holdSlot();
+        Job first = startPacedJobsOnFullMember(1, Duration.ofDays(1)).getFirst();
+
+        holder.cancel();
+        assertThat(first.end.get().termination().isSuccess()).isTrue();
+        Job second = new Job(Optional.empty(), "true");
+        Thread thread = Thread.startVirtualThread(second.end);
+        while (thread.getState() != Thread.State.TIMED_WAITING) {
+            assertThat(second.end).isNotDone();
+            LockSupport.parkNanos(1_000_000);
+        }
+        thread.interrupt();
+
+        assertThatThrownBy(second.end::get).cause().isInstanceOf(InterruptedException.class);
+        holder.end.get();
+    }
+
+    /** Returns when each job has been declined. */
+    private List<Job> startPacedJobsOnFullMember(int count, Duration interval) throws InterruptedException {
+        pacer = Optional.of(new StartPacer(Rate.of(1, interval), interval));
+        List<Job> jobs = Stream.generate(() -> new Job(Optional.empty(), "true")).limit(count).toList();
+        jobs.forEach(Job::start);
+        for (Job job : jobs) {
+            job.requeued.await();
+        }
+        return jobs;
+    }
+
     private Job holdSlot() {
         Path started = directory.resolve("started");
         Job job = new Job(Optional.of(Duration.ofDays(36_500)), "sh", "-c", "echo before; : >\"$0\"; exec sleep 600", started.toString());
@@ -199,7 +244,7 @@ class RemoteProcessRunnerTest {
         boolean hasTimedOut;
 
         Job(Optional<Duration> timeout, String... command) {
-            ProcessRunner runner = RemoteProcessRunner.of(cluster, Optional.empty(), "", timeout, GRACE, _ -> {});
+            ProcessRunner runner = RemoteProcessRunner.of(cluster, Optional.empty(), "", timeout, GRACE, pacer, _ -> {});
             var process = new ProcessSpec(words(command), Map.of());
             end = new FutureTask<>(() -> context.<ProcessEnd, Exception>call(
                     () -> runner.run(process, (bytes, length) -> out.write(bytes, 0, length), (_, _) -> {}, this)));

@@ -1,0 +1,51 @@
+package dev.braid.cli.cluster;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** The slots of a member, which all runs share. A job may reserve one before it starts; see {@link StartPacer}. Thread-safe. */
+final class JobSlots {
+
+    private final Semaphore free;
+    private final Executor expiry;
+    private final Set<Long> reservations = ConcurrentHashMap.newKeySet();
+
+    /** Creates the slots. The delay of {@code expiry} determines how long an unused reservation lasts. */
+    JobSlots(int count, Executor expiry) {
+        this.free = new Semaphore(count);
+        this.expiry = expiry;
+    }
+
+    boolean tryReserve(long reservation, Duration wait) throws InterruptedException {
+        if (!tryAcquire(ProcessRequest.NO_RESERVATION, wait)) {
+            return false;
+        }
+        if (reservations.add(reservation)) {
+            expiry.execute(() -> expire(reservation));
+        } else {
+            release(); // the request was rerun
+        }
+        return true;
+    }
+
+    /** Takes a slot. A job whose reservation has expired does not wait, because it would start out of turn. */
+    boolean tryAcquire(long reservation, Duration wait) throws InterruptedException {
+        return reservation == ProcessRequest.NO_RESERVATION
+                ? free.tryAcquire(wait.toMillis(), TimeUnit.MILLISECONDS)
+                : (reservations.remove(reservation) || free.tryAcquire());
+    }
+
+    void release() {
+        free.release();
+    }
+
+    private void expire(long reservation) {
+        if (reservations.remove(reservation)) {
+            release();
+        }
+    }
+}
