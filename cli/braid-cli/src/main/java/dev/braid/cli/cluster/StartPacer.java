@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class StartPacer {
 
-    /** How early a turn may be taken, so that the jobs that the rate has just admitted need not wait again. */
-    private static final long JITTER_NANOS = 20_000_000;
+    /** How early a turn may be taken, so that the time spent looking for a slot does not lower the rate. */
+    private static final long JITTER_NANOS = 80_000_000;
 
     /** After this many turns without a full member, the queue is drained. Until then, its jobs use the turns that others return. */
     private static final int CALM_TURNS = 10;
