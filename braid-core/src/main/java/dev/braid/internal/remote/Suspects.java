@@ -18,9 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A task is abandoned only if it was its member's only suspect, and only if that is unlikely to be a coincidence: few suspects are left,
  * or it has happened before. If all its losses were at one member, that member is the likelier cause, so the task gets a chance elsewhere.
  *
- * <p>Each further chance may cost a member, so there is none after {@link #MAX_LOSSES}. A few poison tasks could use up a cluster that does
- * not replace its members. There, a suspect gets only one further chance, and only if a member would survive that and the suspects have not
- * finished one at a time within {@link #CAUTION_NANOS}. If only one member is left anyway, there is nothing to protect.
+ * <p>Each further chance may cost a member. So there is none after {@link #MAX_LOSSES}, and none in a cluster that does not replace its
+ * members, which a few poison tasks could use up. There, suspects run one at a time, unless only one member is left anyway.
  */
 final class Suspects {
 
@@ -32,8 +31,6 @@ final class Suspects {
 
     /** How long a suspect waits for another member than the one that was lost with it each time. */
     private static final long AVOID_NANOS = 1_000_000_000;
-
-    private static final long CAUTION_NANOS = 30_000_000_000L;
 
     /**
      * The members that were lost while they had a task.
@@ -116,24 +113,19 @@ final class Suspects {
 
     private boolean runsAlone(SentTask task) {
         long suspectsAtLoss = unfinished.size() + finished - task.losses.finished;
-        long survivors = task.run.memberCount() - 1;
-        return isOnLastChance(task) || suspectsAtLoss <= FEW || (survivors > 0 && !canAffordAnotherChance(task, survivors));
+        return isOnLastChance(task) || suspectsAtLoss <= FEW || (isShrinking(task) && task.run.memberCount() > 1);
     }
 
     private boolean isPoison(SentTask task, MemberLink lost) {
-        long survivors = task.run.memberCount();
-        boolean isMemberToBlame = survivors > 0 && task.losses.members.stream().allMatch(lost.member::equals);
-        return isOnLastChance(task) || (unfinished.size() <= FEW && !isMemberToBlame) || !canAffordAnotherChance(task, survivors);
+        boolean isMemberToBlame = task.run.memberCount() > 0 && task.losses.members.stream().allMatch(lost.member::equals);
+        return isOnLastChance(task) || (unfinished.size() <= FEW && !isMemberToBlame) || isShrinking(task);
     }
 
     private static boolean isOnLastChance(SentTask task) {
         return task.losses.wasAlone || task.losses.members.size() >= MAX_LOSSES - 1;
     }
 
-    /** Returns whether a suspect may run again after a loss that leaves this many members. */
-    private boolean canAffordAnotherChance(SentTask task, long survivors) {
-        Losses losses = task.losses;
-        return members.hasGainedMemberSince(losses.generation)
-                || (survivors > 1 && losses.members.size() == SUSPECT_LOSSES && clock.now() - losses.time >= CAUTION_NANOS);
+    private boolean isShrinking(SentTask task) {
+        return !members.hasGainedMemberSince(task.losses.generation);
     }
 }

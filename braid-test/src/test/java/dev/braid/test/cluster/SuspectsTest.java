@@ -92,49 +92,6 @@ class SuspectsTest {
         assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(500));
     }
 
-    @ParameterizedTest
-    @CsvSource({"5, 2", "8, 2", "8, 3"})
-    @InVirtualTime
-    void a_cluster_that_does_not_replace_its_members_fails_no_task_and_returns_to_full_speed(int members, int deaths) throws Exception {
-        cluster = Members.numbered(1, MemberProfile.ofSlots(64));
-        BackgroundThread.start(() -> {
-            Context.sleep(ofSeconds(1));
-            for (int i = 1; i < members; i++) {
-                Members.start(cluster, "m" + i, MemberProfile.ofSlots(i == 1 ? 10_000 : 64)); // so m1 gets all the reruns
-            }
-            for (int i = 0; i < deaths; i++) {
-                Context.sleep(ofSeconds(40));
-                cluster.kill("m" + i);
-            }
-        });
-
-        CALLS.on(cluster).forEach(numbers(64), SuspectsTest::workAMinute);
-
-        assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(400));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"4, 3", "5, 4", "8, 4"})
-    void a_slow_poison_task_spares_the_last_member_of_a_cluster_that_does_not_replace_them(int members, int maxKills) throws Exception {
-        for (int poison : List.of(0, 7, 19, 31, 50)) {
-            Journal.clear();
-            VirtualTime.withSeed(poison).run(() -> {
-                cluster = Members.numbered(members, MemberProfile.ofSlots(64));
-
-                List<Outcome<Integer>> outcomes = CALLS.on(cluster).outcomes(numbers(200), number -> {
-                    if (number == poison) {
-                        cluster.kill(Journal.work(ofSeconds(40)));
-                    }
-                    workAMinute(number);
-                    return number;
-                });
-
-                assertOutcomes(outcomes).succeeded(199).failedAt(poison, EngineException.class);
-                assertThat(Journal.entries()).hasSizeBetween(3, maxKills);
-            });
-        }
-    }
-
     enum AfterCrash { RESTARTS, STAYS_DOWN }
 
     @ParameterizedTest
@@ -160,6 +117,25 @@ class SuspectsTest {
                 assertThat(Journal.entries()).hasSizeBetween(3, maxKills);
             });
         }
+    }
+
+    /** A fourth run for each poison task would kill all members. */
+    @ParameterizedTest
+    @CsvSource({"7, 2", "8, 2", "10, 3"})
+    @InVirtualTime
+    void several_poison_tasks_kill_three_members_each_at_most_if_none_is_replaced(int members, int poisonTasks) throws Exception {
+        cluster = Members.numbered(members, MemberProfile.ofSlots(32));
+
+        CALLS.on(cluster).outcomes(numbers(600), number -> {
+            if (number % 200 == 19 && number / 200 < poisonTasks) {
+                cluster.kill(Journal.work(ofSeconds(40)));
+            }
+            workAMinute(number);
+            return number;
+        });
+
+        assertThat(Journal.entries()).hasSizeBetween(3, 3 * poisonTasks);
+        assertThat(CALLS.on(cluster).map(numbers(1), number -> number)).containsExactly(0);
     }
 
     @ParameterizedTest
