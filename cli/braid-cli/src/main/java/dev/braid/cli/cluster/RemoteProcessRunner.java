@@ -170,6 +170,12 @@ public final class RemoteProcessRunner implements ProcessRunner {
         }
     }
 
+    /** A reserved slot, and a key that its member owns. */
+    private record Reservation(long id, Optional<Integer> affinity) {
+
+        static final Reservation NONE = new Reservation(ProcessRequest.NO_RESERVATION, Optional.empty());
+    }
+
     private Call callUntilAccepted(ProcessSpec process, Listener listener) throws InterruptedException, IOException {
         running.incrementAndGet();
         try {
@@ -181,7 +187,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
 
     private Call callWhenFree(ProcessSpec process, Listener listener) throws InterruptedException, IOException {
         for (Duration wait = FIRST_SLOT_WAIT; ; wait = nextSlotWait(wait)) {
-            Call call = tryRun(process, wait, ProcessRequest.NO_RESERVATION, Optional.empty());
+            Call call = tryRun(process, wait, Reservation.NONE);
             if (!call.isBusy()) {
                 return call;
             }
@@ -190,33 +196,32 @@ public final class RemoteProcessRunner implements ProcessRunner {
     }
 
     private Call callInTurn(ProcessSpec process, Listener listener, StartPacer turns) throws InterruptedException, IOException {
+        Reservation reservation = Reservation.NONE;
         long turn = turns.awaitTurn();
-        long reservation = ProcessRequest.NO_RESERVATION;
-        Optional<Integer> affinity = Optional.empty();
         for (Duration wait = FIRST_SLOT_WAIT; ; wait = nextSlotWait(wait)) { // only older members use the longer waits
             listener.onTurn();
-            Call call = tryRun(process, wait, reservation, affinity);
+            Call call = tryRun(process, wait, reservation);
             if (!call.isBusy()) {
                 return call;
             }
             turns.returnTurn(turn);
-            listener.onRequeue();
-            reservation = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-            affinity = reserveSlot(reservation).flatMap(this::keyOwnedBy);
-            turn = turns.awaitNextTurn();
+            reservation = reserveSlot(listener);
+            turn = turns.awaitPriorityTurn();
         }
     }
 
-    /** Waits for a slot and returns its member; empty if that member's version of Braid has no reservations. */
-    private Optional<String> reserveSlot(long reservation) throws InterruptedException, IOException {
+    /** Waits for a slot at any member. */
+    private Reservation reserveSlot(Listener listener) throws InterruptedException, IOException {
+        long id = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
         for (Duration wait = FIRST_SLOT_WAIT; ; wait = nextSlotWait(wait)) {
+            listener.onRequeue();
             var observer = new CallObserver();
             try {
-                if (!(call(ProcessRequest.toReserve(reservation, wait), Optional.empty(), observer) instanceof ProcessReply.Busy)) {
-                    return Optional.empty();
+                if (!(call(ProcessRequest.toReserve(id, wait), Optional.empty(), observer) instanceof ProcessReply.Busy)) {
+                    return new Reservation(id, Optional.empty()); // an older member, which has rejected the empty command
                 }
             } catch (SlotReservedException _) {
-                return Optional.of(observer.member);
+                return new Reservation(id, keyOwnedBy(observer.member));
             }
         }
     }
@@ -238,12 +243,11 @@ public final class RemoteProcessRunner implements ProcessRunner {
         return Duration.ofMillis(Math.min(2 * wait.toMillis(), ProcessRequest.MAX_SLOT_WAIT.toMillis()));
     }
 
-    private Call tryRun(ProcessSpec process, Duration slotWait, long reservation, Optional<Integer> affinity)
-            throws InterruptedException, IOException {
+    private Call tryRun(ProcessSpec process, Duration slotWait, Reservation reservation) throws InterruptedException, IOException {
         var request = new ProcessRequest(
-                process.command(), process.variables(), grace, timeout, Failures.THROWN, slotWait, process.fallback(), reservation);
+                process.command(), process.variables(), grace, timeout, Failures.THROWN, slotWait, process.fallback(), reservation.id);
         var observer = new CallObserver();
-        ProcessReply reply = call(request, affinity, observer);
+        ProcessReply reply = call(request, reservation.affinity, observer);
         return new Call(observer.member, reply);
     }
 

@@ -8,7 +8,7 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps the jobs of a run with a rate limit apart if they have to wait for the slots of other runs. Thread-safe.
+ * Spaces out the starts of rate-limited jobs that have to wait for the slots of other runs. Thread-safe.
  *
  * <p>The rate admits a job before the job looks for a slot, so the waiting jobs would start together when slots become free. Therefore,
  * each start also needs a turn here. A job that finds its member full returns the turn, reserves a slot somewhere, and only then takes
@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
  */
 public final class StartPacer {
 
-    /** How early a turn may be taken, so that the time spent looking for a slot does not lower the rate. */
-    private static final long JITTER_NANOS = 80_000_000;
+    /** How early a turn may be taken, so that the jobs that the rate has just admitted need not wait again. */
+    private static final long JITTER_NANOS = 20_000_000;
 
-    /** After this many turns without a full member, the queue is drained. Until then, its jobs use the turns that others return. */
-    private static final int CALM_TURNS = 10;
+    /** For this many turns after a job has found a full member, the queue is not drained, so that enough jobs compete for slots. */
+    private static final int CONTENDED_TURNS = 10;
 
     private final Rate rate;
     private final long intervalNanos;
@@ -35,7 +35,7 @@ public final class StartPacer {
     private long lastTurn;
 
     @GuardedBy("this")
-    private long lastReturnedTurn;
+    private long contendedUntilTurn;
 
     /** Creates a pacer for a {@code rate} that admits one job per {@code interval}. */
     public StartPacer(Rate rate, Duration interval) {
@@ -50,15 +50,15 @@ public final class StartPacer {
     }
 
     /** Like {@link #awaitTurn}, but goes first, so that the job's reservation does not expire. */
-    synchronized long awaitNextTurn() throws InterruptedException {
+    synchronized long awaitPriorityTurn() throws InterruptedException {
         queue.addFirst(Thread.currentThread());
         return takeTurn();
     }
 
-    /** Returns a turn whose job did not start. */
+    /** Gives back a turn whose job did not start. */
     synchronized void returnTurn(long turn) {
         nextTurnAt -= turn == lastTurn ? intervalNanos : Math.min(intervalNanos, JITTER_NANOS);
-        lastReturnedTurn = turn;
+        contendedUntilTurn = lastTurn + CONTENDED_TURNS;
         notifyAll();
     }
 
@@ -75,7 +75,7 @@ public final class StartPacer {
             notifyAll();
         }
         nextTurnAt += Math.max(0, System.nanoTime() - nextTurnAt) + intervalNanos;
-        if (hasWaited && lastTurn - lastReturnedTurn > CALM_TURNS) {
+        if (hasWaited && lastTurn >= contendedUntilTurn) {
             rate.pause(Duration.ofNanos(intervalNanos)); // otherwise new jobs would arrive as fast as the queue drains
         }
         return ++lastTurn;

@@ -208,7 +208,7 @@ class RemoteProcessRunnerTest {
         holder.end.get();
     }
 
-    /** Returns when each job has been declined. */
+    /** Returns when the member has declined each job. */
     private List<Job> startPacedJobsOnFullMember(int count, Duration interval) throws InterruptedException {
         pacer = Optional.of(new StartPacer(Rate.of(1, interval), interval));
         List<Job> jobs = Stream.generate(() -> new Job(Optional.empty(), "true")).limit(count).toList();
