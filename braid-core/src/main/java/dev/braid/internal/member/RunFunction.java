@@ -77,7 +77,7 @@ final class RunFunction {
     /** Returns a call of the function for {@code task}, with the caller's state set. */
     Callable<@Nullable Object> prepare(MemberTask task) throws RefusedException, LateException, InterruptedException {
         Loaded known = load();
-        // Tasks pile up while the function is being loaded. Reading the element does not count, because it would take as long next time.
+        // Checked after loading, during which tasks pile up, but before reading the element, or a slow element would always be late.
         if (task.hasMissedStartDeadline(member.host())) {
             throw new LateException();
         }

@@ -135,7 +135,8 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     long capacityWith(long tasksLeft) {
         long least = sumOverMembers(capacity::leastTasksFor);
         long wanted = sumOverMembers(capacity::tasksFor);
-        long lent = retrySlots.lent() == 0 ? 0 : Math.min(retrySlots.lent(), sumOverMembers(capacity::waitingRetriesFor));
+        int loans = retrySlots.lent();
+        long lent = loans == 0 ? 0 : Math.min(loans, sumOverMembers(capacity::waitingRetriesFor));
         return Math.clamp(Math.max(least, Math.min(wanted, tasksLeft / 2)) + lent, 1, options.maxTasks());
     }
 

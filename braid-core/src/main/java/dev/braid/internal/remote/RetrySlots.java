@@ -20,25 +20,11 @@ import org.jspecify.annotations.Nullable;
  * So each slot is lent only after proof that the service still works: the success of an attempt that was sent after the failed one. Tasks
  * with affinity are judged separately for each owner, because one shard may be down alone.
  *
- * <p>A loan must not cost the lender its attempts either. So if retries have failed or failures are rising, and running tasks and tasks in
- * backoff hold all slots, a lender waits for the slot of the next task that succeeds. It then neither retries during an outage nor adds
- * load to a service that is at its limit.
+ * <p>A lender's retry is an additional attempt, which an unavailable or overloaded service would reject. So once a retry has failed, or
+ * while failures are rising, a lender waits for the slot of the next task that succeeds, unless a slot is unused. If no task succeeds, one
+ * lender retries from time to time, because the other tasks may depend on it.
  */
 final class RetrySlots implements RetryListener {
-
-    /** No slot is lent while more than this share of attempts fail. */
-    private static final double MAX_FAILURE_RATE = 0.5;
-
-    /** Nor while the failure rate exceeds the run's average by this factor, because the service will probably recover. */
-    private static final double MAX_RISE = 1.5;
-
-    /** The weight of an attempt in the failure rate: one in this many. */
-    private static final int MEMORY = 16;
-
-    // A failed retry suggests that the service is overloaded, and needs the relief that backoff provides. Lending then stops for this many
-    // successes.
-    private static final int COOLDOWN_AFTER_RETRY = 8;
-    private static final int COOLDOWN_AFTER_LAST_RETRY = 100;
 
     private static final Runnable NOTHING = () -> {};
 
@@ -48,41 +34,20 @@ final class RetrySlots implements RetryListener {
         final NavigableSet<Long> idle = new TreeSet<>();
         final Set<Long> lent = new HashSet<>();
         final SequencedMap<Long, Runnable> waitingLenders = new LinkedHashMap<>(); // how to wake them, by task index
-        private long successes;
-        private long failures;
-        private double failureRate;
-        private int cooldown;
-        private boolean hasFailedRetry;
+        final ServiceHealth health;
 
-        OwnerSlots(@Nullable String owner, long successes) {
+        OwnerSlots(@Nullable String owner, ServiceHealth health) {
             this.owner = owner;
-            this.successes = successes;
+            this.health = health;
         }
 
-        void onFailure(int successesNeeded) {
-            failures++;
-            hasFailedRetry |= successesNeeded > 0;
-            failureRate += (1 - failureRate) / MEMORY;
-            cooldown = Math.max(cooldown, successesNeeded);
-        }
-
-        void onSuccess() {
-            successes++;
-            failureRate -= failureRate / MEMORY;
-            cooldown = Math.max(0, cooldown - 1);
-        }
-
-        boolean areRetriesAtRisk() {
-            return hasFailedRetry || !isHealthy();
-        }
-
-        boolean isHealthy() {
-            double usualRate = (double) failures / (failures + successes);
-            return cooldown == 0 && failureRate <= Math.min(MAX_FAILURE_RATE, MAX_RISE * usualRate + 1.0 / MEMORY);
+        /** Each probe may fail a task, so it withholds a lent slot from new tasks to compensate. */
+        int usableLoans() {
+            return Math.max(0, lent.size() - health.probes());
         }
     }
 
-    private record LastAttempt(OwnerSlots slots, long index, long sequence, boolean isRetry) {}
+    private record LastAttempt(OwnerSlots slots, long index, long sequence, RetryPlacement retry) {}
 
     private final RemoteRun run;
 
@@ -95,20 +60,17 @@ final class RetrySlots implements RetryListener {
     /** Whether any attempt has been recorded; written under the lock. */
     private volatile boolean isRecording;
 
-    /** The number of lent slots; written under the lock. */
-    private volatile int lent;
-
     RetrySlots(RemoteRun run) {
         this.run = run;
     }
 
     int lent() {
-        return lent;
+        return isRecording ? sumOfLoans() : 0;
     }
 
     synchronized int lentAt(String owner) {
         OwnerSlots slots = byOwner.get(owner);
-        return slots == null ? 0 : slots.lent.size();
+        return slots == null ? 0 : slots.usableLoans();
     }
 
     /** Called before the listener methods for an attempt that ran. Until one may be retried, nothing is recorded or locked. */
@@ -128,7 +90,7 @@ final class RetrySlots implements RetryListener {
         LastAttempt failed = byIndex.get(index);
         if (failed != null && !failed.slots.lent.contains(failed.sequence)) { // an attempt may fail before it is sent
             failed.slots.idle.add(failed.sequence);
-            failed.slots.onFailure(failed.isRetry ? COOLDOWN_AFTER_RETRY : 0);
+            failed.slots.health.onFailure(failed.retry);
         }
     }
 
@@ -152,11 +114,19 @@ final class RetrySlots implements RetryListener {
         }
     }
 
+    private synchronized int sumOfLoans() {
+        int sum = 0;
+        for (OwnerSlots slots : byOwner.values()) {
+            sum += slots.usableLoans();
+        }
+        return sum;
+    }
+
     private synchronized void record(SentTask task) {
         long unrecorded = isRecording ? 0 : task.index; // about this many tasks have succeeded before the first failure
         isRecording = true;
-        OwnerSlots slots = byOwner.computeIfAbsent(task.owner, owner -> new OwnerSlots(owner, unrecorded));
-        byIndex.put(task.index, new LastAttempt(slots, task.index, task.sequence, task.retry.isRetry()));
+        OwnerSlots slots = byOwner.computeIfAbsent(task.owner, owner -> new OwnerSlots(owner, new ServiceHealth(unrecorded)));
+        byIndex.put(task.index, new LastAttempt(slots, task.index, task.sequence, task.retry));
     }
 
     /** Returns the task's last attempt if its slot is lent. */
@@ -165,10 +135,11 @@ final class RetrySlots implements RetryListener {
         return failed != null && failed.slots.lent.contains(failed.sequence) ? failed : null;
     }
 
-    /** Returns false if the lender need not wait, for example because tasks in backoff do not hold all the {@code emptySlots}. */
+    /** Queues a lender if its retry is at risk and tasks in backoff hold all the {@code emptySlots}. Returns whether it is queued. */
     private synchronized boolean queueForSlot(LastAttempt failed, long emptySlots, Runnable wakeUp) {
         OwnerSlots slots = failed.slots;
-        if (slots.lent.contains(failed.sequence) && slots.areRetriesAtRisk() && slots.idle.size() >= Math.max(1, emptySlots)) {
+        boolean lacksSlot = slots.lent.contains(failed.sequence) && slots.idle.size() >= Math.max(1, emptySlots - slots.health.probes());
+        if (lacksSlot && !slots.health.admitRetry()) {
             slots.waitingLenders.put(failed.index, wakeUp);
             return true;
         }
@@ -176,14 +147,14 @@ final class RetrySlots implements RetryListener {
         return false;
     }
 
-    /** Uses a success to return one slot, or else to lend one. Returns what remains to be done without the lock. */
+    /** After a success, returns a slot to a waiting lender or lends an idle one. Returns what remains to be done without the lock. */
     private synchronized Runnable passOnSlot(long index) {
         LastAttempt success = byIndex.remove(index);
         if (success == null) {
             return NOTHING;
         }
         OwnerSlots slots = success.slots;
-        slots.onSuccess();
+        slots.health.onSuccess();
         if (!slots.waitingLenders.isEmpty()) {
             Map.Entry<Long, Runnable> lender = slots.waitingLenders.pollFirstEntry();
             takeBack(byIndex.remove(lender.getKey()));
@@ -192,18 +163,17 @@ final class RetrySlots implements RetryListener {
                 lender.getValue().run();
             };
         }
-        if (!slots.isHealthy() || slots.idle.isEmpty() || slots.idle.first() > success.sequence) {
+        if (!slots.health.allowsLending() || slots.idle.isEmpty() || slots.idle.first() > success.sequence) {
             return NOTHING;
         }
         slots.lent.add(slots.idle.removeFirst());
-        lent++;
         return run::onLentSlotsChanged;
     }
 
     private synchronized boolean giveUp(long index) {
         LastAttempt failed = byIndex.remove(index);
         if (failed != null) {
-            failed.slots.onFailure(failed.isRetry ? COOLDOWN_AFTER_LAST_RETRY : 0);
+            failed.slots.health.onFailure(failed.retry);
         }
         return takeBack(failed);
     }
@@ -214,8 +184,6 @@ final class RetrySlots implements RetryListener {
         }
         attempt.slots.idle.remove(attempt.sequence);
         attempt.slots.waitingLenders.remove(attempt.index);
-        boolean wasLent = attempt.slots.lent.remove(attempt.sequence);
-        lent -= wasLent ? 1 : 0;
-        return wasLent;
+        return attempt.slots.lent.remove(attempt.sequence);
     }
 }

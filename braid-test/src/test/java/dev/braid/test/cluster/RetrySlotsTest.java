@@ -4,10 +4,12 @@ import static dev.braid.test.cluster.Calls.CALLS;
 import static dev.braid.test.cluster.Calls.numbers;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.FanOut;
 import dev.braid.Outcome;
+import dev.braid.Outcomes;
 import dev.braid.Retry;
 import dev.braid.test.junit.InVirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;
@@ -93,5 +95,22 @@ class RetrySlotsTest {
                 });
 
         assertThat(Journal.entries().getLast().end().toSeconds()).isEqualTo(finishedAt);
+    }
+
+    @VirtualTimeTest(schedules = 5)
+    void a_task_that_has_lent_its_slot_is_retried_even_if_all_others_fail_without_it() throws Exception {
+        List<Outcome<Integer>> outcomes = CALLS.withRetry(Retry.times(3).backoff(ofSeconds(5))).on(Members.ofSlots(4, "a", "b"))
+                .outcomes(numbers(200), number -> {
+                    if (number >= 120 && isFirstAttempt(100)) {
+                        throw new IOException("the parent row is missing");
+                    }
+                    Journal.work(ofMillis(200));
+                    if (number == 100 && isFirstAttempt(100)) {
+                        throw new IOException("transient");
+                    }
+                    return number;
+                });
+
+        assertThat(Outcomes.failures(outcomes)).isEmpty();
     }
 }

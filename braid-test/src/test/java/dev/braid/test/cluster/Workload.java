@@ -50,8 +50,8 @@ final class Workload {
     private double stragglers;
     private double missing; // the share of tasks that fail at the first members
     private int missingAt = 1;
-    private int outage; // for how many seconds the next share of attempts fail, from second 10
-    private double outageShare = 1;
+    private int outage; // for how many seconds attempts fail, from second 10
+    private double outageShare = 1; // the share of attempts that fail meanwhile
     private int admitted = Integer.MAX_VALUE; // how many concurrent attempts the called service accepts, from second 2
     private int inService;
     private IntUnaryOperator key;
