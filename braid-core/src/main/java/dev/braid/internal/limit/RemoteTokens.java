@@ -19,6 +19,9 @@ public final class RemoteTokens {
 
     private static final long MAX_ENCLOSING_REFILL_NANOS = 60_000_000_000L;
 
+    /** About the time that it takes to send a task. At this pace, a member's longest queue amounts to 20 ms of the rate. */
+    private static final long SEND_NANOS = 10_000;
+
     private final RateClaim[] claims;
     private final ContextNode context;
     private long takenAt;
@@ -28,6 +31,16 @@ public final class RemoteTokens {
         this.claims = claims;
         this.context = context;
         this.takenAt = context.host().nanoTime();
+    }
+
+    /** Returns false if all rates are too high for a delay to matter, so that their bookkeeping would only slow the call down. */
+    public static boolean needTracking(AttemptTokens tokens) {
+        for (RateClaim claim : claimsOf(tokens)) {
+            if (claim.cost() * claim.limiter.algorithm().nanosPerToken() > SEND_NANOS) {
+                return true;
+            }
+        }
+        return ((RateAcquisition) tokens).settlementContext() != null; // the next attempt may cost more
     }
 
     /** Takes over the tokens of a running attempt. Cancelling {@code context} aborts a renewal. */

@@ -81,13 +81,16 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         return own == null && hasOneTask() ? retriedCaller : own;
     }
 
-    /** Takes over the attempt's tokens, or else the calling task's tokens if the call has only one task. Returns null if there are none. */
+    /** Takes over the attempt's tokens, or else the calling task's tokens if the call has only one task. Returns null if none matter. */
     private @Nullable Pacing pacingOf(TaskWorker worker) {
         AttemptTokens own = worker.tokens();
         if (own == null) {
             return callerTokens != null && hasOneTask()
                     ? RemoteTokens.ofEnclosingTask(callerTokens, worker.context()).map(Pacing::new).orElse(null)
                     : null;
+        }
+        if (!RemoteTokens.needTracking(own)) {
+            return null;
         }
         RemoteTokens tokens = RemoteTokens.of(own, worker.context());
         if (run.expectsLateTasks) {

@@ -312,4 +312,15 @@ class ClusterRateTest {
 
         assertThat(mostStartsPerSecond()).isEqualTo(10);
     }
+
+    @VirtualTimeTest
+    void a_very_high_rate_does_not_exempt_reruns_from_a_lower_one() throws Exception {
+        TestCluster cluster = cluster();
+        BackgroundThread.startAfter(ofMillis(3_550), () -> cluster.kill("m0"));
+
+        CALLS.withRate(Rate.of(1_000_000, ofSeconds(1)), Rate.of(1_000_000, ofSeconds(1)).burst(100_000).weighing(_ -> 100_000))
+                .on(cluster).forEach(numbers(60), _ -> Journal.work(ofSeconds(3)));
+
+        assertThat(mostStartsPerSecond()).isEqualTo(10);
+    }
 }
