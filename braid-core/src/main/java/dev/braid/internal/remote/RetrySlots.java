@@ -4,12 +4,10 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.plan.RetryListener;
 import dev.braid.internal.wire.Event;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * with affinity are judged separately for each owner, because one shard may be down alone.
  *
  * <p>A lender's retry is an additional attempt, which an unavailable or overloaded service would reject. So once a retry has failed, or
- * while failures are rising, a lender waits for the slot of the next task that succeeds, unless a slot is unused. If no task succeeds, one
- * lender retries from time to time, because the other tasks may depend on it.
+ * while failures are rising, a lender waits for the slot of the next task that succeeds, unless a slot is unused. If no task succeeds, the
+ * oldest lender retries from time to time, because the other tasks may depend on it.
  */
 final class RetrySlots implements RetryListener {
 
@@ -32,7 +30,7 @@ final class RetrySlots implements RetryListener {
     private static final class OwnerSlots {
         final @Nullable String owner;
         final NavigableSet<Long> idle = new TreeSet<>();
-        final Set<Long> lent = new HashSet<>();
+        final NavigableSet<Long> lent = new TreeSet<>();
         final SequencedMap<Long, Runnable> waitingLenders = new LinkedHashMap<>(); // how to wake them, by task index
         final ServiceHealth health;
 
@@ -139,7 +137,7 @@ final class RetrySlots implements RetryListener {
     private synchronized boolean queueForSlot(LastAttempt failed, long emptySlots, Runnable wakeUp) {
         OwnerSlots slots = failed.slots;
         boolean lacksSlot = slots.lent.contains(failed.sequence) && slots.idle.size() >= Math.max(1, emptySlots - slots.health.probes());
-        if (lacksSlot && !slots.health.admitRetry()) {
+        if (lacksSlot && slots.health.areRetriesAtRisk() && !(failed.sequence == slots.lent.first() && slots.health.tryProbe())) {
             slots.waitingLenders.put(failed.index, wakeUp);
             return true;
         }

@@ -59,11 +59,12 @@ final class ServiceHealth {
         return cooldown == 0 && failureRate <= Math.min(MAX_FAILURE_RATE, MAX_RISE * usualRate + 1.0 / MEMORY);
     }
 
-    /** Returns whether a lender may retry without waiting for a success. If the retry is likely to fail, it is counted as a probe. */
-    boolean admitRetry() {
-        if (!hasFailedRetry && allowsLending()) {
-            return true;
-        }
+    boolean areRetriesAtRisk() {
+        return hasFailedRetry || !allowsLending();
+    }
+
+    /** Returns whether a probe is due, and counts it if so. */
+    boolean tryProbe() {
         if (consecutiveFailures < nextProbeAt) {
             return false;
         }

@@ -11,6 +11,7 @@ import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.Outcomes;
 import dev.braid.Retry;
+import dev.braid.test.VirtualTime;
 import dev.braid.test.junit.InVirtualTime;
 import dev.braid.test.junit.VirtualTimeTest;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What happens to a task's slot and to its spare attempts between two attempts. */
 @ExtendWith(Journal.class)
@@ -97,19 +99,24 @@ class RetrySlotsTest {
         assertThat(Journal.entries().getLast().end().toSeconds()).isEqualTo(finishedAt);
     }
 
-    @VirtualTimeTest(schedules = 5)
-    void a_task_that_has_lent_its_slot_is_retried_even_if_all_others_fail_without_it() throws Exception {
-        List<Outcome<Integer>> outcomes = CALLS.withRetry(Retry.times(3).backoff(ofSeconds(5))).on(Members.ofSlots(4, "a", "b"))
-                .outcomes(numbers(200), number -> {
-                    if (number >= 120 && isFirstAttempt(100)) {
-                        throw new IOException("the parent row is missing");
-                    }
-                    Journal.work(ofMillis(200));
-                    if (number == 100 && isFirstAttempt(100)) {
-                        throw new IOException("transient");
-                    }
-                    return number;
-                });
+    private static Integer failUntilParentIsRetried(Integer number) throws Exception {
+        if (number >= 120 && isFirstAttempt(100)) {
+            throw new IOException("the parent row is missing");
+        }
+        Journal.work(ofMillis(200));
+        if (number == 100 && isFirstAttempt(100)) {
+            throw new IOException("transient");
+        }
+        return number;
+    }
+
+    /** With the last two seeds, a dependent task lends its slot too. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 0xdc41e999748ab79L, 0xe7e652365f55a061L})
+    void a_task_that_has_lent_its_slot_is_retried_even_if_all_others_fail_without_it(long seed) throws Exception {
+        List<Outcome<Integer>> outcomes = VirtualTime.withSeed(seed).call(() -> CALLS.withRetry(Retry.times(3).backoff(ofSeconds(5)))
+                .on(Members.ofSlots(4, "a", "b"))
+                .outcomes(numbers(200), RetrySlotsTest::failUntilParentIsRetried));
 
         assertThat(Outcomes.failures(outcomes)).isEmpty();
     }
