@@ -6,6 +6,7 @@ import dev.braid.EngineException;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.io.ObjectOutputStream;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
@@ -56,12 +57,13 @@ class ThrownCodecTest {
 
     @Test
     void the_parts_do_not_repeat_the_stack_trace() throws IOException {
-        var thrown = new IOException("503", new SSLException("handshake"));
+        var cause = new SSLException("handshake");
+        var thrown = new IOException("503", cause);
         StackTraceElement[] stack = IntStream.range(0, 100)
                 .mapToObj(line -> new StackTraceElement("Crawler", "fetch", "Crawler.java", line))
                 .toArray(StackTraceElement[]::new);
         thrown.setStackTrace(stack);
-        thrown.getCause().setStackTrace(stack);
+        cause.setStackTrace(stack);
 
         assertThat(ThrownPart.writeAll(thrown, ThrownText.of(thrown)).size()).isBetween(1, ObjectCodec.write(thrown).size() / 3);
     }
@@ -70,17 +72,18 @@ class ThrownCodecTest {
     void each_rebuilt_exception_has_its_own_stack_trace() {
         var deeper = new StackTraceElement("Socket", "read", "Socket.java", 3);
         var elsewhere = new StackTraceElement("Pool", "close", "Pool.java", 5);
-        var thrown = new IOException("503", new SSLException("handshake"));
+        var cause = new SSLException("handshake");
+        var thrown = new IOException("503", cause);
         thrown.addSuppressed(new UnserializableException());
         thrown.setStackTrace(new StackTraceElement[] {elsewhere, FRAME});
-        thrown.getCause().setStackTrace(new StackTraceElement[] {deeper, deeper, FRAME});
+        cause.setStackTrace(new StackTraceElement[] {deeper, deeper, FRAME});
         thrown.getSuppressed()[0].setStackTrace(new StackTraceElement[] {elsewhere});
 
         Throwable read = ThrownCodec.read(ThrownCodec.write(thrown), new ObjectCodec(getClass().getClassLoader(), null));
 
         assertThat(read).hasCauseExactlyInstanceOf(SSLException.class);
         assertThat(read.getStackTrace()).containsExactly(elsewhere, FRAME);
-        assertThat(read.getCause().getStackTrace()).containsExactly(deeper, deeper, FRAME);
+        assertThat(Objects.requireNonNull(read.getCause()).getStackTrace()).containsExactly(deeper, deeper, FRAME);
         assertThat(read.getSuppressed()[0].getStackTrace()).containsExactly(elsewhere);
     }
 
