@@ -1,7 +1,5 @@
 package dev.braid.internal.wire;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
 import java.io.DataInputStream;
 import java.io.DataOutput;
@@ -39,7 +37,7 @@ final class Frames {
     private Frames() {}
 
     static byte[] write(Writer content) {
-        var bytes = new ByteArrayOutputStream(512);
+        var bytes = new ByteStreams.Output(512);
         try {
             var out = new DataOutputStream(bytes);
             out.writeByte(VERSION);
@@ -61,7 +59,7 @@ final class Frames {
                     + " of Braid's protocol, not " + VERSION + "; use the same version of Braid everywhere");
         }
         try {
-            return content.read(new DataInputStream(new ByteArrayInputStream(bytes, 1, bytes.length - 1)));
+            return content.read(new DataInputStream(new ByteStreams.Input(bytes, 1)));
         } catch (IOException e) {
             throw new IncompatibleException("sent a message that cannot be read: " + e);
         }

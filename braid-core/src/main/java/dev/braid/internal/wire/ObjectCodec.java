@@ -2,7 +2,6 @@ package dev.braid.internal.wire;
 
 import dev.braid.EngineException;
 import dev.braid.internal.host.BraidLog;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
 import java.lang.System.Logger.Level;
@@ -70,7 +69,7 @@ public final class ObjectCodec {
     }
 
     static Payload writeObject(Object value, UnaryOperator<Object> substitute) throws IOException {
-        var bytes = new ByteArrayOutputStream(256);
+        var bytes = new ByteStreams.Output(256);
         bytes.write(OBJECT);
         try (var out = new ObjectWriter(bytes, substitute)) {
             out.writeChecked(value);

@@ -1,6 +1,5 @@
 package dev.braid.internal.wire;
 
-import java.io.ByteArrayInputStream;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -70,7 +69,7 @@ public final class Payload {
 
     /** Returns a stream of the bytes after the tag. */
     InputStream contentStream() {
-        return new ByteArrayInputStream(bytes, 1, bytes.length - 1);
+        return new ByteStreams.Input(bytes, 1);
     }
 
     void write(DataOutput out) throws IOException {

@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Serializes the exceptions that user code throws. Each is sent in up to three forms, and the caller uses the first that it can read:
@@ -21,8 +19,6 @@ import java.util.stream.Stream;
  * appended to the frame: older callers ignore them, and older members send none.
  */
 public final class ThrownCodec {
-
-    private static final Pattern KNOWN_PACKAGES = Pattern.compile("java\\..*|dev\\.braid(\\.(internal|cli)\\..*)?");
 
     /** A chain may be cyclic. */
     private static final int MAX_INSPECTED = 64;
@@ -59,13 +55,21 @@ public final class ThrownCodec {
         List<Throwable> chain = new ArrayList<>(List.of(thrown));
         for (int i = 0; i < chain.size(); i++) {
             Throwable next = chain.get(i);
-            if (i == MAX_INSPECTED || !KNOWN_PACKAGES.matcher(next.getClass().getPackageName()).matches()) {
+            if (i == MAX_INSPECTED || !isKnownPackage(next.getClass().getPackageName())) {
                 return true;
             }
-            Stream.ofNullable(SafeText.cause(next)).forEach(chain::add);
+            Throwable cause = SafeText.cause(next);
+            if (cause != null) {
+                chain.add(cause);
+            }
             Collections.addAll(chain, next.getSuppressed());
         }
         return false;
+    }
+
+    private static boolean isKnownPackage(String name) {
+        return name.startsWith("java.") || name.equals("dev.braid") || name.startsWith("dev.braid.internal.")
+                || name.startsWith("dev.braid.cli.");
     }
 
     /** Returns the exception, with a stand-in for each part that could not be sent. */

@@ -1,8 +1,6 @@
 package dev.braid.internal.wire;
 
 import dev.braid.internal.context.SafeText;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
 import java.io.DataInputStream;
 import java.io.DataOutput;
@@ -53,10 +51,11 @@ record ThrownPart(Payload object, String problem, ThrownText text, List<String> 
             all.add(thrown);
             return all.size() - 1;
         });
-        var bytes = new ByteArrayOutputStream();
+        var bytes = new ByteStreams.Output(2048);
         try (var out = new DataOutputStream(bytes)) {
             for (int i = 0; i < all.size() && bytes.size() <= MAX_BYTES; i++) {
-                write(out, all.get(i), rootText, indexOf);
+                Throwable thrown = all.get(i);
+                write(out, thrown, i == 0 ? rootText : ThrownText.of(thrown), rootText, indexOf);
             }
             return bytes.size() <= MAX_BYTES ? new Payload(bytes.toByteArray()) : Payload.EMPTY;
         } catch (IOException | OutOfMemoryError e) {
@@ -65,7 +64,7 @@ record ThrownPart(Payload object, String problem, ThrownText text, List<String> 
     }
 
     static List<ThrownPart> readAll(Payload payload, ThrownText rootText) throws IOException {
-        var in = new DataInputStream(new ByteArrayInputStream(payload.all()));
+        var in = new DataInputStream(new ByteStreams.Input(payload.all(), 0));
         List<ThrownPart> parts = new ArrayList<>();
         while (Frames.hasMore(in)) {
             parts.add(new ThrownPart(
@@ -75,11 +74,10 @@ record ThrownPart(Payload object, String problem, ThrownText text, List<String> 
         return parts;
     }
 
-    private static void write(DataOutput out, Throwable thrown, ThrownText rootText, Function<Throwable, Integer> indexOf)
+    private static void write(DataOutput out, Throwable thrown, ThrownText text, ThrownText rootText, Function<Throwable, Integer> indexOf)
             throws IOException {
         Throwable cause = SafeText.cause(thrown);
         Throwable[] suppressed = thrown.getSuppressed();
-        ThrownText text = ThrownText.of(thrown);
         writeObject(out, thrown, object -> {
             if (object instanceof StackTraceElement[] frames && Arrays.equals(frames, text.frames())) {
                 return new Stack();

@@ -5,6 +5,7 @@ import dev.braid.internal.context.SafeText;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -17,7 +18,9 @@ record ThrownText(String type, @Nullable String message, List<StackTraceElement>
     private static final int MAX_FRAMES = 256;
 
     static ThrownText of(Throwable thrown) {
-        List<StackTraceElement> stack = Arrays.stream(SafeText.stack(thrown)).filter(Objects::nonNull).limit(MAX_FRAMES).toList();
+        StackTraceElement[] frames = SafeText.stack(thrown);
+        List<StackTraceElement> stack = new ArrayList<>(Arrays.asList(frames).subList(0, Math.min(frames.length, MAX_FRAMES)));
+        stack.removeIf(Objects::isNull);
         return new ThrownText(thrown.getClass().getName(), SafeText.message(thrown), stack);
     }
 

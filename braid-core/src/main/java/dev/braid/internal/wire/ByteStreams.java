@@ -1,0 +1,54 @@
+package dev.braid.internal.wire;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+
+/**
+ * In-memory streams for a single thread. The JDK's take a lock in every call, and frames and serialized objects are read and written a few
+ * bytes at a time. These skip the lock in the common case, and leave growth and the end of the stream to their superclasses.
+ */
+@SuppressWarnings("UnsynchronizedOverridesSynchronized")
+final class ByteStreams {
+
+    private ByteStreams() {}
+
+    static final class Input extends ByteArrayInputStream {
+
+        /** Creates a stream that reads from {@code start} to the end of {@code bytes}. */
+        Input(byte[] bytes, int start) {
+            super(bytes, start, bytes.length - start);
+        }
+
+        @Override
+        public int read() {
+            return pos < count ? Byte.toUnsignedInt(buf[pos++]) : -1;
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) {
+            if (length >= count - pos) {
+                return super.read(target, offset, length);
+            }
+            System.arraycopy(buf, pos, target, offset, length);
+            pos += length;
+            return length;
+        }
+    }
+
+    static final class Output extends ByteArrayOutputStream {
+
+        Output(int initialCapacity) {
+            super(initialCapacity);
+        }
+
+        @Override
+        public void write(byte[] source, int offset, int length) {
+            if (length > buf.length - count) {
+                super.write(source, offset, length);
+                return;
+            }
+            System.arraycopy(source, offset, buf, count, length);
+            count += length;
+        }
+    }
+}
