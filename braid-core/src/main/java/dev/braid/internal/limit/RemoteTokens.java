@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * The tokens of an attempt that starts on another machine, possibly long after it was charged. A late attempt <em>renews</em> them: it
- * returns what has not come back yet and takes new ones, ahead of the queue, because it has had its turn. Used by one thread at a time.
+ * returns what has not come back yet and takes new ones, ahead of the queue, because it has queued once. Used by one thread at a time.
  *
  * <p>A <em>quota</em> is a rate that takes {@link #QUOTA_NANOS} or longer to refill. Its tokens are kept as long as they count, and only
  * their time is corrected. If they were returned, another call could take them, and the attempt might wait for an hour.

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * they queue for the rate. If it is delayed by more than {@link #JITTER_NANOS} after that, or is rerun, it must {@linkplain RemoteTokens
  * renew} them at the moment when it is sent. If none are available, its own thread waits for them, and then has it placed again.
  *
- * <p>Meanwhile the task keeps its resources and its permit, or it could miss its turn at two busy limits forever. It gives them up after
+ * <p>Meanwhile the task keeps its resources and its permit, or it could starve between two busy limits. It gives them up after
  * {@link #HOLD_NANOS}, which doubles each time.
  *
  * <p>Tasks that wait at a member cannot be renewed, so only as many are sent in advance as the rates allow within the jitter and the
@@ -73,7 +73,9 @@ final class RateGate {
         long delay = delayNanos(run, pacing, link);
         boolean isLate = delay > JITTER_NANOS;
         if (run.hasRates()) {
-            run.expectsLateTasks = pacing.hasWaited ? run.expectsLateTasks : isLate;
+            if (!pacing.hasWaited && run.expectsLateTasks != isLate) { // a redundant write would cost every starting task a cache miss
+                run.expectsLateTasks = isLate;
+            }
             pacing.isSentAhead = link.isFull(run);
             pacing.latencyNanos = link.connection.latencyNanos();
             limitAhead(run, tokens, link);

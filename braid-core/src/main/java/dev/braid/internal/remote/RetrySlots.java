@@ -43,6 +43,16 @@ final class RetrySlots implements RetryListener {
         int usableLoans() {
             return Math.max(0, lent.size() - health.probes());
         }
+
+        /** Returns whether a slot is, or will be, available: tasks in backoff and probes do not account for all the {@code emptySlots}. */
+        boolean hasUnusedSlot(long emptySlots) {
+            return idle.isEmpty() || idle.size() + health.probes() < emptySlots;
+        }
+
+        /** Lets the oldest lender retry without a slot if a probe is due. */
+        boolean tryProbe(LastAttempt lender) {
+            return lender.sequence == lent.first() && health.tryProbe();
+        }
     }
 
     private record LastAttempt(OwnerSlots slots, long index, long sequence, RetryPlacement retry) {}
@@ -133,11 +143,11 @@ final class RetrySlots implements RetryListener {
         return failed != null && failed.slots.lent.contains(failed.sequence) ? failed : null;
     }
 
-    /** Queues a lender if its retry is at risk and tasks in backoff hold all the {@code emptySlots}. Returns whether it is queued. */
+    /** Queues a lender that has to wait for a slot, or else removes it from the queue. Returns whether it is queued. */
     private synchronized boolean queueForSlot(LastAttempt failed, long emptySlots, Runnable wakeUp) {
         OwnerSlots slots = failed.slots;
-        boolean lacksSlot = slots.lent.contains(failed.sequence) && slots.idle.size() >= Math.max(1, emptySlots - slots.health.probes());
-        if (lacksSlot && slots.health.areRetriesAtRisk() && !(failed.sequence == slots.lent.first() && slots.health.tryProbe())) {
+        boolean isStillLent = slots.lent.contains(failed.sequence);
+        if (isStillLent && !slots.hasUnusedSlot(emptySlots) && slots.health.areRetriesAtRisk() && !slots.tryProbe(failed)) {
             slots.waitingLenders.put(failed.index, wakeUp);
             return true;
         }
