@@ -32,7 +32,7 @@ final class JobSlots {
         return true;
     }
 
-    /** Takes a slot. A job whose reservation has expired does not wait, because it would start out of turn. */
+    /** Takes a slot. A job whose reservation has expired does not wait, because a late start could exceed the rate limit. */
     boolean tryAcquire(long reservation, Duration wait) throws InterruptedException {
         return reservation == ProcessRequest.NO_RESERVATION
                 ? free.tryAcquire(wait.toMillis(), TimeUnit.MILLISECONDS)

@@ -179,7 +179,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
     private Call callUntilAccepted(ProcessSpec process, Listener listener) throws InterruptedException, IOException {
         running.incrementAndGet();
         try {
-            return pacer.isPresent() ? callInTurn(process, listener, pacer.get()) : callWhenFree(process, listener);
+            return pacer.isPresent() ? callPaced(process, listener, pacer.get()) : callWhenFree(process, listener);
         } finally {
             running.decrementAndGet();
         }
@@ -195,18 +195,18 @@ public final class RemoteProcessRunner implements ProcessRunner {
         }
     }
 
-    private Call callInTurn(ProcessSpec process, Listener listener, StartPacer turns) throws InterruptedException, IOException {
+    private Call callPaced(ProcessSpec process, Listener listener, StartPacer starts) throws InterruptedException, IOException {
         Reservation reservation = Reservation.NONE;
-        long turn = turns.awaitTurn();
+        long token = starts.awaitToken();
         for (Duration wait = FIRST_SLOT_WAIT; ; wait = nextSlotWait(wait)) { // only older members use the longer waits
-            listener.onTurn();
+            listener.onTokenAcquired();
             Call call = tryRun(process, wait, reservation);
             if (!call.isBusy()) {
                 return call;
             }
-            turns.returnTurn(turn);
+            starts.returnToken(token);
             reservation = reserveSlot(listener);
-            turn = turns.awaitPriorityTurn();
+            token = starts.awaitPriorityToken();
         }
     }
 

@@ -11,78 +11,100 @@ import java.util.concurrent.TimeUnit;
  * Spaces out the starts of rate-limited jobs that have to wait for the slots of other runs. Thread-safe.
  *
  * <p>The rate admits a job before the job looks for a slot, so the waiting jobs would start together when slots become free. Therefore,
- * each start also needs a turn here. A job that finds its member full returns the turn, reserves a slot somewhere, and only then takes
- * another turn. Charging the rate for each try instead would waste its tokens, and leave most slots to the other runs.
+ * each start also needs a token here. A job that finds its member full returns the token, reserves a slot somewhere, and only then takes
+ * another token. Charging the rate for each try instead would waste its tokens, and leave most slots to the other runs.
+ *
+ * <p>The library paces tasks that wait for a cluster resource, but job slots are not one: reserving a resource would add a round trip to
+ * every job, even on an idle cluster, and older members would not offer it.
  */
 public final class StartPacer {
 
-    /** How early a turn may be taken, so that the jobs that the rate has just admitted need not wait again. */
+    /** The system clock, unless a test overrides it. */
+    interface Clock {
+
+        default long nanoTime() {
+            return System.nanoTime();
+        }
+
+        default void timedWait(Object monitor, long nanos) throws InterruptedException {
+            TimeUnit.NANOSECONDS.timedWait(monitor, nanos);
+        }
+    }
+
+    /** How early a token may be taken, so that the jobs that the rate has just admitted need not wait again. */
     private static final long JITTER_NANOS = 20_000_000;
 
-    /** For this many turns after a job has found a full member, the queue is not drained, so that enough jobs compete for slots. */
-    private static final int CONTENDED_TURNS = 10;
+    /** For this many tokens after a job has found a full member, the queue is not drained, so that enough jobs compete for slots. */
+    private static final int CONTENDED_TOKENS = 10;
 
     private final Rate rate;
     private final long intervalNanos;
+    private final Clock clock;
 
     @GuardedBy("this")
     private final Deque<Thread> queue = new ArrayDeque<>();
 
     @GuardedBy("this")
-    private long nextTurnAt = System.nanoTime();
+    private long nextTokenAt;
 
     @GuardedBy("this")
-    private long lastTurn;
+    private long lastToken;
 
     @GuardedBy("this")
-    private long contendedUntilTurn;
+    private long contendedUntilToken;
 
     /** Creates a pacer for a {@code rate} that admits one job per {@code interval}. */
     public StartPacer(Rate rate, Duration interval) {
+        this(rate, interval, new Clock() {});
+    }
+
+    StartPacer(Rate rate, Duration interval, Clock clock) {
         this.rate = rate;
         this.intervalNanos = Math.min(TimeUnit.NANOSECONDS.convert(interval), Long.MAX_VALUE / 2);
+        this.clock = clock;
+        this.nextTokenAt = clock.nanoTime();
     }
 
-    /** Waits until a job may start, and returns the number of its turn. */
-    synchronized long awaitTurn() throws InterruptedException {
+    /** Waits until a job may start, and returns the number of its token. */
+    synchronized long awaitToken() throws InterruptedException {
         queue.addLast(Thread.currentThread());
-        return takeTurn();
+        return takeToken();
     }
 
-    /** Like {@link #awaitTurn}, but goes first, so that the job's reservation does not expire. */
-    synchronized long awaitPriorityTurn() throws InterruptedException {
+    /** Like {@link #awaitToken}, but goes first, so that the job's reservation does not expire. */
+    synchronized long awaitPriorityToken() throws InterruptedException {
         queue.addFirst(Thread.currentThread());
-        return takeTurn();
+        return takeToken();
     }
 
-    /** Gives back a turn whose job did not start. */
-    synchronized void returnTurn(long turn) {
-        nextTurnAt -= turn == lastTurn ? intervalNanos : Math.min(intervalNanos, JITTER_NANOS);
-        contendedUntilTurn = lastTurn + CONTENDED_TURNS;
+    /** Gives back a token whose job did not start. */
+    synchronized void returnToken(long token) {
+        nextTokenAt -= token == lastToken ? intervalNanos : Math.min(intervalNanos, JITTER_NANOS);
+        contendedUntilToken = lastToken + CONTENDED_TOKENS;
         notifyAll();
     }
 
     @GuardedBy("this")
-    private long takeTurn() throws InterruptedException {
+    private long takeToken() throws InterruptedException {
         boolean hasWaited = false;
         try {
             for (long left = nanosLeft(); left > 0; left = nanosLeft()) {
                 hasWaited = true;
-                TimeUnit.NANOSECONDS.timedWait(this, left);
+                clock.timedWait(this, left);
             }
         } finally {
             queue.remove(Thread.currentThread());
             notifyAll();
         }
-        nextTurnAt += Math.max(0, System.nanoTime() - nextTurnAt) + intervalNanos;
-        if (hasWaited && lastTurn >= contendedUntilTurn) {
+        nextTokenAt += Math.max(0, clock.nanoTime() - nextTokenAt) + intervalNanos;
+        if (hasWaited && lastToken >= contendedUntilToken) {
             rate.pause(Duration.ofNanos(intervalNanos)); // otherwise new jobs would arrive as fast as the queue drains
         }
-        return ++lastTurn;
+        return ++lastToken;
     }
 
     @GuardedBy("this")
     private long nanosLeft() {
-        return queue.getFirst() == Thread.currentThread() ? nextTurnAt - JITTER_NANOS - System.nanoTime() : Long.MAX_VALUE;
+        return queue.getFirst() == Thread.currentThread() ? nextTokenAt - JITTER_NANOS - clock.nanoTime() : Long.MAX_VALUE;
     }
 }

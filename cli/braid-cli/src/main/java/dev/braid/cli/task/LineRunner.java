@@ -185,7 +185,7 @@ public final class LineRunner {
         }
 
         @Override
-        public void onTurn() {
+        public void onTokenAcquired() {
             start = Instant.now();
         }
 

@@ -23,8 +23,8 @@ public interface ProcessRunner extends AutoCloseable {
         /** Called when the process has waited in vain for a slot of a cluster, and is about to be sent again. */
         default void onRequeue() {}
 
-        /** The process has waited for its turn under the rate limit, which does not count as running time. */
-        default void onTurn() {}
+        /** Called when the rate limit allows the process to start. The wait for that does not count as running time. */
+        default void onTokenAcquired() {}
 
         /** Called with the address of the member that has run the process, or has failed to. */
         default void onMember(String address) {}

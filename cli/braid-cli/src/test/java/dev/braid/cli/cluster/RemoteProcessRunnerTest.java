@@ -178,21 +178,22 @@ class RemoteProcessRunnerTest {
 
     @Test void jobs_that_have_waited_for_another_run_keep_their_rate() throws Exception {
         Job holder = holdSlot();
-        List<Job> jobs = startPacedJobsOnFullMember(4, Duration.ofMillis(200));
+        var clock = new SkippingClock();
+        List<Job> jobs = startDailyJobsOnFullMember(4, clock);
 
-        long freedAt = System.nanoTime();
+        Duration freedAt = clock.elapsed();
         holder.cancel();
         for (Job job : jobs) {
             assertThat(job.end.get().termination().isSuccess()).isTrue();
         }
 
-        assertThat(Duration.ofNanos(System.nanoTime() - freedAt)).isGreaterThan(Duration.ofMillis(2 * 200));
+        assertThat(clock.elapsed().minus(freedAt)).isGreaterThan(Duration.ofDays(3).minusSeconds(1));
         holder.end.get();
     }
 
-    @Test void a_full_member_costs_no_turn_and_the_wait_for_a_turn_can_be_interrupted() throws Exception {
+    @Test void a_full_member_costs_no_token_and_the_wait_for_a_token_can_be_interrupted() throws Exception {
         Job holder = holdSlot();
-        Job first = startPacedJobsOnFullMember(1, Duration.ofDays(1)).getFirst();
+        Job first = startDailyJobsOnFullMember(1, new StartPacer.Clock() {}).getFirst();
 
         holder.cancel();
         assertThat(first.end.get().termination().isSuccess()).isTrue();
@@ -208,9 +209,9 @@ class RemoteProcessRunnerTest {
         holder.end.get();
     }
 
-    /** Returns when the member has declined each job. */
-    private List<Job> startPacedJobsOnFullMember(int count, Duration interval) throws InterruptedException {
-        pacer = Optional.of(new StartPacer(Rate.of(1, interval), interval));
+    /** Starts jobs under a rate of one per day, and returns when the member has declined each of them. */
+    private List<Job> startDailyJobsOnFullMember(int count, StartPacer.Clock clock) throws InterruptedException {
+        pacer = Optional.of(new StartPacer(Rate.of(1, Duration.ofDays(1)), Duration.ofDays(1), clock));
         List<Job> jobs = Stream.generate(() -> new Job(Optional.empty(), "true")).limit(count).toList();
         jobs.forEach(Job::start);
         for (Job job : jobs) {
