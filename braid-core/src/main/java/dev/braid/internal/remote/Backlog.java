@@ -58,6 +58,6 @@ final class Backlog implements SentReservation.Claimant {
     /** Returns whether the member fits best, and has room for the first task. */
     boolean accepts(MemberLink link) {
         SentTask first = tasks.getFirst();
-        return fit != Fit.NONE && link.hasRoomFor(first) && !fit.isBetterThan(Fit.of(link, first)) && suspects.admits(link, first);
+        return fit.isAvailableAt(link, first) && suspects.admits(link, first);
     }
 }

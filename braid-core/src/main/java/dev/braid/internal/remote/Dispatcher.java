@@ -69,6 +69,12 @@ final class Dispatcher {
             parked.add(task);
             return;
         }
+        task.member = null;
+        MemberLink free = needsBacklog(task) ? null : balancer.chooseBestFit(task);
+        if (free != null) {
+            send(task, free, null, changes);
+            return;
+        }
         Backlog backlog = enqueue(task);
         if (backlog.tasks.size() == 1 || task.run.needsResources() || !members.newcomers().isEmpty()) {
             dispatch(backlog, changes);
@@ -121,8 +127,16 @@ final class Dispatcher {
         review(changes);
     }
 
+    /**
+     * Returns false if {@link #dispatch} would do nothing but choose a member, as it does for most tasks. Creating and discarding a backlog
+     * for each of them would prolong the critical section.
+     */
+    private boolean needsBacklog(SentTask task) {
+        boolean isConstrained = task.owner != null || task.run.needsReservations() || task.retry.isRetry() || task.isSuspect();
+        return isConstrained || waitingCount > 0 || !members.newcomers().isEmpty();
+    }
+
     private Backlog enqueue(SentTask task) {
-        task.member = null;
         Backlog backlog = backlogs.computeIfAbsent(updateConstraints(task), constraints -> new Backlog(constraints, suspects));
         indexOf(backlog).add(backlog);
         backlog.tasks.add(task);

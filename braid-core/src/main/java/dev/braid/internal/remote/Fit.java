@@ -49,4 +49,9 @@ enum Fit {
     boolean isBetterThan(Fit other) {
         return compareTo(other) < 0;
     }
+
+    /** Returns whether a member has room for a task, and fits it at least this well. */
+    boolean isAvailableAt(MemberLink link, SentTask task) {
+        return this != NONE && link.hasRoomFor(task) && !isBetterThan(of(link, task));
+    }
 }

@@ -43,6 +43,12 @@ final class LoadBalancer {
         return best;
     }
 
+    /** Returns a member that has room for a task and fits it best; null if there is none. */
+    @Nullable MemberLink chooseBestFit(SentTask task) {
+        Fit best = bestFit(task);
+        return choose(task.run, link -> best.isAvailableAt(link, task));
+    }
+
     /** Returns an eligible member, if possible one at which the run has a free slot; null if none is eligible. */
     @Nullable MemberLink choose(RemoteRun run, Predicate<MemberLink> isEligible) {
         MemberLink last = run.lastLink;
