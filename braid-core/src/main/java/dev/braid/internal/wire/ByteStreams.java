@@ -12,10 +12,10 @@ final class ByteStreams {
 
     private ByteStreams() {}
 
-    static final class Input extends ByteArrayInputStream {
+    static final class ArrayInput extends ByteArrayInputStream {
 
         /** Creates a stream that reads from {@code start} to the end of {@code bytes}. */
-        Input(byte[] bytes, int start) {
+        ArrayInput(byte[] bytes, int start) {
             super(bytes, start, bytes.length - start);
         }
 
@@ -35,9 +35,9 @@ final class ByteStreams {
         }
     }
 
-    static final class Output extends ByteArrayOutputStream {
+    static final class ArrayOutput extends ByteArrayOutputStream {
 
-        Output(int initialCapacity) {
+        ArrayOutput(int initialCapacity) {
             super(initialCapacity);
         }
 

@@ -37,7 +37,7 @@ final class Frames {
     private Frames() {}
 
     static byte[] write(Writer content) {
-        var bytes = new ByteStreams.Output(512);
+        var bytes = new ByteStreams.ArrayOutput(512);
         try {
             var out = new DataOutputStream(bytes);
             out.writeByte(VERSION);
@@ -59,7 +59,7 @@ final class Frames {
                     + " of Braid's protocol, not " + VERSION + "; use the same version of Braid everywhere");
         }
         try {
-            return content.read(new DataInputStream(new ByteStreams.Input(bytes, 1)));
+            return content.read(new DataInputStream(new ByteStreams.ArrayInput(bytes, 1)));
         } catch (IOException e) {
             throw new IncompatibleException("sent a message that cannot be read: " + e);
         }

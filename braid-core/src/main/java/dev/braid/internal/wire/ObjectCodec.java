@@ -69,7 +69,7 @@ public final class ObjectCodec {
     }
 
     static Payload writeObject(Object value, UnaryOperator<Object> substitute) throws IOException {
-        var bytes = new ByteStreams.Output(256);
+        var bytes = new ByteStreams.ArrayOutput(256);
         bytes.write(OBJECT);
         try (var out = new ObjectWriter(bytes, substitute)) {
             out.writeChecked(value);

@@ -69,7 +69,7 @@ public final class Payload {
 
     /** Returns a stream of the bytes after the tag. */
     InputStream contentStream() {
-        return new ByteStreams.Input(bytes, 1);
+        return new ByteStreams.ArrayInput(bytes, 1);
     }
 
     void write(DataOutput out) throws IOException {

@@ -51,7 +51,7 @@ record ThrownPart(Payload object, String problem, ThrownText text, List<String> 
             all.add(thrown);
             return all.size() - 1;
         });
-        var bytes = new ByteStreams.Output(2048);
+        var bytes = new ByteStreams.ArrayOutput(2048);
         try (var out = new DataOutputStream(bytes)) {
             for (int i = 0; i < all.size() && bytes.size() <= MAX_BYTES; i++) {
                 Throwable thrown = all.get(i);
@@ -64,7 +64,7 @@ record ThrownPart(Payload object, String problem, ThrownText text, List<String> 
     }
 
     static List<ThrownPart> readAll(Payload payload, ThrownText rootText) throws IOException {
-        var in = new DataInputStream(new ByteStreams.Input(payload.all(), 0));
+        var in = new DataInputStream(new ByteStreams.ArrayInput(payload.all(), 0));
         List<ThrownPart> parts = new ArrayList<>();
         while (Frames.hasMore(in)) {
             parts.add(new ThrownPart(

@@ -18,7 +18,7 @@ class ByteStreamsTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 7, 61, 62, 63})
     void input_behaves_like_the_jdk_stream_up_to_and_past_the_end(int chunk) {
-        var in = new ByteStreams.Input(bytes, 1);
+        var in = new ByteStreams.ArrayInput(bytes, 1);
         var reference = new ByteArrayInputStream(bytes, 1, bytes.length - 1);
         byte[] actual = new byte[chunk + 2];
         byte[] expected = new byte[chunk + 2];
@@ -34,7 +34,7 @@ class ByteStreamsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 8, 9, 64})
     void output_keeps_every_byte_when_it_grows(int chunk) {
-        var out = new ByteStreams.Output(8);
+        var out = new ByteStreams.ArrayOutput(8);
 
         for (int offset = 0; offset < bytes.length; offset += chunk) {
             out.write(bytes, offset, Math.min(chunk, bytes.length - offset));
