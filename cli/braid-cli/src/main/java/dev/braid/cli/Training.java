@@ -48,6 +48,9 @@ public final class Training {
             "run -t x={};echo_\"$x\"_$(({#}))|cat",
             "run -t echo_a",
             "run echo ::: a b",
+            "run -X echo {} x{}",
+            "run -n 1 -I % echo %",
+            "run -n 2 --split-words echo",
             "run --help",
             "run --no-such-option",
             "--version");

@@ -23,7 +23,7 @@ class CliArchitectureTest {
     /** Layers from top to bottom. */
     private static final List<String> PACKAGES = List.of(
             "run", "replay", "admin", "plan", "help", "option", "console",
-            "report", "cluster", "task", "template", "view", "trace", "output", "process", "input", "os", "script", "text");
+            "report", "cluster", "task", "template", "view", "trace", "output", "process", "input", "os", "script", "program", "text");
 
     @Test
     void every_package_is_a_layer() {

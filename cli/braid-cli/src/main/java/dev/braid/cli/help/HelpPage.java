@@ -26,8 +26,12 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             a shell, except that bash calls an exported function if no program has the same name. Jobs have no
                             terminal, and their standard input is empty unless you use --pipe or --pipe-part."""),
                     new Paragraph("""
-                            Without COMMAND, each input line is run as a script, by default with sh. A line with bash-only syntax
-                            such as {1..3}, &> or [[ then fails without running, because sh would misinterpret it."""),
+                            Without COMMAND, each input line is run as a script, by default with sh. Bash runs the lines that need it:
+                            those with syntax such as {1..3}, &> or [[, with source, echo -e or an exported function, or with {1,2} in a
+                            file name."""),
+                    new Paragraph("""
+                            A command is rejected if a shell operator, or a placeholder that is left as text, would become a file that
+                            rm, mv, gzip or a similar program deletes or overwrites. The error shows the corrected command."""),
                     Definitions.ofOptions(Section.COMMAND.options()),
                     new Heading("Placeholders"),
                     Definitions.of(
@@ -40,7 +44,7 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             new Definition("{%}", "the slot number (1 to N), unique among running jobs; also available as $BRAID_SLOT")),
                     new Paragraph("""
                             Without a placeholder, the line becomes the last argument. Braces that do not form a placeholder are
-                            literal, as are most that follow $, {, ] or ), such as ${1} and [0-9]{2}."""),
+                            literal, as are most that follow $ or {, and numbers that follow ] or ), such as ${1} and [0-9]{2}."""),
                     new Paragraph("""
                             After @, a named column is replaced, and so is a numbered column that follows another column, as in
                             {user}@{host}, {1}@{2} and scp {1} root@{2}:/tmp. In Git's HEAD@{1} and in {}@{1}, {1} is literal."""),
@@ -60,6 +64,15 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             skipped. Input with no LF in its first 2 MB is split at CR, except with -0, -d or --pipe. With :::, -0 or
                             a -d other than newline, every byte is preserved, and empty lines are kept. A job fails if its line
                             contains NUL or is too long for an argument."""),
+                    new Heading("Several inputs per job"),
+                    Definitions.ofOptions(Section.BATCHES.options()),
+                    new Paragraph("""
+                            Each input is a separate argument: {} stands for all of them, and {1} and {2} for single ones. With -N, -L
+                            and -X, a word such as old/{}.bak is repeated for each input. With -n, --max-args and -m, the text around
+                            {} is attached only to the first and last input."""),
+                    new Paragraph("""
+                            With -n or -L, a line that has blanks and names no file is an error, or a warning if N is 1, because xargs
+                            would split it. Add --split-words to split it, or -d '\\n' to keep it whole."""),
                     new Heading("Blocks"),
                     Definitions.ofOptions(Section.BLOCKS.options()),
                     new Heading("Execution"),

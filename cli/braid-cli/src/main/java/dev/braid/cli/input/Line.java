@@ -1,9 +1,11 @@
 package dev.braid.cli.input;
 
+import dev.braid.cli.script.Expansion;
 import dev.braid.cli.text.Bytes;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -16,12 +18,20 @@ import java.util.stream.Stream;
  * @param readAt when the line was read
  * @param problem why no command can be run for the line; empty if one can
  * @param standardInput what the process of the line reads
+ * @param batch present if inputs were grouped or split into this job, in which case {@code number} counts jobs instead of lines
  */
 public record Line(
-        long number, Bytes content, List<Bytes> arguments, List<Bytes> columnNames, Instant readAt, String problem, StandardInput standardInput) {
+        long number, Bytes content, List<Bytes> arguments, List<Bytes> columnNames, Instant readAt, String problem,
+        StandardInput standardInput, Optional<Batch> batch) {
 
     private static final int MAX_LENGTH = 200;
     private static final int MAX_SHORT_LENGTH = 40;
+
+    public Line(
+            long number, Bytes content, List<Bytes> arguments, List<Bytes> columnNames, Instant readAt, String problem,
+            StandardInput standardInput) {
+        this(number, content, arguments, columnNames, readAt, problem, standardInput, Optional.empty());
+    }
 
     public Line(long number, Bytes content, Instant readAt) {
         this(number, content, readAt, "");
@@ -36,9 +46,13 @@ public record Line(
         return arguments.isEmpty();
     }
 
+    public Expansion expansion() {
+        return batch.isPresent() ? batch.get().grouping().expansion() : Expansion.JOINED;
+    }
+
     /** Returns a copy with other arguments. */
     public Line withArguments(List<Bytes> others) {
-        return new Line(number, content, others, columnNames, readAt, problem, standardInput);
+        return new Line(number, content, others, columnNames, readAt, problem, standardInput, batch);
     }
 
     /** Returns a copy with one text in place of its content and of each argument. */
@@ -58,7 +72,9 @@ public record Line(
 
     /** Returns a copy with a problem, unless it is empty or this line has one already. */
     public Line withProblem(String found) {
-        return found.isEmpty() || !problem.isEmpty() ? this : new Line(number, content, arguments, columnNames, readAt, found, standardInput);
+        return found.isEmpty() || !problem.isEmpty()
+                ? this
+                : new Line(number, content, arguments, columnNames, readAt, found, standardInput, batch);
     }
 
     /** Returns this line with the arguments of another line appended. */
@@ -74,16 +90,21 @@ public record Line(
 
     @Override
     public String toString() {
-        return "line " + numberAndText(MAX_LENGTH);
+        return location() + " " + quotedText(MAX_LENGTH);
     }
 
-    /** Returns text like {@code 57 ("example.org")}, short enough for use within a sentence. */
+    /** Returns text like {@code line 57} or {@code lines 3-4}. */
+    public String location() {
+        return batch.map(Batch::location).orElseGet(() -> "line " + number);
+    }
+
+    /** Returns text like {@code line 57 ("example.org")}, short enough for use within a sentence. */
     public String toShortString() {
-        return numberAndText(MAX_SHORT_LENGTH);
+        return location() + " " + quotedText(MAX_SHORT_LENGTH);
     }
 
-    private String numberAndText(int maxLength) {
+    private String quotedText(int maxLength) {
         String text = content.toString();
-        return number + " (\"" + (text.length() <= maxLength ? text : text.substring(0, maxLength - 1) + "…") + "\")";
+        return "(\"" + (text.length() <= maxLength ? text : text.substring(0, maxLength - 1) + "…") + "\")";
     }
 }

@@ -13,6 +13,11 @@ public interface LineSource {
      */
     @Nullable Line next();
 
+    /** Returns true only if {@link #next} certainly has a line without waiting. Must be called by the thread that takes lines. */
+    default boolean isReady() {
+        return false;
+    }
+
     /** Returns the number of lines known so far, without skipped ones. */
     long lineCount();
 

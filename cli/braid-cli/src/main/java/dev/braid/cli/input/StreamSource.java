@@ -153,6 +153,17 @@ public final class StreamSource implements LineSource {
         return line;
     }
 
+    @Override
+    public boolean isReady() {
+        String text = chunk == null ? "" : chunk.latin1();
+        int end = Byte.toUnsignedInt(separator.character());
+        int start = position;
+        while (start < text.length() && text.charAt(start) == end) {
+            start++;
+        }
+        return text.indexOf(end, start) >= 0;
+    }
+
     /** Returns the next line, even if it is empty; null at the end. */
     private @Nullable Line line() {
         StringBuilder partial = new StringBuilder();

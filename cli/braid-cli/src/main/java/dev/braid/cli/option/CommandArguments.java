@@ -6,6 +6,7 @@ import dev.braid.cli.text.SpellingSuggester;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Splits a command line into options and operands, like {@code getopt}. Libraries cannot tell {@code -n 1 gzip} (one argument per process)
@@ -22,6 +23,14 @@ public final class CommandArguments {
      * @param value one character per byte; empty if the option takes none
      */
     public record GivenOption(RunOption option, String name, String value) {
+
+        /** Returns arguments that set this option again. */
+        public Stream<Bytes> words() {
+            if (!option.spec().takesValue()) {
+                return Stream.of(new Bytes(name));
+            }
+            return (option.spec().isValueOptional(name) ? Stream.of(name + "=" + value) : Stream.of(name, value)).map(Bytes::new);
+        }
 
         public UsageException invalid(String reason) {
             return new UsageException(name + " " + (value.isEmpty() ? "''" : new Bytes(value)) + ": " + reason);

@@ -14,8 +14,9 @@ import java.util.Optional;
 /** The option table of {@code braid run}, including the spellings from {@code xargs} and GNU parallel. */
 public enum RunOption {
     SHELL(Section.COMMAND, option("--shell", text("SHELL", "bash"), "run scripts with SHELL")
-            .withDetails("the default is PARALLEL_SHELL if it is set, otherwise bash, or sh if there is no COMMAND")),
-    QUOTE(Section.COMMAND, flag("-q --quote", "never treat COMMAND as a script")),
+            .withDetails("the default is PARALLEL_SHELL if it is set, otherwise bash. Without COMMAND, most lines run in sh")),
+    QUOTE(Section.COMMAND, flag("-q --quote", "never treat COMMAND as a script")
+            .withDetails("this also confirms that operators, globs and braces in its arguments are meant literally")),
     REPLACE(Section.COMMAND, option("-I", text("TEXT", "{}"), "replace TEXT with the line")
             .withDetails("TEXT becomes the only placeholder, and other braces are literal")
             .withAliases("--replace").withImplicitValue("--replace", "{}")),
@@ -35,13 +36,25 @@ public enum RunOption {
                     + "header without a separator means one column. Without --header, a separator other than the comma must occur in "
                     + "most of those rows")),
     HEADER(Section.INPUT, option("--header", text(":", ":"), "read column names from the first line")
-            .withDetails("{name} is then replaced with that column. Any other word in braces is an error, so write { print } for awk. "
+            .withDetails("{name} is then replaced with that column. Any other word in braces is an error, except awk's {print} and the like.  "
                     + "Columns are tab-separated unless you use --csv or --colsep")),
     SKIP_FIRST_LINE(Section.INPUT, flag("--skip-first-line", "ignore the first line of the first input")
             .withDetails("this happens before --header is applied")
             .withAliases("--skipfirstline")),
     NULL(Section.INPUT, flag("-0 --null", "lines end with NUL, as from find -print0").withDetails("they may contain newlines")),
     DELIMITER(Section.INPUT, option("-d --delimiter", text("C", ","), "lines end with the byte C, such as , or '\\t'")),
+
+    MAX_ARGS(Section.BATCHES, option("-N --max-args", text("N", "1"), "pass N inputs to each job")
+            .withDetails("-n N works too, and 0 runs COMMAND without appending the line. With --pipe, put N records in each block")
+            .withAliases("--maxargs", "--max-replace-args", "--maxreplaceargs")),
+    MAX_LINES(Section.BATCHES, option("-L", text("N", "1"), "pass N lines to each job")
+            .withDetails("with --pipe, treat N lines as one record, so that -L 4 keeps FASTQ records intact")
+            .withAliases("--max-lines").withImplicitValue("--max-lines", "1")),
+    FILL(Section.BATCHES, flag("-X", "pass as many inputs as fit, spread over the slots")),
+    FILL_ONCE(Section.BATCHES, flag("-m", "like -X, but do not repeat the text around a placeholder")),
+    SPLIT_WORDS(Section.BATCHES, flag("--split-words", "split lines at blanks, as xargs does")
+            .withDetails("quotes and backslashes protect blanks, and are removed. Each word is an input. With -L, a job gets the words "
+                    + "of N lines, and a trailing blank continues a line. With -I, only quotes and leading blanks are removed")),
 
     PIPE(Section.BLOCKS, flag("--pipe", "split the input into blocks, and pass one to each job on standard input")
             .withDetails("a block holds up to 2 GB of whole records, which are lines by default")
@@ -52,12 +65,6 @@ public enum RunOption {
     BLOCK(Section.BLOCKS, option("--block", text("SIZE", "10M"), "set the block size, such as 10M or 1G")
             .withDetails("the default is 1M. With --pipe-part, -2 means two blocks per slot")
             .withAliases("--block-size", "--blocksize")),
-    MAX_ARGS(Section.BLOCKS, option("-N --max-args", text("N", "1"), "put N records in each block")
-            .withDetails("without --pipe, N must be 1, or 0 to run COMMAND without appending the line")
-            .withAliases("--maxargs", "--max-replace-args", "--maxreplaceargs")),
-    MAX_LINES(Section.BLOCKS, option("-L", text("N", "1"), "treat N lines as one record")
-            .withDetails("for example, -L 4 keeps FASTQ records intact")
-            .withAliases("--max-lines").withImplicitValue("--max-lines", "1")),
     RECORD_START(Section.BLOCKS, option("--recstart", text("TEXT", "'>'"), "records start with TEXT")),
     RECORD_END(Section.BLOCKS, option("--recend", text("TEXT", "'\\n'"), "records end with TEXT")),
 
@@ -108,8 +115,8 @@ public enum RunOption {
     JSONL(Section.OUTPUT, flag("--jsonl", "print a JSON object for each job")
             .withDetails("the fields include seq, input, queued, argv, slot, start, end, exit, signal, outcome (ok, failed, timeout, "
                     + "cancelled, skipped), stdout and stderr, and are null if they have no value. The fields problem, attempts, "
-                    + "columns and member are added where they apply. Invalid UTF-8 is replaced with U+FFFD, and an extra field such "
-                    + "as stdout_base64 holds the exact bytes")),
+                    + "columns, inputs, first_line, last_line and member are added where they apply. Invalid UTF-8 is replaced with "
+                    + "U+FFFD, and an extra field such as stdout_base64 holds the exact bytes")),
     PROGRESS(Section.OUTPUT, option("--progress", choice("MODE", "plain", List.of("auto", "plain", "none")), "show progress")
             .withDetails("without MODE, it appears as a bar on a terminal and as plain lines elsewhere. 'auto' (the default) shows the "
                     + "bar if standard error is a terminal and prints lines if CI is set, 'plain' always prints lines, and 'none' "
@@ -151,6 +158,7 @@ public enum RunOption {
     public enum Section {
         COMMAND,
         INPUT,
+        BATCHES,
         BLOCKS,
         EXECUTION,
         CLUSTER,

@@ -10,10 +10,9 @@ final class UnsupportedOptions {
     private static final Map<String, String> ALTERNATIVES = new HashMap<>();
 
     static {
-        put("Braid runs one job per line; to pass several lines to one process, use xargs -P",
-                "X", "m", "xargs", "s", "max-chars");
+        put("use -m to pass as many inputs as fit, or -n N to pass at most N", "xargs", "s", "max-chars");
         put("use -I {}, or omit it: {} is the default placeholder", "i");
-        put("use -n 1, or omit it: Braid always runs one job per line", "l");
+        put("use -L 1, or -L N for N lines per job", "l");
         put("use --line-buffer", "latest-line", "ll");
         put("use -t, which prints each command to standard error", "v");
         put("use --tag, or --tagstring with a color such as '\\033[3{%}m{}\\033[0m'", "ctag", "ctagstring", "ctag-string");
@@ -33,7 +32,7 @@ final class UnsupportedOptions {
         put("use $BRAID_SLOT or {%} for the slot number", "process-slot-var");
         put("use shuf FILE | braid run …", "shuf");
         put("use sed '/^END$/,$d' FILE | braid run … to stop reading at the line END", "E", "e", "eof");
-        put("omit it: a job always fails if its command line is too long", "x", "exit");
+        put("omit it: a job with up to 16 inputs fails if its command line is too long, and larger ones are divided", "x", "exit");
         put("use flock FILE COMMAND, which waits until no other command holds the lock",
                 "semaphore", "sem", "fg", "bg", "wait", "id", "semaphorename", "semaphoretimeout", "st");
         put("use {.} {/} {//} {/.} {1} {1.}, or transform the line in a script, as in 'f={}; echo \"${f%.gz}\"'",

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Environment variables as bytes. */
 public final class Environment {
@@ -118,6 +120,28 @@ public final class Environment {
         return !get("BASH_FUNC_" + name.text() + "%%").latin1().isEmpty();
     }
 
+    /** Returns the names of the functions that bash has exported. */
+    public static Set<String> functions() {
+        return variables()
+                .filter(variable -> variable.startsWith("BASH_FUNC_") && variable.contains("%%="))
+                .map(variable -> variable.substring("BASH_FUNC_".length(), variable.indexOf("%%=")))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns how many bytes of the system's {@code ARG_MAX} this environment leaves for a child's arguments and their pointers. */
+    public static long argumentSpace() {
+        try (Arena arena = Arena.ofConfined()) {
+            return new Libc(arena).argumentLimit() - variables().mapToLong(variable -> variable.length() + 1L + Long.BYTES).sum();
+        }
+    }
+
+    @SuppressWarnings("restricted")
+    private static Stream<String> variables() {
+        return findUnchanged(Set.of()).stream()
+                .map(pointer -> MemorySegment.ofAddress(pointer).reinterpret(MAX_VALUE_BYTES))
+                .map(variable -> read(variable).latin1());
+    }
+
     /** Returns the value of a variable; empty if it is not set. */
     @SuppressWarnings("restricted")
     public static Bytes get(String name) {
@@ -126,12 +150,15 @@ public final class Environment {
             if (address == 0) {
                 return Bytes.of("");
             }
-            MemorySegment value = MemorySegment.ofAddress(address).reinterpret(MAX_VALUE_BYTES);
-            int length = 0;
-            while (value.get(JAVA_BYTE, length) != 0) {
-                length++;
-            }
-            return Bytes.of(value.asSlice(0, length).toArray(JAVA_BYTE), 0, length);
+            return read(MemorySegment.ofAddress(address).reinterpret(MAX_VALUE_BYTES));
         }
+    }
+
+    private static Bytes read(MemorySegment string) {
+        int length = 0;
+        while (string.get(JAVA_BYTE, length) != 0) {
+            length++;
+        }
+        return Bytes.of(string.asSlice(0, length).toArray(JAVA_BYTE), 0, length);
     }
 }

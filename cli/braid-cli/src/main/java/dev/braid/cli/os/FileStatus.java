@@ -13,6 +13,7 @@ public final class FileStatus {
     private static final int SEARCHABLE = 1;
     private static final int WRITABLE = 2;
     private static final int GROUP_AND_OTHERS = 0077;
+    private static final int GLOB_STRUCT_BYTES = 256;
 
     private FileStatus() {}
 
@@ -32,6 +33,22 @@ public final class FileStatus {
                 }
             }
             return true;
+        }
+    }
+
+    /** Returns whether a name is in use, even by a dangling link. */
+    public static boolean exists(Bytes name) {
+        try (Arena arena = Arena.ofConfined()) {
+            Libc libc = new Libc(arena);
+            MemorySegment path = NativeStrings.of(arena, name);
+            return libc.access(path, EXISTS) == 0 || libc.readLink(path, arena.allocate(1)) >= 0;
+        }
+    }
+
+    /** Returns whether a shell would find a file for a glob. */
+    public static boolean hasMatch(Bytes glob) {
+        try (Arena arena = Arena.ofConfined()) {
+            return new Libc(arena).globMatches(NativeStrings.of(arena, glob), arena.allocate(GLOB_STRUCT_BYTES, Long.BYTES));
         }
     }
 

@@ -65,6 +65,8 @@ public final class Libc {
     private static final int PROT_READ_WRITE = 1 | 2;
     private static final int MAP_SHARED = 1;
     private static final int PR_SET_CHILD_SUBREAPER = 36;
+    private static final int SC_ARG_MAX = 0;
+    private static final int GLOB_NOSORT = 4;
     private static final int RLIMIT_NOFILE = 7;
     private static final int SYS_PIDFD_SEND_SIGNAL = 424;
     private static final int SYS_PIDFD_OPEN = 434;
@@ -286,6 +288,18 @@ public final class Libc {
     /** Calls {@code getrlimit} or {@code setrlimit}. */
     public int openFilesLimit(String function, MemorySegment softAndHard) {
         return (int) call(function(function), RLIMIT_NOFILE, softAndHard.address(), 0, 0, 0, 0);
+    }
+
+    /** Returns {@code ARG_MAX}, which depends on the stack size limit. */
+    long argumentLimit() {
+        return call(function("sysconf"), SC_ARG_MAX, 0, 0, 0, 0, 0);
+    }
+
+    /** Returns whether a glob matches a file. {@code result} is zeroed scratch space for a {@code glob_t}. */
+    boolean globMatches(MemorySegment pattern, MemorySegment result) {
+        int error = (int) invoke(function("glob"), pattern.address(), GLOB_NOSORT, 0, result.address(), 0, 0);
+        invoke(function("globfree"), result.address(), 0, 0, 0, 0, 0);
+        return error == 0;
     }
 
     /** Makes this process the parent of its descendants' orphans ({@code prctl}). */

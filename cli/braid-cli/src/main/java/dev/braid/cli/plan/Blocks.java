@@ -36,7 +36,8 @@ record Blocks(long size, int records, RecordBoundary boundary, Header header, bo
 
     /** Options that are about lines, of which there are none. */
     private static final List<RunOption> OF_LINES = List.of(
-            RunOption.COLSEP, RunOption.CSV, RunOption.NULL, RunOption.DELIMITER, RunOption.LINK, RunOption.REPLACE);
+            RunOption.COLSEP, RunOption.CSV, RunOption.NULL, RunOption.DELIMITER, RunOption.LINK, RunOption.REPLACE,
+            RunOption.FILL, RunOption.FILL_ONCE, RunOption.SPLIT_WORDS);
 
     /** Returns what the options say; empty if processes get lines. */
     static Optional<Blocks> parse(CommandArguments args, List<Part> parts, Header header, int jobs) throws UsageException {

@@ -6,8 +6,12 @@ import dev.braid.cli.input.StandardInput;
 import dev.braid.cli.option.CommandArguments;
 import dev.braid.cli.option.CommandArguments.GivenOption;
 import dev.braid.cli.option.RunOption;
+import dev.braid.cli.os.Environment;
+import dev.braid.cli.script.Expansion;
+import dev.braid.cli.template.CommandSettings;
 import dev.braid.cli.template.PlaceholderParser;
 import dev.braid.cli.template.ScriptShell;
+import dev.braid.cli.template.ShellOperators;
 import dev.braid.cli.template.Template;
 import dev.braid.cli.template.TypedCommand;
 import dev.braid.cli.text.Bytes;
@@ -31,16 +35,24 @@ final class CommandParser {
     /**
      * Parses the command.
      *
-     * @param columns the maximum number of arguments of a line
+     * @param lists the arguments from the first {@code :::} on
+     * @param columns the maximum number of arguments of a job
      * @param usualShell the user's shell; empty for the default
      */
-    static TypedCommand parse(CommandArguments args, int columns, Bytes usualShell) throws UsageException {
+    static TypedCommand parse(CommandArguments args, List<Bytes> lists, int columns, Expansion expansion, Bytes usualShell)
+            throws UsageException {
         var parser = new CommandParser(args, columns);
         Optional<Bytes> shell = Optional.of(args.last(RunOption.SHELL).map(given -> new Bytes(given.value())).orElse(usualShell))
                 .filter(name -> !name.latin1().isEmpty());
-        Template template = parser.template(shell);
+        Template template = parser.template(shell, expansion);
         return new TypedCommand(
-                template, parser.folder(), parser.scriptShell(template, shell), OperatorWarning.of(args.operands()), parser.sample());
+                template, parser.folder(), parser.scriptShell(template, shell), parser.settings(lists, expansion), parser.sample());
+    }
+
+    private CommandSettings settings(List<Bytes> lists, Expansion expansion) {
+        List<Bytes> options = args.options().stream().filter(it -> it.option() != RunOption.REPLACE).flatMap(GivenOption::words).toList();
+        Optional<Bytes> replaceText = args.last(RunOption.REPLACE).map(given -> new Bytes(given.value()));
+        return new CommandSettings(options, replaceText, lists, args.has(RunOption.QUOTE), columns, expansion);
     }
 
     private Optional<Bytes> scriptShell(Template template, Optional<Bytes> shell) throws UsageException {
@@ -48,7 +60,7 @@ final class CommandParser {
             return Optional.empty();
         }
         if (template.mayBeScript() && !args.has(RunOption.QUOTE)) {
-            Optional<Bytes> pattern = OperatorWarning.destructivePattern(command);
+            Optional<Bytes> pattern = ShellOperators.destructivePattern(command);
             if (pattern.isPresent()) {
                 throw new UsageException(pattern.get() + ": the command is a script, so this pattern would be a redirection and overwrite "
                         + "a file; quote it twice, as in \"'" + pattern.get() + "'\"");
@@ -71,7 +83,7 @@ final class CommandParser {
         return mayHaveNames ? Optional.empty() : Optional.of(Template.SAMPLE);
     }
 
-    private Template template(Optional<Bytes> shell) throws UsageException {
+    private Template template(Optional<Bytes> shell, Expansion expansion) throws UsageException {
         Optional<GivenOption> replaced = args.last(RunOption.REPLACE);
         if (replaced.isPresent()) {
             if (replaced.get().value().isEmpty() || command.isEmpty()) {
@@ -80,10 +92,11 @@ final class CommandParser {
             return Template.withPlaceholder(new Bytes(replaced.get().value()), command);
         }
         if (command.isEmpty()) {
-            return Template.ofScripts(shell.isEmpty() ? new ScriptShell.Standard() : new ScriptShell.Chosen(shell.get()));
+            return Template.ofScripts(
+                    shell.isEmpty() ? new ScriptShell.Standard(Environment.functions()) : new ScriptShell.Chosen(shell.get()));
         }
         checkPlaceholders();
-        boolean isWithoutLine = args.last(RunOption.MAX_ARGS).or(() -> args.last(RunOption.MAX_LINES))
+        boolean isWithoutLine = expansion == Expansion.JOINED && args.last(RunOption.MAX_ARGS).or(() -> args.last(RunOption.MAX_LINES))
                 .filter(given -> given.value().equals("0")).isPresent();
         return isWithoutLine ? Template.ofText(command, columns) : Template.of(command, columns);
     }

@@ -57,36 +57,21 @@ public final class OptionParser {
     }
 
     private RunOptions options(List<Bytes> lists, Console console) throws UsageException {
-        checkMaxArgs();
         int jobs = jobs();
-        Sources sources = SourceParser.parse(args, lists, jobs);
+        Sources sources = SourceParser.parse(args, lists, jobs, console);
+        int columns = GroupingParser.columns(args, sources);
         return new RunOptions(
                 new Pace(jobs, retries(), rate(), room()),
                 halt(),
                 new TimeLimits(duration(RunOption.TIMEOUT), duration(RunOption.TASK_TIMEOUT), duration(RunOption.GRACE).orElse(DEFAULT_GRACE)),
-                OutputParser.parse(args, sources.columnsAtMost(), console),
+                OutputParser.parse(args, columns, console),
                 records(),
                 temporaryDirectory(),
                 new ViewOptions(file(RunOption.REPORT), file(RunOption.TRACE), port()),
                 args.has(RunOption.DRY_RUN),
                 sources,
-                CommandParser.parse(args, sources.columnsAtMost(), console.variable("PARALLEL_SHELL")),
+                CommandParser.parse(args, lists, columns, sources.grouping().expansion(), console.variable("PARALLEL_SHELL")),
                 cluster(console));
-    }
-
-    /**
-     * Accepts {@code xargs -n 1} and its synonyms only with the value 1, which is how Braid works anyway, and 0 for a command without its line.
-     * Blocks may have any number of records.
-     */
-    private void checkMaxArgs() throws UsageException {
-        boolean isPiped = args.has(RunOption.PIPE) || args.has(RunOption.PIPE_PART);
-        for (GivenOption given : args.options()) {
-            boolean isCount = given.option() == RunOption.MAX_ARGS || given.option() == RunOption.MAX_LINES;
-            if (isCount && !isPiped && !List.of("0", "1").contains(given.value())) {
-                throw given.invalid("Braid runs one job per line; to pass several lines to one process, use xargs -P, "
-                        + "or join them into columns {1} {2} with paste - - < FILE | braid run -C '\\t' …");
-            }
-        }
     }
 
     // Execution

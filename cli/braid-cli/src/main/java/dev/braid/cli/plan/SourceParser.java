@@ -1,5 +1,6 @@
 package dev.braid.cli.plan;
 
+import dev.braid.cli.console.Console;
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.input.CsvSyntax;
 import dev.braid.cli.input.Header;
@@ -69,7 +70,7 @@ final class SourceParser {
     }
 
     /** @param jobs how many processes run at a time */
-    static Sources parse(CommandArguments args, List<Bytes> lists, int jobs) throws UsageException {
+    static Sources parse(CommandArguments args, List<Bytes> lists, int jobs, Console console) throws UsageException {
         List<Part> parts = new ArrayList<>();
         for (GivenOption given : args.options()) {
             if (given.option() == RunOption.ARG_FILE) {
@@ -90,7 +91,9 @@ final class SourceParser {
             parts.add(new Part(new Origin.StandardInput(), false));
         }
         Header header = header(args);
-        Sources sources = new Sources(parts, format(args), header, args.has(RunOption.LINK), Blocks.parse(args, parts, header, jobs));
+        Sources sources = new Sources(
+                parts, format(args), header, args.has(RunOption.LINK), Blocks.parse(args, parts, header, jobs),
+                GroupingParser.parse(args, parts, console));
         validate(sources, args);
         return sources;
     }

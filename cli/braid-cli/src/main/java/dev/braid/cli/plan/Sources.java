@@ -2,6 +2,7 @@ package dev.braid.cli.plan;
 
 import dev.braid.cli.console.Console;
 import dev.braid.cli.input.CrossProductSource;
+import dev.braid.cli.input.Grouping;
 import dev.braid.cli.input.Header;
 import dev.braid.cli.input.HeaderSource;
 import dev.braid.cli.input.InputException;
@@ -26,7 +27,7 @@ import java.util.function.Consumer;
  * @param isLinked whether the parts are taken side by side, and shorter ones begin again
  * @param blocks is present if processes read pieces of the only part from their standard input
  */
-public record Sources(List<Part> parts, LineFormat format, Header header, boolean isLinked, Optional<Blocks> blocks) {
+public record Sources(List<Part> parts, LineFormat format, Header header, boolean isLinked, Optional<Blocks> blocks, Grouping grouping) {
 
     /** Standard input, a file, or arguments. */
     sealed interface Origin {

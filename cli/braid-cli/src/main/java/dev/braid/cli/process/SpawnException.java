@@ -39,7 +39,8 @@ public final class SpawnException extends Exception {
                 || program.latin1().chars().anyMatch(c -> SHELL_CHARACTERS.indexOf(c) >= 0);
         String name = program.latin1().isEmpty() ? "''" : program.toString();
         String hint = isScript ? "; to run it in a shell, quote the whole command, as in 'cd {} && make', without -q" : "";
-        return new SpawnException(NOT_FOUND, name + what + hint);
+        String commandsHint = program.latin1().contains(" ") ? "; if the input lines are whole commands, omit {}" : "";
+        return new SpawnException(NOT_FOUND, name + what + commandsHint + hint);
     }
 
     static SpawnException isFolder(Bytes file) {

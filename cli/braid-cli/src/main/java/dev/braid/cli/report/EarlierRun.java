@@ -26,6 +26,7 @@ public final class EarlierRun {
     private final SparseArray logged = new SparseArray();
     private final SparseArray failed = new SparseArray();
     private final LoggedBlocks blocks = new LoggedBlocks();
+    private final LoggedBatches batches = new LoggedBatches();
     private final LoggedCommands commands = new LoggedCommands();
     private int warnings;
 
@@ -94,7 +95,13 @@ public final class EarlierRun {
         } else {
             blocks.addRepeated(number, size, command);
         }
-        commands.add(number, command);
+        if (!batches.add(number, command, this::isDone)) {
+            commands.add(number, command);
+        }
+    }
+
+    public LoggedBatches batches() {
+        return batches;
     }
 
     public LoggedBlocks blocks() {

@@ -83,6 +83,9 @@ public final class JobLog implements AutoCloseable {
 
     private static String entry(TaskResult result, Optional<BlockNote> block) {
         TerminationStatus exit = result.terminationIfAny().orElse(new TerminationStatus(NO_STATUS, 0));
+        String comment = block.map(BlockNote::comment)
+                .or(() -> result.line().batch().map(BatchNote::of).map(BatchNote::comment))
+                .orElse("");
         return String.format(
                 Locale.ROOT,
                 "%d\t%s\t%.3f\t%10.3f\t%d\t%d\t%d\t%d\t%s\n",
@@ -94,7 +97,7 @@ public final class JobLog implements AutoCloseable {
                 result.outputBytes(),
                 result.outcome() == LineOutcome.TIMEOUT ? NO_STATUS : exit.exitStatus(),
                 exit.signal(),
-                Bytes.of(result.commandLine() + block.map(BlockNote::comment).orElse("")).latin1());
+                Bytes.of(result.commandLine() + comment).latin1());
     }
 
     private static double seconds(Duration duration) {

@@ -2,6 +2,7 @@ package dev.braid.cli.report;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.braid.cli.input.Batch;
 import dev.braid.cli.input.Line;
 import dev.braid.cli.os.Signal;
 import dev.braid.cli.output.ExcerptSink;
@@ -27,7 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Prints one JSON object per input line. Bytes that are not valid UTF-8 appear as U+FFFD; an additional field with the suffix
+ * Prints one JSON object per job. Bytes that are not valid UTF-8 appear as U+FFFD; an additional field with the suffix
  * {@code _base64} then has the exact bytes.
  */
 public final class JsonReport implements Report {
@@ -75,6 +76,12 @@ public final class JsonReport implements Report {
         writeText(json, "input", line.content());
         if (line.arguments().size() > 1) {
             writeTexts(json, "columns", line.arguments());
+        }
+        if (line.batch().isPresent()) {
+            Batch batch = line.batch().get();
+            writeTexts(json, "inputs", batch.inputs());
+            json.writeNumberField("first_line", batch.firstLine());
+            json.writeNumberField("last_line", batch.lastLine());
         }
         writeInstant(json, "queued", line.readAt());
         return json;

@@ -73,6 +73,10 @@ final class LoggedCommands {
     /** Returns the words of the script in {@code bash -c SCRIPT}, because a script is logged with or without its shell. */
     private static List<Bytes> unwrap(List<Bytes> command) {
         boolean isScript = command.size() == 3 && command.get(0).latin1().endsWith("sh") && command.get(1).latin1().equals("-c");
+        boolean isLineInBash = command.size() == 4 && Bytes.join(command.subList(0, 3)).latin1().equals("bash -c --");
+        if (isLineInBash) { // an earlier version may have logged the same line with sh
+            return List.of(Bytes.of("sh"), command.get(1), command.get(2), command.get(3));
+        }
         return isScript ? ShellQuoter.unquote(command.get(2)) : command;
     }
 

@@ -3,11 +3,10 @@ package dev.braid.cli.report;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.input.Line;
 import dev.braid.cli.task.LineOutcome;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,7 +42,7 @@ public final class Tally {
     // All guarded by this.
     private long started;
     private final Map<LineOutcome, Long> byOutcome = new EnumMap<>(LineOutcome.class);
-    private final List<Line> failedLines = new ArrayList<>();
+    private final NavigableMap<Long, String> failedLines = new TreeMap<>(); // descriptions, because a job's inputs may be large
     private final Map<String, Long> failuresByMember = new TreeMap<>();
 
     public synchronized void countStarted() {
@@ -55,7 +54,7 @@ public final class Tally {
         byOutcome.merge(outcome, 1L, Long::sum);
         countAtMember(outcome, member, 1);
         if (outcome.isFailure() && failedLines.size() < MAX_KEPT) {
-            failedLines.add(line);
+            failedLines.put(line.number(), line.toShortString());
         }
     }
 
@@ -68,7 +67,7 @@ public final class Tally {
     public synchronized void uncountEnded(Line line, LineOutcome outcome, String member) {
         byOutcome.merge(outcome, -1L, Long::sum);
         countAtMember(outcome, member, -1);
-        failedLines.remove(line);
+        failedLines.remove(line.number());
     }
 
     private void countAtMember(LineOutcome outcome, String member, long change) {
@@ -109,13 +108,9 @@ public final class Tally {
     synchronized String failedLines() {
         long others = counts().failed() - Math.min(MAX_NAMED, failedLines.size());
         if (counts().failed() == 1) {
-            return "line " + failedLines.getFirst().toShortString();
+            return failedLines.firstEntry().getValue();
         }
-        List<String> named = failedLines.stream()
-                .sorted(Comparator.comparingLong(Line::number))
-                .limit(MAX_NAMED)
-                .map(Line::toShortString)
-                .toList();
+        List<String> named = failedLines.values().stream().limit(MAX_NAMED).map(line -> line.replaceFirst("lines? ", "")).toList();
         List<String> all = others > 0 ? Stream.concat(named.stream(), Stream.of(others + " more")).toList() : named;
         return "lines " + all.stream().limit(all.size() - 1L).collect(Collectors.joining(", ")) + " and " + all.getLast();
     }

@@ -93,7 +93,7 @@ final class HaltLimit {
 
     /** Returns the line that reached the threshold, as a continuation of {@link #describeCount}. */
     synchronized String describeDecisiveLine() {
-        return decisiveLine == null ? "" : (countAtLimit == 1 ? ", line " : ", most recently line ") + decisiveLine.toShortString();
+        return decisiveLine == null ? "" : (countAtLimit == 1 ? ", " : ", most recently ") + decisiveLine.toShortString();
     }
 
     /** Returns the failed line that reached the threshold, if the policy is about failures. */

@@ -19,6 +19,7 @@ import dev.braid.cli.report.EarlierRun;
 import dev.braid.cli.report.EarlierRun.Failures;
 import dev.braid.cli.report.JobLog;
 import dev.braid.cli.report.JobLogLock;
+import dev.braid.cli.report.LoggedBatches;
 import dev.braid.cli.report.Report;
 import dev.braid.cli.report.StoringReport;
 import dev.braid.cli.report.WaitingOutputs;
@@ -116,6 +117,14 @@ final class RecordFiles implements AutoCloseable {
         } catch (IOException e) {
             throw file.invalid("cannot be read: " + e.getMessage());
         }
+        Optional<String> conflict = earlier.batches().conflict(options.sources().grouping());
+        if (conflict.isPresent()) {
+            throw new UsageException(conflict.get());
+        }
+    }
+
+    LoggedBatches loggedBatches() {
+        return earlier.batches();
     }
 
     private boolean isResumed() {
@@ -151,7 +160,7 @@ final class RecordFiles implements AutoCloseable {
         if (!earlier.isDone(line.number())) {
             return false;
         }
-        if (blocks.isEmpty()) {
+        if (blocks.isEmpty() && line.batch().isEmpty()) {
             earlier.compare(line, command.formFor(line, 1), message -> screen.printError("braid run: " + message));
         }
         if (earlier.hasFailed(line.number())) {

@@ -12,10 +12,13 @@ import dev.braid.cli.console.ExitStatus;
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.console.Version;
 import dev.braid.cli.help.Help;
+import dev.braid.cli.input.AmbiguityCheck;
+import dev.braid.cli.input.Grouping;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.LineSource;
 import dev.braid.cli.input.MappedSource;
+import dev.braid.cli.input.WordSource;
 import dev.braid.cli.option.Subcommand;
 import dev.braid.cli.os.Environment;
 import dev.braid.cli.output.OutputException;
@@ -30,6 +33,7 @@ import dev.braid.cli.process.ProgramFinder;
 import dev.braid.cli.process.SpawnException;
 import dev.braid.cli.report.JsonReport;
 import dev.braid.cli.report.LineReport;
+import dev.braid.cli.report.LoggedBatches;
 import dev.braid.cli.report.Report;
 import dev.braid.cli.report.Summary;
 import dev.braid.cli.report.Tags;
@@ -70,6 +74,9 @@ public final class RunCommand {
     private final Style style;
     private final RunViews views;
     private final long start = System.nanoTime();
+
+    /** How many jobs can run at a time when the run starts. Set before the first line is taken. */
+    private int slots = 1;
 
     private RunCommand(List<Bytes> arguments, Console console, RunOptions options) {
         this.arguments = arguments;
@@ -118,15 +125,30 @@ public final class RunCommand {
 
     private Input input(JobCommand command, RecordFiles files) throws UsageException {
         Optional<Template> tagString = options.output().tagString();
-        LineSource source = files.verified(options.sources().open(console), arguments);
+        LineSource source = files.verified(grouped(options.sources().open(console), command, files.loggedBatches()), arguments);
         var lines = new MappedSource(source, line -> command.checkText(tagString, command.check(line)));
         return new Input(lines, line -> files.isDone(line) && files.unprintedResult(line).isEmpty());
     }
 
+    private LineSource grouped(LineSource lines, JobCommand command, LoggedBatches logged) {
+        Grouping grouping = options.sources().grouping();
+        LineSource inputs = grouping.splitting() == Grouping.Splitting.NONE ? lines : new WordSource(lines, grouping.splitting());
+        if (grouping.ambiguity() != Grouping.Ambiguity.IGNORE) {
+            inputs = new AmbiguityCheck(
+                    inputs, grouping.ambiguity(), logged.lastInput(), command::namesFile, text -> screen.printError("braid run: " + text));
+        }
+        return grouping.formsBatches()
+                ? new BatchSource(inputs, grouping, command, ArgumentLimit.of(location()), () -> slots, logged)
+                : inputs;
+    }
+
+    private JobCommand.Location location() {
+        return options.cluster().isEmpty() ? JobCommand.Location.LOCAL : JobCommand.Location.CLUSTER;
+    }
+
     /** Returns the command, after the checks that need no input. */
     private JobCommand command() throws UsageException, SpawnException {
-        JobCommand.Location location = options.cluster().isEmpty() ? JobCommand.Location.LOCAL : JobCommand.Location.CLUSTER;
-        var command = new JobCommand(options.command(), location, programs, warning -> screen.printError("braid run: " + warning));
+        var command = new JobCommand(options.command(), location(), programs, warning -> screen.printError("braid run: " + warning));
         Optional<String> refusal = command.refusal();
         if (refusal.isPresent()) {
             throw new UsageException(refusal.get());
@@ -139,7 +161,8 @@ public final class RunCommand {
     }
 
     private int dryRun(JobCommand command, Input input, RecordFiles files) {
-        int status = new DryRun(command, jobs(options.pace().jobs()), screen).run(input);
+        slots = jobs(options.pace().jobs());
+        int status = new DryRun(command, slots, screen).run(input);
         if (status != ExitStatus.BROKEN_PIPE) {
             files.warnOfSkippedFailures();
         }
@@ -191,12 +214,13 @@ public final class RunCommand {
     private JobLimit jobLimit(ProcessRunner runner) {
         int wanted = options.pace().jobs();
         if (!(runner instanceof RemoteProcessRunner cluster)) {
-            return new JobLimit.Fixed(jobs(wanted));
+            slots = jobs(wanted);
+            return new JobLimit.Fixed(slots);
         }
-        int slots = Math.max(1, cluster.slots());
-        int most = Math.min(wanted == 0 ? Integer.MAX_VALUE : wanted, Math.max(slots, MAX_GROWN_JOBS));
-        int atStart = jobs(Math.min(most, slots)); // warns only if the limit on open files already matters
-        int ceiling = Math.max(atStart, Processes.allowConcurrent(most, filesPerJob()));
+        int available = Math.max(1, cluster.slots());
+        int most = Math.min(wanted == 0 ? Integer.MAX_VALUE : wanted, Math.max(available, MAX_GROWN_JOBS));
+        slots = jobs(Math.min(most, available)); // warns only if the limit on open files already matters
+        int ceiling = Math.max(slots, Processes.allowConcurrent(most, filesPerJob()));
         return new SlotLimit(ceiling, cluster::slots, options.output().delivery(), System::nanoTime);
     }
 

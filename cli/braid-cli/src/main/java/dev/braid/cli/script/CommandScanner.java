@@ -117,6 +117,9 @@ final class CommandScanner {
             // Bash expands the file name after >& twice, which would run a command substitution in the value.
             cursor.copy().append(" 2>&1").setCharAt(operatorEnd - 1, ' ');
         }
+        if (operator.matches("[&\\d]*>[&|]?")) {
+            findings.outputFiles.add(target);
+        }
         notePlainWord(source, target);
         boolean canAppend = !command.words().isEmpty() && (!source.isEmpty() || operator.equals("<") || operator.equals("<<<"));
         nextArgument = canAppend ? Optional.of(new ArgumentPosition(cursor.position(), vanishingFrom)) : Optional.empty();
@@ -150,6 +153,7 @@ final class CommandScanner {
 
     private void scanCommandWord() throws ScriptException {
         int start = cursor.position();
+        int offset = cursor.copy().length();
         boolean isLeading = command.words().isEmpty();
         String text = isLeading ? word().scanLeadingWord() : word().scanWord();
         String source = cursor.since(start);
@@ -168,6 +172,9 @@ final class CommandScanner {
                 vanishingFrom = OptionalInt.of(start);
             }
             command.words().add(text);
+            if (!SimpleCommand.isElementList(text)) {
+                findings.addArgument(cursor.copy().substring(offset), text);
+            }
             if (source.length() == 1) {
                 Markers.indexesIn(source).forEach(findings.wholeWords::add);
             }

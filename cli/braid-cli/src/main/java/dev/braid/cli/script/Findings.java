@@ -16,6 +16,14 @@ final class Findings {
     /** The text between the brackets after an array's name. */
     record Subscript(String array, String text) {}
 
+    /**
+     * An argument or array element that contains a placeholder.
+     *
+     * @param code the word as it appears in the rewritten script
+     * @param text the word as {@link SimpleCommand} describes it
+     */
+    record Argument(String code, String text) {}
+
     final Map<Integer, Quoting> quoting = new HashMap<>();
 
     /** Placeholders that are a whole word of a command, and can therefore expand to any number of words. */
@@ -27,6 +35,10 @@ final class Findings {
     /** Placeholders in a range such as <code>{1..9}</code>, which the shell expands before it expands variables. */
     final Set<Integer> inRanges = new HashSet<>();
 
+    /** The files that redirections truncate. */
+    final List<String> outputFiles = new ArrayList<>();
+
+    final List<Argument> arguments = new ArrayList<>();
     final List<SimpleCommand> commands = new ArrayList<>();
     final List<String> arithmetic = new ArrayList<>();
     final List<Subscript> subscripts = new ArrayList<>();
@@ -38,6 +50,12 @@ final class Findings {
     boolean needsVariables;
 
     private int depth;
+
+    void addArgument(String code, String text) {
+        if (Markers.occurIn(text)) {
+            arguments.add(new Argument(code, text));
+        }
+    }
 
     void requireBalanced() throws ScriptException {
         if (isUnbalanced) {

@@ -1,20 +1,22 @@
 package dev.braid.cli.script;
 
+import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** A script has one character per byte, which leaves the characters above 255 free to mark its placeholders. */
-final class Markers {
+public final class Markers {
 
     static final int MAX_COUNT = 0x1000;
 
     /** A regular expression for any marker. */
-    static final String ANY = "[\\u0100-\\u10ff]";
+    public static final String ANY = "[\\u0100-\\u10ff]";
 
     private static final int FIRST = 0x100;
 
     private Markers() {}
 
-    static char of(int index) {
+    public static char of(int index) {
         return (char) (FIRST + index);
     }
 
@@ -26,12 +28,28 @@ final class Markers {
         return c >= FIRST;
     }
 
-    static boolean occurIn(String text) {
+    public static boolean occurIn(String text) {
         return text.chars().anyMatch(Markers::isMarker);
     }
 
     /** Returns the indexes of the placeholders in a text. */
-    static IntStream indexesIn(String text) {
+    public static IntStream indexesIn(String text) {
         return text.chars().filter(Markers::isMarker).map(Markers::indexOf);
+    }
+
+    /** Replaces each marker with the text for its index. */
+    public static String replace(String text, IntFunction<String> replacement) {
+        var replaced = new StringBuilder();
+        text.chars().forEach(c -> replaced.append(isMarker(c) ? replacement.apply(indexOf(c)) : String.valueOf((char) c)));
+        return replaced.toString();
+    }
+
+    /** Joins texts with a marker between each two. */
+    public static String join(List<String> texts) {
+        var marked = new StringBuilder(texts.getFirst());
+        for (int i = 1; i < texts.size(); i++) {
+            marked.append(of(i - 1)).append(texts.get(i));
+        }
+        return marked.toString();
     }
 }

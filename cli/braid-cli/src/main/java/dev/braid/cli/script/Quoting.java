@@ -33,4 +33,9 @@ enum Quoting {
         String escaped = value.replace("'", "'\\''");
         return this == SINGLE ? escaped : close + "'" + escaped + "'" + reopen;
     }
+
+    /** Returns shell code that ends the word and starts another one with the same quoting. */
+    String wordBreak() {
+        return close + " " + reopen;
+    }
 }

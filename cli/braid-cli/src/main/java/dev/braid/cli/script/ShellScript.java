@@ -4,6 +4,7 @@ import dev.braid.cli.text.BashSyntax;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.ShellBuiltins;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A shell script with placeholders. Immutable.
@@ -22,8 +24,8 @@ import java.util.stream.IntStream;
  * Pasting quoted values would turn every mistake of the scanners into code injection, so that is done only for display. The one exception
  * is a validated number in a brace range.
  *
- * <p>Methods take the values as one list per placeholder. Several values become separate words where the placeholder is a whole word, and
- * are joined with spaces elsewhere.
+ * <p>Methods take the values as one list per placeholder. Several values become separate words where the placeholder is a whole word. In
+ * other arguments they follow the {@link Expansion}, and elsewhere they are joined with spaces.
  */
 public final class ShellScript {
 
@@ -36,31 +38,29 @@ public final class ShellScript {
     private final Findings findings = new Findings();
     private final String text;
     private final ValueRules rules;
+    private final Expansion expansion;
 
-    private ShellScript(String marked) throws ScriptException {
+    private ShellScript(String marked, Dialect dialect, Expansion expansion) throws ScriptException {
         var cursor = new Cursor(marked);
         new CommandScanner(cursor, findings).scanScript();
         if (Markers.occurIn(marked)) {
             findings.requireBalanced();
         }
         this.text = cursor.copy().toString();
-        this.rules = new ValueRules(findings);
+        this.rules = new ValueRules(findings, dialect);
+        this.expansion = expansion;
     }
 
     /** Parses a script that has a placeholder between each two of these texts, which have one character per byte. */
-    public static ShellScript parse(List<String> texts) throws ScriptException {
+    public static ShellScript parse(List<String> texts, Dialect dialect, Expansion expansion) throws ScriptException {
         if (texts.size() > Markers.MAX_COUNT) {
             throw new ScriptException("the script has too many placeholders; assign them to variables, as in f={}");
         }
-        var marked = new StringBuilder(texts.getFirst());
-        for (int i = 1; i < texts.size(); i++) {
-            marked.append(Markers.of(i - 1)).append(texts.get(i));
-        }
-        return new ShellScript(marked.toString());
+        return new ShellScript(Markers.join(texts), dialect, expansion);
     }
 
     /** Parses a script without placeholders, and adds one as the last argument of its last command. */
-    public static ShellScript parseAndAppend(String script) throws ScriptException {
+    public static ShellScript parseAndAppend(String script, Dialect dialect) throws ScriptException {
         var findings = new Findings();
         Optional<CommandScanner.ArgumentPosition> position = new CommandScanner(new Cursor(script), findings).scanScript();
         findings.requireBalanced();
@@ -69,15 +69,24 @@ public final class ShellScript {
                         + "or use -n0 to ignore it"));
         var before = new StringBuilder(script.substring(0, end.offset()));
         end.vanishingFrom().ifPresent(start -> before.insert(start, "''")); // keeps the input from taking the place of an empty $CMD
-        return parse(List.of(before + " ", script.substring(end.offset())));
+        return parse(List.of(before + " ", script.substring(end.offset())), dialect, Expansion.JOINED);
     }
 
     /** Returns why the script must not run with these values; empty if it may. */
     public Optional<String> problem(List<List<Bytes>> values) {
-        return IntStream.range(0, values.size())
-                .boxed()
-                .flatMap(index -> rules.violation(index, Bytes.join(values.get(index))).stream())
-                .findFirst();
+        List<Findings.Argument> repeated = repeatedArguments(values);
+        for (int i = 0; i < values.size(); i++) {
+            int index = i;
+            boolean isRepeated = repeated.stream().anyMatch(word -> word.code().indexOf(Markers.of(index)) >= 0);
+            Optional<String> violation = (isRepeated ? values.get(index).stream() : Stream.of(Bytes.join(values.get(index))))
+                    .flatMap(value -> rules.violation(index, value).stream())
+                    .findFirst()
+                    .or(() -> isSplit(index) ? rules.violationAsWords(index, values.get(index)) : Optional.empty());
+            if (violation.isPresent()) {
+                return violation;
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns a warning if the script visibly evaluates a placeholder whose index passes {@code isInput}. */
@@ -132,17 +141,45 @@ public final class ShellScript {
 
     private String render(List<List<Bytes>> values, BiFunction<Integer, Bytes, String> toCode) {
         var code = new StringBuilder();
-        for (int i = 0; i < text.length(); i++) {
-            int index = Markers.indexOf(text.charAt(i));
-            if (index < 0) {
-                code.append(text.charAt(i));
-            } else if (findings.wholeWords.contains(index)) {
-                code.append(values.get(index).stream().map(value -> toCode.apply(index, value)).collect(Collectors.joining(" ")));
-            } else if (quoting(index) != Quoting.COMMENT) {
-                code.append(toCode.apply(index, Bytes.join(values.get(index))));
+        int from = 0;
+        for (Findings.Argument word : repeatedArguments(values)) {
+            int start = text.indexOf(word.code(), from); // its markers make it unique
+            if (start >= 0) { // otherwise it is nested in the previous word
+                code.append(render(text.substring(from, start), values, toCode)).append(repeat(word.code(), values, toCode));
+                from = start + word.code().length();
             }
         }
-        return code.toString();
+        return code + render(text.substring(from), values, toCode);
+    }
+
+    private String render(String part, List<List<Bytes>> values, BiFunction<Integer, Bytes, String> toCode) {
+        return Markers.replace(part, index -> {
+            if (findings.wholeWords.contains(index) || (values.get(index).size() > 1 && isSplit(index))) {
+                return values.get(index).stream()
+                        .map(value -> toCode.apply(index, value))
+                        .collect(Collectors.joining(quoting(index).wordBreak()));
+            }
+            return quoting(index) == Quoting.COMMENT ? "" : toCode.apply(index, Bytes.join(values.get(index)));
+        });
+    }
+
+    private String repeat(String word, List<List<Bytes>> values, BiFunction<Integer, Bytes, String> toCode) {
+        return Expansion.rows(values).map(row -> render(word, row, toCode)).collect(Collectors.joining(" "));
+    }
+
+    /** Returns the words that appear once for each value, in the order of the script. */
+    private List<Findings.Argument> repeatedArguments(List<List<Bytes>> values) {
+        return findings.arguments.stream()
+                .filter(word -> expansion.repeats(word.text(), index -> values.get(index).size() > 1))
+                .sorted(Comparator.comparingInt(word -> text.indexOf(word.code())))
+                .toList();
+    }
+
+    /** Returns whether the values of a placeholder become separate words. */
+    private boolean isSplit(int index) {
+        return expansion == Expansion.JOINED
+                ? findings.wholeWords.contains(index)
+                : findings.arguments.stream().anyMatch(word -> word.text().indexOf(Markers.of(index)) >= 0);
     }
 
     private boolean needsDigits(int index) {

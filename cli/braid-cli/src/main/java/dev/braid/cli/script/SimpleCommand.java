@@ -1,5 +1,8 @@
 package dev.braid.cli.script;
 
+import dev.braid.cli.program.ProgramCall;
+import dev.braid.cli.program.ProgramTable;
+import dev.braid.cli.program.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,8 +19,6 @@ import java.util.stream.Stream;
 record SimpleCommand(List<String> assignments, List<String> words, List<String> input) {
 
     static final Set<String> DECLARATIONS = Set.of("declare", "export", "local", "readonly", "typeset");
-
-    private static final Set<String> PREFIXES = Set.of("", "env", "eval", "exec", "nice", "nohup", "sudo");
 
     /** Replaces the parenthesis of {@code a=(…)}, to tell that from {@code a="(…)"}. */
     static final char ELEMENTS = 0;
@@ -41,9 +42,13 @@ record SimpleCommand(List<String> assignments, List<String> words, List<String> 
 
     /** Returns the words that the command visibly copies to its standard output, whole or in part. */
     List<String> output() {
-        boolean copies = program().matches("basename|dirname|echo|printf|realpath")
+        boolean copies = ProgramTable.lookUp(name()).has(Trait.PRINTS_ARGUMENTS)
                 && words.stream().noneMatch(word -> word.contains("%q"));
         return copies ? arguments() : List.of();
+    }
+
+    ProgramCall toProgramCall() {
+        return new ProgramCall(Stream.concat(Stream.of(name()), arguments().stream()).toList());
     }
 
     List<String> arguments() {
@@ -52,7 +57,8 @@ record SimpleCommand(List<String> assignments, List<String> words, List<String> 
 
     /** Returns whether one more word would be run as a command, as after {@code exec}. */
     boolean wouldRunNextWord() {
-        return PREFIXES.contains(program()) && call().skip(1).allMatch(word -> word.startsWith("-") || word.matches("(?s)\\w+=.*"));
+        return (program().isEmpty() || ProgramTable.lookUp(name()).has(Trait.PREFIX))
+                && call().skip(1).allMatch(word -> word.startsWith("-") || word.matches("(?s)\\w+=.*"));
     }
 
     /** Returns the assignments, including the ones that a declaration, a loop or {@code read} makes. */
@@ -70,6 +76,10 @@ record SimpleCommand(List<String> assignments, List<String> words, List<String> 
     /** Returns the name of the variable that an assignment sets. */
     static String variableOf(String assignment) {
         return assignment.replaceFirst("(?s)[\\[+=].*", "");
+    }
+
+    static boolean isElementList(String assignment) {
+        return assignment.contains("=" + ELEMENTS);
     }
 
     private Stream<String> call() {

@@ -41,13 +41,16 @@ final class ValueRules {
         }
     }
 
+    private final Dialect dialect;
     private final Map<Integer, Rule> rules = new HashMap<>();
+    private final Set<Integer> inTests = new HashSet<>();
     private final List<String> arithmetic = new ArrayList<>();
     private final Set<String> integers = new HashSet<>(BUILTIN_INTEGERS);
     private final Set<String> arrays = new HashSet<>();
     private final Set<String> associativeArrays = new HashSet<>();
 
-    ValueRules(Findings findings) {
+    ValueRules(Findings findings, Dialect dialect) {
+        this.dialect = dialect;
         arithmetic.addAll(findings.arithmetic);
         findings.subscripts.forEach(subscript -> arrays.add(subscript.array()));
         for (SimpleCommand command : findings.commands) {
@@ -77,7 +80,18 @@ final class ValueRules {
     Optional<String> violation(int index, Bytes value) {
         return Optional.ofNullable(rules.get(index))
                 .filter(rule -> !rule.allowed.matcher(value.latin1()).matches())
-                .map(rule -> "\"" + value + "\" " + rule.violation + "; correct the input, or move the placeholder");
+                .map(rule -> describe(rule, value));
+    }
+
+    /** Returns why a placeholder cannot expand to these separate words; empty if it can. */
+    Optional<String> violationAsWords(int index, List<Bytes> words) {
+        return Optional.of(new Bytes("-v"))
+                .filter(option -> inTests.contains(index) && words.size() > 1 && words.contains(option))
+                .map(option -> describe(Rule.OPERAND, option));
+    }
+
+    private static String describe(Rule rule, Bytes value) {
+        return "\"" + value + "\" " + rule.violation + "; correct the input, or move the placeholder";
     }
 
     /** Returns all text that the shell evaluates as arithmetic. */
@@ -98,7 +112,7 @@ final class ValueRules {
             case "repeat" -> arguments.stream().limit(1).forEach(arithmetic::add);
             case "ulimit" -> arguments.forEach(word -> require(Rule.NO_SUBSCRIPT, word));
             case "[[" -> arithmetic.addAll(addTest(arguments));
-            case "[", "test" -> addTest(arguments).forEach(word -> require(Rule.NUMBER, word));
+            case "[", "test" -> addTestCommand(arguments);
             case "printf" -> addPrintf(arguments);
             case "getopts" -> arguments.stream().skip(1).limit(1).forEach(this::addName);
             case "read" -> IntStream.range(0, arguments.size())
@@ -108,6 +122,14 @@ final class ValueRules {
             case String name when SimpleCommand.DECLARATIONS.contains(name) -> addDeclaration(arguments);
             default -> {}
         }
+    }
+
+    private void addTestCommand(List<String> words) {
+        List<String> numbers = addTest(words);
+        if (dialect != Dialect.BASH) {
+            numbers.forEach(word -> require(Rule.NUMBER, word));
+        }
+        words.stream().flatMapToInt(Markers::indexesIn).forEach(inTests::add);
     }
 
     /** Returns the operands of the numeric comparisons. */
@@ -157,23 +179,19 @@ final class ValueRules {
                 arrays.add(variable);
             }
             // A declaration parses a string that is assigned to an array as a list of elements.
-            boolean isValueParsed = flags.contains("n") || (arrays.contains(variable) && !isElementList(word));
+            boolean isValueParsed = flags.contains("n") || (arrays.contains(variable) && !SimpleCommand.isElementList(word));
             addName(isValueParsed || !word.contains("=") ? word : word.substring(0, word.indexOf('=')));
         }
     }
 
     private void addAssignment(String assignment) {
         String variable = SimpleCommand.variableOf(assignment);
-        if (isElementList(assignment)) {
+        if (SimpleCommand.isElementList(assignment)) {
             arrays.add(variable);
         }
         if (integers.contains(variable)) {
             arithmetic.add(assignment.substring(variable.length()));
         }
-    }
-
-    private static boolean isElementList(String assignment) {
-        return assignment.contains("=" + SimpleCommand.ELEMENTS);
     }
 
     private void addName(String word) {

@@ -77,7 +77,10 @@ final class WordScanner {
             } else if (!cursor.lookingAt(ELEMENT_KEY).isEmpty()) {
                 scanSubscript(array);
             }
+            int offset = cursor.copy().length();
+            int element = text.length();
             scanToEndOfWord();
+            findings.addArgument(cursor.copy().substring(offset), text.substring(element));
             if (cursor.position() == start) {
                 text.append(cursor.take(1));
             } else if (cursor.position() == start + 1) {

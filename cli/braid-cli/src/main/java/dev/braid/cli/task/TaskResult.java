@@ -77,6 +77,8 @@ public record TaskResult(
 
     /** Returns the approximate memory use, without the output. */
     public long memoryBytes() {
-        return OWN_BYTES + line.content().latin1().length() + problem.length();
+        long text = line.content().latin1().length();
+        long inputs = line.batch().isEmpty() ? text : 2 * (text + (long) Integer.BYTES * line.arguments().size()); // inputs and columns
+        return OWN_BYTES + inputs + problem.length();
     }
 }

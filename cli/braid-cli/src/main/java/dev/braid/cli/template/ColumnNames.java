@@ -1,5 +1,6 @@
 package dev.braid.cli.template;
 
+import dev.braid.cli.program.ProgramTable;
 import dev.braid.cli.text.Bytes;
 import java.util.Comparator;
 import java.util.List;
@@ -35,7 +36,7 @@ final class ColumnNames {
                 .map(name -> name.isEmpty() ? "(?!)" : Pattern.quote(name)) // {} is no column's name
                 .collect(Collectors.joining("|"));
         // Names count after an at sign too, except for numbers, which may belong to HEAD@{1}.
-        return Pattern.compile("(?:" + PlaceholderParser.NOT_AFTER_OTHERS + "|(?<=@)(?!\\{\\d+}))"
+        return Pattern.compile("(?:" + PlaceholderParser.START + "|(?<=@)(?!\\{\\d+}))"
                 + "\\{(?<name>" + anyName + ")(?<nameForm>" + PlaceholderParser.FORM + "|)}|" + others.pattern());
     }
 
@@ -53,11 +54,20 @@ final class ColumnNames {
         return command.stream()
                 .flatMap(word -> word.texts().stream())
                 .flatMap(text -> BRACES.matcher(text).results())
-                .filter(braces -> isMeantAsName(braces.group(1)))
+                .filter(braces -> isMeantAsName(braces.group(1)) && !isKeyword(braces.group(1), command))
                 .findFirst()
-                .map(braces -> new Bytes(braces.group()) + ": unknown column; the columns are "
-                        + names.stream().map(name -> "{" + name + "}").collect(Collectors.joining(", "))
-                        + ". For literal braces, as in awk, put a space after the opening brace");
+                .map(braces -> describeUnknown(braces.group()));
+    }
+
+    String describeUnknown(String braces) {
+        return new Bytes(braces) + ": unknown column; the columns are "
+                + names.stream().map(name -> "{" + name + "}").collect(Collectors.joining(", "))
+                + ". For literal braces, as in awk, put a space after the opening brace";
+    }
+
+    /** Recognizes awk's <code>{print}</code>. */
+    private static boolean isKeyword(String word, List<Word> command) {
+        return ProgramTable.mentionedIn(String.join(" ", Word.join(command).texts())).anyMatch(program -> program.hasKeyword(word));
     }
 
     private boolean isMeantAsName(String text) {

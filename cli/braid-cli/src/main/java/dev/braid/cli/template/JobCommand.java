@@ -2,6 +2,7 @@ package dev.braid.cli.template;
 
 import dev.braid.cli.input.Line;
 import dev.braid.cli.os.Environment;
+import dev.braid.cli.os.FileStatus;
 import dev.braid.cli.process.ProgramFinder;
 import dev.braid.cli.process.SpawnException;
 import dev.braid.cli.text.Bytes;
@@ -52,6 +53,9 @@ public final class JobCommand {
     private final Template program;
     private final Optional<ScriptTemplate> script;
     private final ColumnCache<Boolean> hasShellSyntax = new ColumnCache<>(line -> ScriptTemplate.hasShellSyntax(firstWord(line)));
+    private final ColumnCache<CommandReview> programReview;
+    private final ColumnCache<CommandReview> scriptReview;
+    private final GlobWarning globWarning = new GlobWarning();
     private final Set<String> printedWarnings = ConcurrentHashMap.newKeySet();
 
     public JobCommand(TypedCommand typed, Location location, ProgramFinder programs, Consumer<String> printWarning) {
@@ -64,12 +68,19 @@ public final class JobCommand {
                 .filter(name -> Environment.hasFunction(name) && !programs.has(name, Optional.empty()))
                 .isPresent();
         this.program = isFunction ? template.callingFunction() : template;
-        this.script = typed.shell().map(shell -> new ScriptTemplate(template, new ScriptShell.Chosen(shell)));
+        this.script = typed.shell().map(shell -> new ScriptTemplate(template, new ScriptShell.Chosen(shell), typed.settings().expansion()));
+        this.programReview = new ColumnCache<>(line -> CommandReview.of(typed, MarkedCommand.Kind.PROGRAM, line));
+        this.scriptReview = new ColumnCache<>(line -> CommandReview.of(typed, MarkedCommand.Kind.SCRIPT, line));
     }
 
     /** Returns why no job can run, as far as that is known before any input is read. */
     public Optional<String> refusal() {
-        return typed.sample().flatMap(sample -> certainScript(sample).flatMap(certain -> certain.refusal(sample)));
+        Line sample = typed.sample().orElse(Template.SAMPLE);
+        if (possibleScript(sample).isEmpty()) {
+            return programReview.get(sample).refusal();
+        }
+        return certainScript(sample)
+                .flatMap(certain -> typed.sample().flatMap(certain::refusal).or(() -> scriptReview.get(sample).refusal()));
     }
 
     /** Throws if the program or the shell is certainly missing. */
@@ -95,7 +106,10 @@ public final class JobCommand {
         });
     }
 
-    /** Returns the line, with a problem if the command cannot run for it. Prints each warning about the command once. */
+    /**
+     * Returns the line, with a problem if the command cannot run for it. Prints each warning about the command once. Must be called by one
+     * thread at a time.
+     */
     public Line check(Line line) {
         if (!line.problem().isEmpty()) {
             return line;
@@ -106,8 +120,10 @@ public final class JobCommand {
             warn("the command looks like a script, but matches an existing path, so it is run as a program; "
                     + "add -q if that is intended, or start the script with 'true;'");
         }
-        typed.programWarning().filter(_ -> form instanceof Template).ifPresent(this::warn);
-        return checkText(typed.folder(), line.withProblem(form.problem(line)));
+        CommandReview review = (form instanceof Template ? programReview : scriptReview).get(line);
+        review.warnings().forEach(this::warn);
+        review.globs().forEach(word -> globWarning.check(word, line, directoryPrefix(line)).ifPresent(this::warn));
+        return checkText(typed.folder(), line.withProblem(form.problem(line)).withProblem(review.refusal().orElse("")));
     }
 
     /** Like {@link #check}, for the placeholders in the value of an option. */
@@ -141,6 +157,16 @@ public final class JobCommand {
     /** Returns the job's directory; empty for the working directory. */
     public Optional<Bytes> folder(Line line, int slot) {
         return typed.folder().map(folder -> folder.fillText(line, slot));
+    }
+
+    /** Returns whether a line names a file, in the working directory or in the job's. */
+    public boolean namesFile(Line line) {
+        return FileStatus.exists(line.content())
+                || (typed.folder().isPresent() && FileStatus.exists(new Bytes(directoryPrefix(line) + line.content().latin1())));
+    }
+
+    private String directoryPrefix(Line line) {
+        return folder(line, 1).map(directory -> directory.latin1() + "/").orElse("");
     }
 
     private Optional<ScriptTemplate> possibleScript(Line line) {

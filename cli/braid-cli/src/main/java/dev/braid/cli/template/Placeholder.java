@@ -41,12 +41,12 @@ sealed interface Placeholder {
         }
     }
 
-    /** The whole line as a command for a shell, also if it consists of several inputs. */
-    record Script() implements Placeholder {
+    /** The call of a shell that runs the whole line, even if it consists of several inputs. */
+    record Script(ScriptShell shell) implements Placeholder {
 
         @Override
         public List<Bytes> values(Line line, int slot) {
-            return List.of(line.content());
+            return shell.call(line.content());
         }
     }
 

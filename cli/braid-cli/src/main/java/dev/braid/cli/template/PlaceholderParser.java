@@ -1,6 +1,8 @@
 package dev.braid.cli.template;
 
 import dev.braid.cli.input.Line;
+import dev.braid.cli.program.ProgramTable;
+import dev.braid.cli.program.Trait;
 import dev.braid.cli.text.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,17 +16,20 @@ import java.util.stream.Stream;
 public final class PlaceholderParser {
 
     /**
-     * Matches where a placeholder may start. After some characters, braces have another meaning, as in <code>${1}</code>,
+     * Matches where any braces may be a placeholder. After some characters, they can have another meaning, as in <code>${1}</code>,
      * <code>HEAD@{1}</code> and <code>[0-9]{2}</code>. The exceptions are <code>$(date){1}</code> and <code>{{1}..9}</code>.
      */
     static final String NOT_AFTER_OTHERS = "(?=\\{)(?:(?<![${@\\])])|(?<=\\$\\([^()]{1,200}\\))|(?<=\\{)(?=\\{\\w+}\\.\\.))";
+
+    /** Also matches after a closing bracket, where only a number can be a quantifier, as in <code>[2024]{.}</code>. */
+    static final String START = "(?:" + NOT_AFTER_OTHERS + "|(?<=[\\])])(?!\\{\\d+}))";
 
     /** Matches the symbol of a {@link PathForm}. */
     static final String FORM = "\\.|/\\.?|//";
 
     /** Matches the line, its number and slot (but not the shell's <code>${#}</code>), and parts of the line. */
     private static final Pattern PLACEHOLDER = Pattern.compile(
-            "\\{}|(?<!\\$)\\{[#%]}|" + NOT_AFTER_OTHERS + "\\{(?<position>-?[1-9]\\d{0,8})?(?<form>" + FORM + ")?}");
+            "\\{}|(?<!\\$)\\{[#%]}|" + START + "\\{(?<position>-?[1-9]\\d{0,8})?(?<form>" + FORM + ")?}");
 
     /** Matches placeholders that only GNU parallel has: Perl expressions and the ones that {@code --plus} adds. */
     private static final Pattern FOREIGN = Pattern.compile(
@@ -144,6 +149,15 @@ public final class PlaceholderParser {
                 .filter(match -> columnNumber(match) > columns && (areOthersKnown || command.contains(text(match))))
                 .findFirst()
                 .map(PlaceholderParser::text);
+    }
+
+    /** Returns whether every number in braces follows a character that it could repeat, as in <code>grep -E 'a{3}'</code>. */
+    public static boolean hasOnlyQuantifiers(List<Bytes> command) {
+        String text = Bytes.join(command).latin1();
+        return ProgramTable.mentionedIn(text).anyMatch(program -> program.has(Trait.USES_REGEX))
+                && PLACEHOLDER.matcher(text).results()
+                        .filter(match -> match.group("position") != null)
+                        .allMatch(match -> text.substring(Math.max(0, match.start() - 1), match.end()).matches("[\\w.]\\{(?!1})\\d+}"));
     }
 
     /** Returns the number of the column, counted from its end of the line. */

@@ -1,83 +1,71 @@
 package dev.braid.cli.template;
 
-import dev.braid.cli.text.BashSyntax;
+import dev.braid.cli.program.ProgramTable;
+import dev.braid.cli.program.Trait;
+import dev.braid.cli.script.BashLine;
 import dev.braid.cli.text.Bytes;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The shell that runs a quoted command, or lines that are commands themselves. */
 public sealed interface ScriptShell {
 
-    /** Returns the beginning of the command; the script comes after it. */
-    List<Bytes> command();
+    /** Returns the shell that must exist for the run to start. */
+    Bytes program();
 
-    /** Returns why the shell cannot run a script; empty if it can. */
-    String problem(Bytes script);
+    /** Returns the command that runs a script. */
+    List<Bytes> call(Bytes script);
 
-    /** The shell of the system, which is another program on each: dash, bash or busybox. */
-    record Standard() implements ScriptShell {
-
-        private static final Path FILE = Path.of("/bin/sh");
+    /**
+     * The system's {@code sh}, or bash for the lines that need it.
+     *
+     * @param functions the names of the exported functions
+     */
+    record Standard(Set<String> functions) implements ScriptShell {
+        private static final Chosen SH = new Chosen(Bytes.of("sh"));
+        private static final Chosen BASH = new Chosen(Bytes.of("bash"));
 
         @Override
-        public List<Bytes> command() {
-            return List.of(Bytes.of("sh"), Bytes.of("-c"), Bytes.of("--"));
+        public Bytes program() {
+            return SH.program();
         }
 
         @Override
-        public String problem(Bytes script) {
-            return BashSyntax.findIn(script.latin1())
-                    .filter(_ -> !isBash())
-                    .map(syntax -> "sh does not support " + syntax + ", which is bash syntax; "
-                            + "use braid run --shell bash, or set PARALLEL_SHELL=bash")
-                    .orElse("");
-        }
-
-        private static boolean isBash() {
-            try {
-                return FILE.toRealPath().endsWith("bash");
-            } catch (IOException e) {
-                return false;
-            }
+        public List<Bytes> call(Bytes script) {
+            return BashLine.scriptFor(script.latin1(), functions).map(Bytes::new).map(BASH::call).orElseGet(() -> SH.call(script));
         }
     }
 
     /** A shell that the user has chosen. */
     record Chosen(Bytes program) implements ScriptShell {
 
-        /** Shells after whose {@code -c} the options may end with {@code --}. Others would take that for the script. */
-        private static final Set<String> WITH_DASHES = Set.of("sh", "bash", "dash", "ash", "ksh", "mksh", "yash", "zsh");
-
-        private static final Set<String> NOT_POSIX = Set.of("csh", "elvish", "es", "fish", "nu", "pwsh", "rc", "tcsh", "xonsh");
-
         @Override
-        public List<Bytes> command() {
-            List<Bytes> usual = List.of(program, Bytes.of("-c"), Bytes.of("--"));
-            return WITH_DASHES.contains(name()) ? usual : usual.subList(0, 2);
+        public List<Bytes> call(Bytes script) {
+            return Stream.concat(command().stream(), Stream.of(script)).toList();
         }
 
-        @Override
-        public String problem(Bytes script) {
-            return "";
+        /** Returns the words before the script. Unknown shells might take {@code --} for the script. */
+        List<Bytes> command() {
+            List<Bytes> usual = List.of(program, Bytes.of("-c"), Bytes.of("--"));
+            return has(Trait.SHELL) ? usual : usual.subList(0, 2);
         }
 
         boolean isBash() {
-            return name().equals("bash");
+            return ("/" + program.latin1()).endsWith("/bash");
         }
 
         /** Returns whether Braid parses a script as this shell does, which writing values into it requires. */
         boolean hasKnownGrammar() {
-            return isBash() || name().equals("sh") || name().equals("dash");
+            return has(Trait.KNOWN_GRAMMAR);
         }
 
         boolean hasPosixSyntax() {
-            return !NOT_POSIX.contains(name());
+            return !has(Trait.NON_POSIX_SHELL);
         }
 
-        private String name() {
-            return program.latin1().substring(program.latin1().lastIndexOf('/') + 1);
+        private boolean has(Trait trait) {
+            return ProgramTable.lookUp(program.latin1()).has(trait);
         }
     }
 }

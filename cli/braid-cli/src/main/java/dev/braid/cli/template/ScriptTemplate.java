@@ -1,6 +1,8 @@
 package dev.braid.cli.template;
 
 import dev.braid.cli.input.Line;
+import dev.braid.cli.script.Dialect;
+import dev.braid.cli.script.Expansion;
 import dev.braid.cli.script.ScriptException;
 import dev.braid.cli.script.ShellScript;
 import dev.braid.cli.text.Bytes;
@@ -29,11 +31,13 @@ final class ScriptTemplate implements CommandForm {
 
     private final Template template;
     private final ScriptShell.Chosen shell;
+    private final Expansion expansion;
     private final ColumnCache<Analysis> analyses = new ColumnCache<>(this::analyze);
 
-    ScriptTemplate(Template template, ScriptShell.Chosen shell) {
+    ScriptTemplate(Template template, ScriptShell.Chosen shell, Expansion expansion) {
         this.template = template;
         this.shell = shell;
+        this.expansion = expansion;
     }
 
     /** Returns whether a word has shell syntax outside of its placeholders. */
@@ -99,7 +103,10 @@ final class ScriptTemplate implements CommandForm {
             return new Refused(shell.program() + " is not a POSIX shell, so the input cannot be passed to the script; use --shell bash");
         }
         try {
-            ShellScript script = appends ? ShellScript.parseAndAppend(code.texts().getFirst()) : ShellScript.parse(code.texts());
+            Dialect dialect = shell.isBash() ? Dialect.BASH : Dialect.OTHER;
+            ShellScript script = appends
+                    ? ShellScript.parseAndAppend(code.texts().getFirst(), dialect)
+                    : ShellScript.parse(code.texts(), dialect, expansion);
             Optional<String> warning = script.warning(index -> placeholders.get(index).isInput());
             return new Accepted(script, placeholders, Stream.concat(template.warnings(line).stream(), warning.stream()).toList());
         } catch (ScriptException e) {

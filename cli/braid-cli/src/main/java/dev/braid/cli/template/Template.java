@@ -27,12 +27,10 @@ public final class Template implements CommandForm {
 
     private final ColumnCache<ParsedWords> parsed;
     private final UnusedLine unusedLine;
-    private final Function<Bytes, String> check;
 
-    private Template(Function<Line, ParsedWords> parser, UnusedLine unusedLine, Function<Bytes, String> check) {
+    private Template(Function<Line, ParsedWords> parser, UnusedLine unusedLine) {
         this.parsed = new ColumnCache<>(parser);
         this.unusedLine = unusedLine;
-        this.check = check;
     }
 
     /**
@@ -41,18 +39,18 @@ public final class Template implements CommandForm {
      * @param columns the maximum number of arguments of a line; braces with a higher number are text
      */
     public static Template of(List<Bytes> command, int columns) {
-        return new Template(line -> PlaceholderParser.parse(command, columns, line), UnusedLine.APPENDED, _ -> "");
+        return new Template(line -> PlaceholderParser.parse(command, columns, line), UnusedLine.APPENDED);
     }
 
     /** Creates a template for words with placeholders, to which the line is not appended. */
     public static Template ofText(List<Bytes> words, int columns) {
-        return new Template(line -> PlaceholderParser.parse(words, columns, line), UnusedLine.DROPPED, _ -> "");
+        return new Template(line -> PlaceholderParser.parse(words, columns, line), UnusedLine.DROPPED);
     }
 
     /** Creates a template for lines that are commands themselves. */
     public static Template ofScripts(ScriptShell shell) {
-        var script = new ParsedWords(List.of(new Word(List.of("", ""), List.of(new Placeholder.Script()))), "", List.of());
-        return new Template(_ -> script.after(shell.command()), UnusedLine.DROPPED, shell::problem);
+        var call = new Word(List.of("", ""), List.of(new Placeholder.Script(shell)), List.of(""));
+        return new Template(_ -> new ParsedWords(List.of(call), "", List.of()), UnusedLine.DROPPED);
     }
 
     /** Creates a template in which only {@code text} stands for the line. */
@@ -60,7 +58,7 @@ public final class Template implements CommandForm {
         Pattern pattern = Pattern.compile(text.latin1(), Pattern.LITERAL);
         Optional<Placeholder> line = Optional.of(new Placeholder.All(PathForm.WHOLE));
         List<Word> words = command.stream().map(word -> Word.parse(word, pattern, _ -> line)).toList();
-        return new Template(_ -> new ParsedWords(words, "", List.of()), UnusedLine.DROPPED, _ -> "");
+        return new Template(_ -> new ParsedWords(words, "", List.of()), UnusedLine.DROPPED);
     }
 
     @Override
@@ -85,8 +83,7 @@ public final class Template implements CommandForm {
 
     @Override
     public String problem(Line line) {
-        String problem = parsed.get(line).problem();
-        return problem.isEmpty() ? check.apply(line.content()) : problem;
+        return parsed.get(line).problem();
     }
 
     @Override
@@ -97,6 +94,9 @@ public final class Template implements CommandForm {
     /** Returns the program if it is certainly the same for all lines. Any braces may turn out to be the name of a column. */
     public Optional<Bytes> fixedProgram() {
         Word first = words(SAMPLE).getFirst();
+        if (!first.isFixed() && first.placeholders().getFirst() instanceof Placeholder.Script script) {
+            return Optional.of(script.shell().program());
+        }
         return Optional.of(first.texts().getFirst()).filter(text -> first.isFixed() && !text.contains("{")).map(Bytes::new);
     }
 
@@ -108,7 +108,7 @@ public final class Template implements CommandForm {
     /** Returns a template in which bash runs the program, which is a function that it has exported. */
     Template callingFunction() {
         List<Bytes> call = List.of(Bytes.of("bash"), Bytes.of("-c"), new Bytes(fixedProgram().orElseThrow().latin1() + " \"$@\""));
-        return new Template(line -> parsed.get(line).after(call), unusedLine, check);
+        return new Template(line -> parsed.get(line).after(call), unusedLine);
     }
 
     List<Word> words(Line line) {

@@ -9,8 +9,7 @@ import java.util.Optional;
  *
  * @param folder where the jobs run; empty for the working directory
  * @param shell runs the command if it turns out to be a script; empty if it never is one
- * @param programWarning applies if no shell runs the command
  * @param sample a line like the ones that will be read, for checks before any input is available; empty if a header names the columns
  */
 public record TypedCommand(
-        Template template, Optional<Template> folder, Optional<Bytes> shell, Optional<String> programWarning, Optional<Line> sample) {}
+        Template template, Optional<Template> folder, Optional<Bytes> shell, CommandSettings settings, Optional<Line> sample) {}

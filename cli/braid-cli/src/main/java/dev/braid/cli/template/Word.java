@@ -1,6 +1,8 @@
 package dev.braid.cli.template;
 
 import dev.braid.cli.input.Line;
+import dev.braid.cli.script.Expansion;
+import dev.braid.cli.script.Markers;
 import dev.braid.cli.text.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,24 +12,30 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One word of a command: texts with a placeholder between each two. */
-record Word(List<String> texts, List<Placeholder> placeholders) {
+/**
+ * One word of a command: texts with a placeholder between each two.
+ *
+ * @param symbols the placeholders as they were typed
+ */
+record Word(List<String> texts, List<Placeholder> placeholders, List<String> symbols) {
 
     /** Splits a word at the matches of a pattern that turn out to be placeholders. */
     static Word parse(Bytes word, Pattern pattern, Function<MatchResult, Optional<Placeholder>> toPlaceholder) {
         List<String> texts = new ArrayList<>();
         List<Placeholder> placeholders = new ArrayList<>();
+        List<String> symbols = new ArrayList<>();
         int from = 0;
         for (Matcher match = pattern.matcher(word.latin1()); match.find(); ) {
             Optional<Placeholder> placeholder = toPlaceholder.apply(match);
             if (placeholder.isPresent()) {
                 texts.add(word.latin1().substring(from, match.start()));
                 placeholders.add(placeholder.get());
+                symbols.add(match.group());
                 from = match.end();
             }
         }
         texts.add(word.latin1().substring(from));
-        return new Word(texts, placeholders);
+        return new Word(texts, placeholders, symbols);
     }
 
     /** Joins words with spaces. */
@@ -38,14 +46,17 @@ record Word(List<String> texts, List<Placeholder> placeholders) {
             texts.add(before + word.texts.getFirst());
             texts.addAll(word.texts.subList(1, word.texts.size()));
         }
-        return new Word(texts, words.stream().flatMap(word -> word.placeholders.stream()).toList());
+        return new Word(
+                texts,
+                words.stream().flatMap(word -> word.placeholders.stream()).toList(),
+                words.stream().flatMap(word -> word.symbols.stream()).toList());
     }
 
     boolean isFixed() {
         return placeholders.isEmpty();
     }
 
-    /** Returns the arguments that this word becomes: one, unless it consists of a placeholder only. */
+    /** Returns the arguments that this word becomes: one, unless it is only a placeholder or the job has several inputs. */
     List<Bytes> fill(Line line, int slot) {
         if (isFixed()) {
             return List.of(new Bytes(texts.getFirst()));
@@ -53,10 +64,30 @@ record Word(List<String> texts, List<Placeholder> placeholders) {
         if (placeholders.size() == 1 && texts.stream().allMatch(String::isEmpty)) {
             return placeholders.getFirst().values(line, slot);
         }
-        StringBuilder text = new StringBuilder(texts.getFirst());
-        for (int i = 0; i < placeholders.size(); i++) {
-            text.append(Bytes.join(placeholders.get(i).values(line, slot)).latin1()).append(texts.get(i + 1));
+        List<List<Bytes>> values = placeholders.stream().map(placeholder -> placeholder.values(line, slot)).toList();
+        if (line.expansion() == Expansion.JOINED) {
+            return split(values.stream().map(list -> List.of(Bytes.join(list))).toList());
         }
-        return List.of(new Bytes(text.toString()));
+        return line.expansion().repeats(Markers.join(texts), index -> values.get(index).size() > 1)
+                ? Expansion.rows(values).map(row -> split(row).getFirst()).toList()
+                : split(values);
+    }
+
+    /** Inserts the values, and starts a new argument between two values of the same placeholder. */
+    private List<Bytes> split(List<List<Bytes>> values) {
+        List<Bytes> arguments = new ArrayList<>();
+        var argument = new StringBuilder(texts.getFirst());
+        for (int i = 0; i < values.size(); i++) {
+            for (int j = 0; j < values.get(i).size(); j++) {
+                if (j > 0) {
+                    arguments.add(new Bytes(argument.toString()));
+                    argument.setLength(0);
+                }
+                argument.append(values.get(i).get(j).latin1());
+            }
+            argument.append(texts.get(i + 1));
+        }
+        arguments.add(new Bytes(argument.toString()));
+        return arguments;
     }
 }

@@ -55,6 +55,13 @@ public final class ShellQuoter {
         return words;
     }
 
+    /** Returns an empty pair of quotes that the shell removes if it is inserted after this part of a script. */
+    public static String emptyQuotesAfter(String code) {
+        var scanned = new StringBuilder();
+        ShellScanner.scan(code + "x", (c, _) -> scanned.append(c)); // closes the open quote, if any
+        return scanned.toString().endsWith("'") ? "''" : "\"\"";
+    }
+
     private static boolean isPlain(int c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || PLAIN.indexOf(c) >= 0;
     }

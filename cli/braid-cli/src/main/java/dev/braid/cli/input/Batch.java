@@ -1,0 +1,42 @@
+package dev.braid.cli.input;
+
+import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.PackedList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The inputs of a job that does not correspond to exactly one line.
+ *
+ * @param firstInput the position of the first input among all inputs, from 1
+ * @param firstLine the number of the line on which the first input starts
+ * @param lastLine the number of the line on which the last input starts
+ */
+public record Batch(List<Bytes> inputs, long firstInput, long firstLine, long lastLine, Grouping grouping) {
+
+    /** Combines inputs into a job, which has the first problem that any of them has. */
+    public static Line toJob(long number, List<Line> lines, long firstInput, Grouping grouping) {
+        List<Bytes> contents = new ArrayList<>(lines.size());
+        List<Bytes> arguments = new ArrayList<>(lines.size());
+        String problem = "";
+        for (Line line : lines) {
+            contents.add(line.content());
+            line.arguments().forEach(arguments::add);
+            if (problem.isEmpty() && !line.problem().isEmpty()) {
+                problem = (lines.size() == 1 ? "" : "line " + line.number() + ": ") + line.problem();
+            }
+        }
+        Line first = lines.getFirst();
+        var inputs = new PackedList(contents);
+        var batch = new Batch(inputs, firstInput, first.number(), lines.getLast().number(), grouping);
+        return new Line(
+                number, inputs.joined(), arguments.equals(contents) ? inputs : new PackedList(arguments), first.columnNames(),
+                first.readAt(), problem, StandardInput.EMPTY, Optional.of(batch));
+    }
+
+    /** Returns text like {@code lines 3-4} or {@code line 3}. */
+    String location() {
+        return firstLine == lastLine ? "line " + firstLine : "lines " + firstLine + "-" + lastLine;
+    }
+}

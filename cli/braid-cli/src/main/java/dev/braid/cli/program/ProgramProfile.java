@@ -1,0 +1,96 @@
+package dev.braid.cli.program;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** A row of the {@link ProgramTable}. Options are regular expressions for their names. Only the table calls the methods that modify it. */
+public final class ProgramProfile {
+
+    private final Set<Trait> traits;
+    private final Map<Role, String> valueOptions = new EnumMap<>(Role.class);
+    private List<Role> operands = List.of(Role.UNKNOWN);
+    private String scriptOptions = "";
+    private String overwriteOptions = "";
+    private String keywords = "";
+    private String safeForm = "pass it as an argument or in an environment variable";
+
+    ProgramProfile(Trait... traits) {
+        this.traits = Set.of(traits);
+    }
+
+    /** Sets the options that take a value with this role. */
+    ProgramProfile options(Role role, String names) {
+        valueOptions.put(role, names);
+        return this;
+    }
+
+    /** Sets the roles of the operands. The last role applies to all remaining operands. */
+    ProgramProfile operands(Role... roles) {
+        operands = List.of(roles);
+        return this;
+    }
+
+    /** Sets the options that supply the script or pattern, which is otherwise the first operand. */
+    ProgramProfile scriptFrom(String names) {
+        scriptOptions = names;
+        return this;
+    }
+
+    /** Sets the options with which the program deletes or overwrites its file operands. */
+    ProgramProfile overwritesWith(String names) {
+        overwriteOptions = names;
+        return this;
+    }
+
+    /** Sets the words of the program's own language that could be mistaken for part of a placeholder or a shell command. */
+    ProgramProfile keywords(String words) {
+        keywords = words;
+        return this;
+    }
+
+    ProgramProfile safeForm(String advice) {
+        safeForm = advice;
+        return this;
+    }
+
+    /** Returns advice on how to pass the input to this program without making it code. */
+    public String safeForm() {
+        return safeForm;
+    }
+
+    public boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    public boolean hasKeyword(String word) {
+        return matches(word, keywords);
+    }
+
+    boolean isKnown() {
+        return !traits.isEmpty() || !valueOptions.isEmpty();
+    }
+
+    /** Returns the role of an option's value; empty if it takes none. */
+    Optional<Role> valueRole(String option) {
+        return valueOptions.entrySet().stream().filter(entry -> matches(option, entry.getValue())).map(Map.Entry::getKey).findFirst();
+    }
+
+    Role operandRole(int index) {
+        return operands.get(Math.min(index, operands.size() - 1));
+    }
+
+    boolean isScriptOption(String option) {
+        return matches(option, scriptOptions);
+    }
+
+    boolean isOverwriteOption(String option) {
+        return matches(option, overwriteOptions);
+    }
+
+    private static boolean matches(String word, String regex) {
+        return !regex.isEmpty() && word.matches(regex);
+    }
+}

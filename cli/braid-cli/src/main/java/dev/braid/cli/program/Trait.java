@@ -1,0 +1,37 @@
+package dev.braid.cli.program;
+
+/** A property of a program in the {@link ProgramTable}. */
+public enum Trait {
+    /** Always deletes or overwrites file operands. */
+    OVERWRITES,
+    /** Has another command somewhere among its arguments. */
+    WRAPPER,
+    /** Does nothing useful until another word follows, which it runs. */
+    PREFIX,
+    /** Runs a command for the inputs after {@code :::}. */
+    JOB_RUNNER,
+    /** Uses a shell only if the first word of its command is a script. */
+    OPTIONAL_SHELL,
+    /** A POSIX shell, which accepts {@code -c -- SCRIPT}. */
+    SHELL,
+    /** A shell that Braid's scanners are tested against. */
+    KNOWN_GRAMMAR,
+    NON_POSIX_SHELL,
+    /** Stops parsing options at its first operand. */
+    INTERPRETER,
+    /** Reads code from standard input unless it gets a script. */
+    CODE_FROM_STDIN,
+    /** Joins several arguments into one piece of code. */
+    JOINS_CODE,
+    /** Takes the names of shell variables. */
+    SETS_VARIABLES,
+    /** Prints its arguments, whole or in part. */
+    PRINTS_ARGUMENTS,
+    /** Searches files for the pattern in its first operand. */
+    SEARCHES,
+    USES_REGEX,
+    /** Has operators that look like the shell's. */
+    OWN_OPERATORS,
+    /** Expands globs itself. */
+    OWN_GLOBS
+}

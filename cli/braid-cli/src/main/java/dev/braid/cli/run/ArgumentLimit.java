@@ -1,0 +1,55 @@
+package dev.braid.cli.run;
+
+import dev.braid.cli.input.Line;
+import dev.braid.cli.os.Environment;
+import dev.braid.cli.template.CommandForm;
+import dev.braid.cli.template.JobCommand;
+import dev.braid.cli.template.Template;
+import dev.braid.cli.text.Bytes;
+import java.util.List;
+
+/**
+ * Limits the size of a job's command line.
+ *
+ * @param textBytes for the arguments and their terminators
+ * @param systemBytes for the arguments and their pointers, which is how Linux counts
+ */
+record ArgumentLimit(long textBytes, long systemBytes) {
+
+    /** The default of {@code xargs}. It is also Linux's limit for a single argument, such as a script. */
+    private static final long USUAL_TEXT_BYTES = 128L << 10;
+
+    /** Leaves room for the variables that Braid adds, and for the path and interpreter of the program. */
+    private static final long HEADROOM_BYTES = 8L << 10;
+
+    /** The members' limits are unknown. This is half of Linux's default. */
+    private static final long CLUSTER_BYTES = 1L << 20;
+
+    /** A script exports its values, so the programs that it calls receive them as variables and, maybe repeatedly, as arguments. */
+    private static final int SCRIPT_COPIES = 4;
+
+    static ArgumentLimit of(JobCommand.Location location) {
+        long space = location == JobCommand.Location.LOCAL ? Environment.argumentSpace() - HEADROOM_BYTES : CLUSTER_BYTES;
+        return new ArgumentLimit(USUAL_TEXT_BYTES, Math.max(1, space));
+    }
+
+    /** Returns a limit that enforces only what the system requires. */
+    ArgumentLimit relaxed() {
+        return new ArgumentLimit(systemBytes, systemBytes);
+    }
+
+    ArgumentLimit atMost(long bytes) {
+        return new ArgumentLimit(Math.min(textBytes, bytes), systemBytes);
+    }
+
+    /** Returns the share of the limit that a job uses; above 1 if it does not fit. */
+    double usage(CommandForm form, Line job) {
+        List<Bytes> arguments = form.fill(job, 1);
+        long text = 0;
+        for (Bytes argument : arguments) {
+            text += argument.latin1().length() + 1;
+        }
+        long system = (text + (long) Long.BYTES * arguments.size()) * (form instanceof Template ? 1 : SCRIPT_COPIES);
+        return Math.max((double) text / textBytes, (double) system / systemBytes);
+    }
+}

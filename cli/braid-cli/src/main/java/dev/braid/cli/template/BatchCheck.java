@@ -1,0 +1,53 @@
+package dev.braid.cli.template;
+
+import dev.braid.cli.program.ProgramCall;
+import dev.braid.cli.program.Role;
+import dev.braid.cli.program.Trait;
+import dev.braid.cli.script.Expansion;
+import dev.braid.cli.script.Markers;
+import dev.braid.cli.script.Outline;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Refuses a command that is safe with one input per job, but would execute or destroy inputs if a job had several. */
+final class BatchCheck {
+
+    private BatchCheck() {}
+
+    /** Returns why an input would become code; empty if none visibly does. */
+    static Optional<String> codeRefusal(MarkedCommand command) {
+        return command.outline().calls().stream()
+                .flatMap(call -> IntStream.range(1, call.words().size())
+                        .filter(i -> hasList(command, call.words().get(i)) && !acceptsList(call, i))
+                        .mapToObj(i -> command.typed(call.words().get(i)) + ": with several inputs per job, this expands to several "
+                                + "arguments, and " + command.typed(call.words().getFirst()) + " could run inputs as code or ignore them; "
+                                + "use {1} and {2} for single inputs, or pass them last, as in sh -c '… \"$@\"' _ {}"))
+                .findFirst();
+    }
+
+    /** Returns why an input would be overwritten, as by <code>-n 2 rm {}.bak</code>, which runs {@code rm a b.bak}. */
+    static Optional<String> fileRefusal(MarkedCommand command, Expansion expansion) {
+        return command.outline().overwrittenOperands()
+                .filter(target -> target.word().length() > 1 && hasList(command, target.word()))
+                .filter(target -> !expansion.repeats(target.word(), command::isList))
+                .findFirst()
+                .map(target -> command.typed(target.word()) + ": only the first or last input of a job would get the text around the "
+                        + "placeholder, so " + target.writer() + " could delete or overwrite the others; use "
+                        + (expansion == Expansion.SPLIT ? "-N or -X, which repeat the word for each input" : "one input per job"));
+    }
+
+    private static boolean hasList(MarkedCommand command, String word) {
+        return Markers.indexesIn(word).anyMatch(command::isList);
+    }
+
+    private static boolean acceptsList(ProgramCall call, int at) {
+        String word = call.words().get(at);
+        if (call.role(at) == Role.CODE) {
+            return call.has(Trait.JOINS_CODE) && !word.contains(" ");
+        }
+        if (call.has(Trait.SETS_VARIABLES)) {
+            return Outline.isArrayAssignment(word);
+        }
+        return IntStream.range(at + 1, call.words().size()).noneMatch(i -> call.role(i) == Role.CODE || call.role(i) == Role.PROGRAM);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.braid.cli.template;
+
+import dev.braid.cli.input.Line;
+import dev.braid.cli.program.ProgramCall;
+import dev.braid.cli.program.Role;
+import dev.braid.cli.script.Expansion;
+import dev.braid.cli.text.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The result of checking a command for common mistakes. It depends on the typed words and the columns, but never on the input's values.
+ *
+ * @param refusal why the command must not run
+ * @param globs the words for the {@link GlobWarning}
+ */
+record CommandReview(Optional<String> refusal, List<String> warnings, List<Word> globs) {
+
+    static CommandReview of(TypedCommand typed, MarkedCommand.Kind kind, Line line) {
+        CommandSettings settings = typed.settings();
+        var command = new MarkedCommand(typed.template(), kind, settings, line);
+        List<Word> globs = command.isScript() || settings.isLiteral()
+                ? List.of()
+                : GlobWarning.candidates(command).mapToObj(typed.template().words(line)::get).toList();
+        return new CommandReview(findRefusal(command, settings, line), findWarnings(command, settings, line), globs);
+    }
+
+    private static Optional<String> findRefusal(MarkedCommand command, CommandSettings settings, Line line) {
+        if (settings.isLiteral()) {
+            return settings.expansion() == Expansion.JOINED ? Optional.empty() : BatchCheck.codeRefusal(command);
+        }
+        Optional<String> refusal = FileLossCheck.refusal(command, settings, line);
+        return settings.expansion() == Expansion.JOINED
+                ? refusal
+                : refusal.or(() -> BatchCheck.codeRefusal(command)).or(() -> BatchCheck.fileRefusal(command, settings.expansion()));
+    }
+
+    private static List<String> findWarnings(MarkedCommand command, CommandSettings settings, Line line) {
+        List<String> warnings = new ArrayList<>();
+        if (!settings.isLiteral()) {
+            Optional<String> syntax = command.isScript() ? Optional.empty() : LiteralWarning.ofShellSyntax(command);
+            syntax.or(() -> settings.replaceText().flatMap(_ -> LiteralWarning.ofLeftover(command, line))).ifPresent(warnings::add);
+        }
+        if (!command.isScript() && !runsInputAsCommand(command.outline().calls().getFirst())) { // scripts have their own analysis
+            String placeholder = settings.replaceText().map(Bytes::toString).orElse("{}");
+            command.outline().evaluationWarning(command::isInput).ifPresent(warning -> warnings.add(warning.replace("{}", placeholder)));
+        }
+        return warnings;
+    }
+
+    /** Recognizes <code>sh -c {}</code>, whose only purpose is to run the input. */
+    private static boolean runsInputAsCommand(ProgramCall call) {
+        return String.join(" ", call.words(Role.CODE)).length() == 1;
+    }
+}

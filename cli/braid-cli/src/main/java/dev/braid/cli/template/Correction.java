@@ -1,0 +1,101 @@
+package dev.braid.cli.template;
+
+import dev.braid.cli.program.ProgramCall;
+import dev.braid.cli.script.Markers;
+import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.ShellQuoter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Rewrites a command that {@link FileLossCheck} has refused into the one that the user probably meant. */
+final class Correction {
+
+    private static final int MAX_LIST_WORDS = 20;
+
+    private final MarkedCommand command;
+    private final CommandSettings settings;
+    private final List<Integer> leftovers;
+
+    /** Creates a correction in which the {@code leftovers} become placeholders. */
+    Correction(MarkedCommand command, CommandSettings settings, List<Integer> leftovers) {
+        this.command = command;
+        this.settings = settings;
+        this.leftovers = leftovers;
+    }
+
+    String commandLine() {
+        List<Bytes> arguments = new ArrayList<>(settings.options());
+        settings.replaceText().filter(_ -> leftovers.isEmpty()).ifPresent(text -> arguments.addAll(List.of(Bytes.of("-I"), text)));
+        words().forEach(word -> arguments.add(new Bytes(word)));
+        boolean isShort = settings.lists().size() <= MAX_LIST_WORDS;
+        arguments.addAll(isShort ? settings.lists() : settings.lists().subList(0, 1));
+        return "braid run " + arguments.stream().map(Correction::quote).collect(Collectors.joining(" ")) + (isShort ? "" : " …");
+    }
+
+    private List<String> words() {
+        String joined = String.join(" ", command.words());
+        if (command.isScript()) {
+            return List.of(restore(joined));
+        }
+        Set<Integer> operators = operators();
+        if (operators.isEmpty() && leftovers.stream().noneMatch(index -> isHidden(joined, index))) {
+            return command.words().stream().map(this::restore).toList();
+        }
+        return List.of(restore(IntStream.range(0, command.words().size())
+                .mapToObj(i -> operators.contains(i) ? command.words().get(i) : quoteInScript(command.words().get(i)))
+                .collect(Collectors.joining(" "))));
+    }
+
+    /** Judges each word by the program that it was meant for, so that a later {@code cut -d ';'} keeps its argument. */
+    private Set<Integer> operators() {
+        List<String> words = command.plainWords();
+        Set<Integer> operators = new HashSet<>();
+        var call = new ProgramCall(words);
+        for (int start = 0, i = 1; i < words.size(); i++) {
+            if (i > start && (ShellOperators.isOperator(call, i - start) || ShellOperators.isOperatorAsFile(call, i - start))) {
+                operators.add(i);
+                if (words.get(i).matches(".*[;&|]") && i + 1 < words.size()) {
+                    start = i + 1;
+                    call = new ProgramCall(words.subList(start, words.size()));
+                }
+            }
+        }
+        return operators;
+    }
+
+    private String restore(String marked) {
+        return Markers.replace(marked, index -> isHidden(marked, index)
+                ? ShellQuoter.emptyQuotesAfter(before(marked, index)) + symbol(index)
+                : symbol(index));
+    }
+
+    private String symbol(int index) {
+        String typed = command.symbol(index);
+        if (leftovers.contains(index)) {
+            return settings.columns() == 1 ? typed.replaceFirst("-?\\d+", "") : typed;
+        }
+        boolean dropsReplaceOption = settings.replaceText().isPresent() && !leftovers.isEmpty();
+        return dropsReplaceOption && !command.isLeftover(index) ? "{}" : typed;
+    }
+
+    /** Returns whether the preceding character would still keep a leftover from being replaced. */
+    private boolean isHidden(String marked, int index) {
+        return leftovers.contains(index) && (before(marked, index) + symbol(index)).matches("(?s).*(?:[\\])]\\{\\d+|@\\{[\\d./]+)}");
+    }
+
+    private static String before(String marked, int index) {
+        return marked.substring(0, marked.indexOf(Markers.of(index)));
+    }
+
+    private static String quoteInScript(String word) {
+        return word.matches("[\\w%+,./:=@" + Markers.ANY + "-]+") ? word : '"' + word.replaceAll("[\"$`\\\\]", "\\\\$0") + '"';
+    }
+
+    private static String quote(Bytes word) {
+        return word.latin1().matches("(?!.*\\.\\.)[\\w./{}-]+") ? word.latin1() : ShellQuoter.quote(word);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.braid.cli.template;
+
+import dev.braid.cli.input.Line;
+import dev.braid.cli.program.ProgramCall;
+import dev.braid.cli.program.Role;
+import dev.braid.cli.script.Markers;
+import dev.braid.cli.text.Bytes;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Warns of text that GNU parallel or its shell would interpret, but that Braid passes to the program unchanged. */
+final class LiteralWarning {
+
+    /** Matches a word with a substitution, a leading variable or tilde, several arguments, or enclosing quotes. */
+    private static final Pattern SHELL_SYNTAX = Pattern.compile(
+            "\\$\\(.*\\)|`.*`|^~/|^\\$\\{?[A-Z]|^--?\\w[\\w-]* +\\S|^\\S*\\{}\\S* +--?[a-zA-Z]|^([\"'])[^\"']*\\1$");
+
+    private LiteralWarning() {}
+
+    /** Returns a warning about the first shell syntax in a command that runs without a shell. */
+    static Optional<String> ofShellSyntax(MarkedCommand command) {
+        var call = new ProgramCall(command.plainWords());
+        return IntStream.range(1, call.words().size())
+                .filter(i -> ShellOperators.isOperator(call, i)
+                        || (isOrdinaryArgument(command, call, i) && SHELL_SYNTAX.matcher(call.words().get(i)).find()))
+                .mapToObj(i -> command.typed(command.words().get(i)) + " is passed to " + command.typed(command.words().getFirst())
+                        + " as an argument, because no shell runs the command; to use a shell, quote the whole command, "
+                        + "as in 'sort {} | uniq > {}.out'. If the text is meant literally, add -q")
+                .findFirst();
+    }
+
+    /** Returns a warning about the first placeholder that {@code -I} disables, except <code>{}</code>, which is why people use -I. */
+    static Optional<String> ofLeftover(MarkedCommand command, Line line) {
+        List<Bytes> words = command.words().stream()
+                .map(word -> new Bytes(Markers.replace(word, index -> command.isLeftover(index) ? command.symbol(index) : "{}")))
+                .toList();
+        return PlaceholderParser.parse(words, line.arguments().size(), line).words().stream()
+                .flatMap(word -> word.symbols().stream())
+                .filter(symbol -> !symbol.equals("{}"))
+                .findFirst()
+                .map(symbol -> new Bytes(symbol) + " is left as text, because -I disables the other placeholders; "
+                        + "to have it replaced, omit -I and use {} for the line");
+    }
+
+    /** Returns whether a word has a placeholder, and is not known to be in a syntax that the program interprets. */
+    static boolean isOrdinaryArgument(MarkedCommand command, ProgramCall call, int at) {
+        int fromEnd = call.words().size() - at;
+        return Markers.indexesIn(command.words().get(at)).anyMatch(index -> !command.isLeftover(index))
+                && call.possibleCalls()
+                        .filter(inner -> inner.words().size() >= fromEnd)
+                        .map(inner -> inner.role(inner.words().size() - fromEnd))
+                        .noneMatch(role -> role == Role.TEXT || role == Role.CODE);
+    }
+}

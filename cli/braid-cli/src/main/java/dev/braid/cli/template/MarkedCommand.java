@@ -1,0 +1,110 @@
+package dev.braid.cli.template;
+
+import dev.braid.cli.input.Line;
+import dev.braid.cli.script.Markers;
+import dev.braid.cli.script.Outline;
+import dev.braid.cli.text.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command in which {@link Markers} stand for the placeholders, and for <i>leftovers</i>: braces that look like a placeholder, but reach
+ * the program as text.
+ */
+final class MarkedCommand {
+
+    private static final String FORM = "(?:" + PlaceholderParser.FORM + ")";
+
+    /** How the words are run. */
+    enum Kind {
+        PROGRAM,
+        SCRIPT
+    }
+
+    /** A marker's text as it was typed. The placeholder is null for a leftover. */
+    private record Mark(String symbol, @Nullable Placeholder placeholder) {}
+
+    private final List<Mark> marks = new ArrayList<>();
+    private final Kind kind;
+    private final List<String> words;
+    private final Outline outline;
+
+    MarkedCommand(Template template, Kind kind, CommandSettings settings, Line line) {
+        String leftovers = leftoverRegex(settings, line);
+        this.kind = kind;
+        this.words = template.words(line).stream().map(word -> mark(word, leftovers)).toList();
+        List<String> complete = new ArrayList<>(words);
+        if (template.appends(line) && !line.isBlock()) {
+            complete.add(add("{}", new Placeholder.All(PathForm.WHOLE)));
+        }
+        this.outline = kind == Kind.SCRIPT ? Outline.ofScript(String.join(" ", complete)) : Outline.ofWords(complete);
+    }
+
+    boolean isScript() {
+        return kind == Kind.SCRIPT;
+    }
+
+    /** Returns the typed words, without an appended input. */
+    List<String> words() {
+        return words;
+    }
+
+    /** Returns the words with <code>{}</code> in place of each marker. */
+    List<String> plainWords() {
+        return words.stream().map(word -> Markers.replace(word, _ -> "{}")).toList();
+    }
+
+    Outline outline() {
+        return outline;
+    }
+
+    /** Returns a part of the command as it was typed. */
+    Bytes typed(String marked) {
+        return new Bytes(Markers.replace(marked, this::symbol));
+    }
+
+    String symbol(int index) {
+        return marks.get(index).symbol();
+    }
+
+    boolean isLeftover(int index) {
+        return marks.get(index).placeholder() == null;
+    }
+
+    boolean isInput(int index) {
+        Placeholder placeholder = marks.get(index).placeholder();
+        return placeholder != null && placeholder.isInput();
+    }
+
+    /** Returns whether a marker stands for all inputs of a job. */
+    boolean isList(int index) {
+        return marks.get(index).placeholder() instanceof Placeholder.All;
+    }
+
+    private static String leftoverRegex(CommandSettings settings, Line line) {
+        if (settings.replaceText().isPresent()) {
+            String names = line.columnNames().stream().map(name -> "|" + Pattern.quote(name.latin1())).collect(Collectors.joining());
+            return "(?<![${])\\{(?:[#%]|(?:-?[1-9]\\d*" + names + ")?" + FORM + "?)}";
+        }
+        String column = line.columnNames().isEmpty() ? "[1-9]\\d*" : "[\\w\\x80-\\xff-]+";
+        return "(?<=[\\])])\\{" + column + FORM + "?}|(?<=@)\\{" + FORM + "}";
+    }
+
+    private String mark(Word word, String leftovers) {
+        var marked = new StringBuilder();
+        for (int i = 0; i < word.texts().size(); i++) {
+            String text = word.texts().get(i);
+            marked.append(i == 0 ? "" : add(word.symbols().get(i - 1), word.placeholders().get(i - 1)));
+            marked.append(text.contains("{") ? Pattern.compile(leftovers).matcher(text).replaceAll(it -> add(it.group(), null)) : text);
+        }
+        return marked.toString();
+    }
+
+    private String add(String symbol, @Nullable Placeholder placeholder) {
+        marks.add(new Mark(symbol, placeholder));
+        return String.valueOf(Markers.of(marks.size() - 1));
+    }
+}

@@ -1,0 +1,82 @@
+package dev.braid.cli.template;
+
+import dev.braid.cli.program.ProgramCall;
+import dev.braid.cli.program.ProgramTable;
+import dev.braid.cli.program.Role;
+import dev.braid.cli.program.Trait;
+import dev.braid.cli.text.Bytes;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Finds operators among the words of a command. GNU parallel joins the words and lets a shell run them, so its users type them there. */
+public final class ShellOperators {
+
+    private static final Set<String> OPERATORS = Set.of(
+            "<", "<<<", ">", ">>", ">|", ">&", "|", "|&", "||", "&&", "&", ";", "&>", "&>>", "1>", "1>>", "2>", "2>>", "2>&1", ">&2");
+
+    /** Matches a word to which the end of a command is attached, as in <code>sleep {}\; echo done</code>. */
+    private static final Pattern COMMAND_END = Pattern.compile("\\S+(?:;|&&)");
+
+    /** Matches the start of <code>> {}.out</code>, <code>>{}.out</code> or {@code |wc}, but no HTML tag or FASTA header. */
+    private static final Pattern WITH_OPERAND = Pattern.compile("\\s*(?:\\{[^{}\\s]*}\\S*\\s+)?"
+            + "(?:(?:[12&]?>>?|<|\\|[|&]?|&&|;)\\s+\\S|(?:[12&]>>?|>>|>&)[^>\\s]"
+            + "|[<>][^<>=\\s]*[./{][^<>]*$|(?:\\|\\|?|&&|;)[a-z./][\\w./-]*(?:\\s|$))");
+
+    /** Matches a word that continues after a placeholder with an operator and at most a program, as in <code>{.}.out;cp</code>. */
+    private static final Pattern ATTACHED = Pattern.compile(".*\\{}[^\\s<]*?\\s*(?:[<>]|[;&|]+\\s*(?:[a-z]{2,}\\d?(?: -\\w+)*)?)");
+
+    private ShellOperators() {}
+
+    /** Returns whether a word seems to be meant for a shell rather than for the program. */
+    static boolean isOperator(ProgramCall call, int at) {
+        List<String> words = call.words();
+        String word = words.get(at);
+        boolean isOwnSyntax = call.role(at) == Role.TEXT || (call.role(at) == Role.CODE && !call.has(Trait.JOINS_CODE));
+        if (isOwnSyntax || !looksLikeOperator(words, at) || words.get(at - 1).matches("--.*(?:delim|sep).*")) {
+            return false;
+        }
+        boolean endsFindAction = word.equals(";") && words.subList(0, at).stream().anyMatch(ProgramTable.lookUp("find")::hasKeyword);
+        return !endsFindAction && !isSearchPattern(words, at) && (!call.has(Trait.OWN_OPERATORS) || WITH_OPERAND.matcher(word).lookingAt());
+    }
+
+    /**
+     * Returns whether a file operand is shell syntax. A last word that starts with a placeholder, such as <code>'{1} | {2}.mp3'</code>, is
+     * a plausible name and endangers no other file.
+     */
+    static boolean isOperatorAsFile(ProgramCall call, int at) {
+        String word = call.words().get(at);
+        if (call.role(at) != Role.FILE) {
+            return false;
+        }
+        if (at < call.words().size() - 1 && (COMMAND_END.matcher(word).matches() || ATTACHED.matcher(word).matches())) {
+            return true;
+        }
+        return !word.startsWith("{}") && (looksLikeOperator(call.words(), at) || word.matches(">[\\w-]+|[\\w./-]+;"));
+    }
+
+    /** Returns a pattern for grep, such as FASTA's {@code >}, that would overwrite the searched file if a shell parsed it. */
+    public static Optional<Bytes> destructivePattern(List<Bytes> command) {
+        List<String> words = command.stream().map(Bytes::latin1).toList();
+        return IntStream.range(1, words.size())
+                .filter(i -> words.get(i).matches("\\^?>") && isSearchPattern(words, i))
+                .mapToObj(command::get)
+                .findFirst();
+    }
+
+    private static boolean looksLikeOperator(List<String> words, int at) {
+        String word = words.get(at);
+        return OPERATORS.contains(word.strip())
+                || WITH_OPERAND.matcher(word).lookingAt()
+                || (at < words.size() - 1 && COMMAND_END.matcher(word).matches());
+    }
+
+    private static boolean isSearchPattern(List<String> words, int at) {
+        return words.subList(0, at).reversed().stream()
+                .dropWhile(word -> word.startsWith("-"))
+                .limit(1)
+                .anyMatch(word -> ProgramTable.lookUp(word).has(Trait.SEARCHES));
+    }
+}
