@@ -74,6 +74,12 @@ class ClusterIT {
         assertThat(result.out().lines()).hasSizeGreaterThan(10);
     }
 
+    @Test void inputs_are_grouped_and_spread_over_the_slots() throws Exception {
+        assertThat(run("seq 5 | braid run --cluster $member -N2 'echo x{}'")).isEqualTo(new Result(0, "x1 x2\nx3 x4\nx5\n", ""));
+        assertThat(run("seq 4 | braid run --cluster $member -j2 -X echo")).isEqualTo(new Result(0, "1 2\n3 4\n", ""));
+        assertThat(run("seq 60000 | braid run --cluster $member -X printf '%s\\n' | md5sum")).isEqualTo(run("seq 60000 | md5sum"));
+    }
+
     @Test void a_quoted_command_is_a_script_unless_the_member_has_a_program_of_that_name() throws Exception {
         Result result = run("""
                 mkdir -p 'echo at' 'caller/echo at'

@@ -18,7 +18,8 @@ final class CommandFailure extends Exception {
 
     /** Returns the failure of a line. */
     static CommandFailure ofLine(long number, Failure failure) {
-        return new CommandFailure(failure.type(), "line " + number + ": " + describe(failure) + format(failure.lastLines()));
+        String location = failure.location().orElse("line " + number);
+        return new CommandFailure(failure.type(), location + ": " + describe(failure) + format(failure.lastLines()));
     }
 
     /** Returns a failure of the run that no line has caused. */

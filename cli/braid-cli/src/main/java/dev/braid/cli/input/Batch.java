@@ -36,7 +36,7 @@ public record Batch(List<Bytes> inputs, long firstInput, long firstLine, long la
     }
 
     /** Returns text like {@code lines 3-4} or {@code line 3}. */
-    String location() {
+    public String location() {
         return firstLine == lastLine ? "line " + firstLine : "lines " + firstLine + "-" + lastLine;
     }
 }

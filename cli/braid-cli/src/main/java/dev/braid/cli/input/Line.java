@@ -94,7 +94,7 @@ public record Line(
     }
 
     /** Returns text like {@code line 57} or {@code lines 3-4}. */
-    public String location() {
+    private String location() {
         return batch.map(Batch::location).orElseGet(() -> "line " + number);
     }
 

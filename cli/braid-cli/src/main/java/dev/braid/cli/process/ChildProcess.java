@@ -30,6 +30,7 @@ public final class ChildProcess implements AutoCloseable {
     private final Workspace workspace;
     private final Libc libc;
     private final Waker waker = new Waker();
+    private final ReadPacer pacer = new ReadPacer(System.nanoTime());
     private final long id;
     private final Sink outSink;
     private final Sink errSink;
@@ -156,11 +157,32 @@ public final class ChildProcess implements AutoCloseable {
             if (hasMore) {
                 Thread.yield();
             } else {
-                park(isWatched ? MAX_PARK_NANOS : POLL_NANOS); // park first: output that is already there also causes an event
+                park(parkNanos()); // park first: output that is already there also causes an event
             }
             hasMore = drain();
+            if (pacer.update(System.nanoTime())) {
+                updateOutputEvents();
+            }
+        }
+        if (pacer.isTimed() && out != CLOSED) {
+            processes.poller().unmute(workspace, id, out); // background processes may still write
         }
         processes.groups().reapOrphans(workspace);
+    }
+
+    private long parkNanos() {
+        if (pacer.isTimed()) {
+            return pacer.intervalNanos();
+        }
+        return isWatched ? MAX_PARK_NANOS : POLL_NANOS;
+    }
+
+    private void updateOutputEvents() {
+        if (out != CLOSED && pacer.isTimed()) {
+            processes.poller().mute(workspace, id, out);
+        } else if (out != CLOSED) {
+            processes.poller().unmute(workspace, id, out);
+        }
     }
 
     private void awaitGroup() {
@@ -244,6 +266,9 @@ public final class ChildProcess implements AutoCloseable {
             }
             if (count <= 0) {
                 return CLOSED;
+            }
+            if (fd == out) {
+                pacer.onRead(count);
             }
             sink.accept(buffer.bytes(), count);
         }

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Poller implements AutoCloseable {
 
     private static final int ADD = 1;
+    private static final int MODIFY = 3;
     private static final int READABLE_BY_EDGE = 1 | 1 << 31;
     private static final int ERRORS_ONLY_BY_EDGE = 1 << 31;
 
@@ -106,6 +107,16 @@ final class Poller implements AutoCloseable {
             areWatched &= workspace.libc().epollControl(epoll, ADD, fd, event) == 0;
         }
         return areWatched;
+    }
+
+    /** Suspends the events for input on a watched descriptor. */
+    void mute(Workspace workspace, long id, int fd) {
+        workspace.libc().epollControl(epoll, MODIFY, fd, event(workspace, ERRORS_ONLY_BY_EDGE, id));
+    }
+
+    /** Reverts {@link #mute}. Input that has arrived in the meantime causes an event. */
+    void unmute(Workspace workspace, long id, int fd) {
+        workspace.libc().epollControl(epoll, MODIFY, fd, event(workspace, READABLE_BY_EDGE, id));
     }
 
     /** Watches the writing end of a pipe: wakes when the last reader closes it. Has no effect on other files. */

@@ -1,5 +1,6 @@
 package dev.braid.cli.task;
 
+import dev.braid.cli.input.Batch;
 import dev.braid.cli.os.Signal;
 import dev.braid.cli.output.ExcerptSink;
 import dev.braid.cli.process.Sink;
@@ -99,6 +100,6 @@ public final class TaskTrace {
             type = "timeout";
             message = "timed out";
         }
-        return new Failure(type, message, result.problem(), lastLines);
+        return new Failure(type, message, result.problem(), lastLines, result.line().batch().map(Batch::location));
     }
 }

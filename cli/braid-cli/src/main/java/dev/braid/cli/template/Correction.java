@@ -54,14 +54,11 @@ final class Correction {
     private Set<Integer> operators() {
         List<String> words = command.plainWords();
         Set<Integer> operators = new HashSet<>();
-        var call = new ProgramCall(words);
         for (int start = 0, i = 1; i < words.size(); i++) {
+            var call = new ProgramCall(words.subList(start, Math.min(i + 2, words.size()))); // later options may be another program's
             if (i > start && (ShellOperators.isOperator(call, i - start) || ShellOperators.isOperatorAsFile(call, i - start))) {
                 operators.add(i);
-                if (words.get(i).matches(".*[;&|]") && i + 1 < words.size()) {
-                    start = i + 1;
-                    call = new ProgramCall(words.subList(start, words.size()));
-                }
+                start = words.get(i).matches(".*[;&|]") ? i + 1 : start;
             }
         }
         return operators;

@@ -28,7 +28,7 @@ final class FileLossCheck {
         String override = command.isScript() ? "put a backslash before each brace, outside quotes" : "add -q";
         return operatorReason(command)
                 .or(() -> targets.stream().findFirst().map(target -> leftoverReason(command, settings, target)))
-                .map(reason -> reason + ". If that is intended, " + override + "; otherwise use: "
+                .map(reason -> reason + ". If that is intended, " + override + "; otherwise use this command: "
                         + new Correction(command, settings, leftovers).commandLine());
     }
 

@@ -66,11 +66,16 @@ public record EndedProcess(
      * @param message a description that never quotes the command
      * @param detail further information; empty if there is none
      * @param lastLines the last lines of standard error, or of standard output if standard error is empty
+     * @param location such as {@code lines 3-4}; empty if the job's number is that of its line
      */
-    public record Failure(String type, String message, String detail, List<String> lastLines) {
+    public record Failure(String type, String message, String detail, List<String> lastLines, Optional<String> location) {
+
+        public Failure(String type, String message, String detail, List<String> lastLines) {
+            this(type, message, detail, lastLines, Optional.empty());
+        }
 
         private Failure withoutDetail() {
-            return new Failure(type, message, "", lastLines);
+            return new Failure(type, message, "", lastLines, location);
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.braid.cli.os.MachineStatus;
 import dev.braid.cli.os.ReaderGoneException;
 import dev.braid.cli.replay.ReportCommand;
 import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.ShellQuoter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
@@ -203,6 +204,11 @@ final class Command {
 
     Result run(String... args) throws UsageException {
         return run(console -> RunCommand.run(Stream.of(args).map(Bytes::of).toList(), console));
+    }
+
+    /** Runs the arguments of a command line, which is quoted as for a shell. */
+    Result runLine(String commandLine) throws UsageException {
+        return run(console -> RunCommand.run(ShellQuoter.unquote(Bytes.of(commandLine)), console));
     }
 
     /** Runs {@code braid report}. */

@@ -25,7 +25,7 @@ class CompatibilityTest {
         "--halt now,fail=1", "--halt 2", "--halt-on-error 1", "--retries 3", "--silent", "--no-notice", "-j=2", "--delay 0", "--max-lines", "-halt soon", "-jobs=2"
     })
     void familiar_options_are_accepted(String options) throws UsageException {
-        assertThat(Command.reading("a b\nc\n").run((options + " echo x").split(" "))).isEqualTo(new Result(0, "x a b\nx c\n", ""));
+        assertThat(Command.reading("a\nc\n").run((options + " echo x").split(" "))).isEqualTo(new Result(0, "x a\nx c\n", ""));
     }
 
     @Test

@@ -124,6 +124,23 @@ class QuotedCommandTest {
     }
 
     @Test
+    void only_the_test_command_of_bash_accepts_any_numeric_operand() throws Exception {
+        String script = "if [ {} != NA ] && [ {} -gt 6 ]; then echo high; fi";
+
+        assertThat(run(script, ":::", "7", "NA")).isEqualTo(printed("high"));
+        assertThat(run(script, ":::", HOSTILE).status()).isZero();
+        assertThat(run("--shell", "sh", script, ":::", HOSTILE).err()).contains("is not a whole number");
+        assertThat(run("-C", ",", "[ {} -gt 6 ]", ":::", "-v," + HOSTILE + ",-o,1").err()).contains("the option -v");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void an_awk_statement_is_not_a_column_name() throws Exception {
+        assertThat(run("--header", ":", "echo {a} | awk '/y/{next} {print}'", ":::", "a", "x")).isEqualTo(printed("x"));
+        assertThat(run("--header", ":", "echo {print}", ":::", "a", "x").err()).contains("unknown column");
+    }
+
+    @Test
     void neither_a_command_after_q_nor_an_input_is_a_script() throws Exception {
         assertThat(run("-q", "touch hit", ":::", "a").status()).isEqualTo(127);
         assertThat(run("{}", ":::", "touch hit").err()).contains(": command not found");
@@ -179,7 +196,7 @@ class QuotedCommandTest {
     @ValueSource(strings = {
         "echo $(({} + 1))", "echo \"$(( (\"{}\") + 1 ))\"", "echo $[{}+1]", "(( x = {} + 1 )); echo $x", "let 'x = {} + 1'; echo $x",
         "for ((i = {}; i < 3; i++)); do echo 3; done", "[[ {} -eq 2 ]] && echo 3", "if [[ a && ( 1 -lt '{}' ) ]]; then echo 3; fi",
-        "[ {} -gt 1 ] && echo 3", "test 1 -ne {} && echo 3", "a=(1 2 3); echo ${a[{}]}", "a[{} + 1]=x; echo ${!a[@]}",
+        "a=(1 2 3); echo ${a[{}]}", "a[{} + 1]=x; echo ${!a[@]}",
         "a=([{}]=3); echo ${a[2]}", "s=123; echo ${s:{}}", "declare -i n; n={}+1; echo $n", "RANDOM={}; echo 3", "echo $((${x:-{}} + 1))",
         "echo `echo $(({} + 1))`", "cat <<END¶$(({} + 1))¶END", "echo {0..{}} | wc -w", "echo $(( $(echo ')' | wc -l) + {} ))"
     })

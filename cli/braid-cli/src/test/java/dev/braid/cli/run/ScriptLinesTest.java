@@ -19,18 +19,15 @@ class ScriptLinesTest {
     private Path folder = Path.of("");
 
     @Test
-    void sh_runs_no_line_with_syntax_of_bash() throws Exception {
-        Path file = folder.resolve("f");
+    void only_the_lines_that_need_bash_run_in_it() throws Exception {
+        assertThat(Command.reading("echo $0\necho $0 f{1..3}\necho -e $0\n").run())
+                .isEqualTo(new Result(0, "sh\nbash f1 f2 f3\nbash\n", ""));
+        assertThat(Command.reading("true f{1..3}; echo $0\n").run("--shell", "sh").out()).isEqualTo("sh\n");
+    }
 
-        Result result = Command.reading("echo a\ntouch " + file + "{1..3}\n").run("-j1");
-
-        assertThat(result.status()).isEqualTo(1);
-        assertThat(result.out()).isEqualTo("a\n");
-        assertThat(result.err())
-                .contains("sh does not support {1..3}, which is bash syntax; use braid run --shell bash, or set PARALLEL_SHELL=bash");
-        try (var files = Files.list(folder)) {
-            assertThat(files).isEmpty();
-        }
+    @Test
+    void a_placeholder_for_whole_commands_gets_the_advice_to_omit_it() throws Exception {
+        assertThat(Command.reading("echo a\n").run("{}").err()).contains("omit {}");
     }
 
     @Test

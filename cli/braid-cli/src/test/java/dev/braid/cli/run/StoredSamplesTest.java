@@ -43,6 +43,18 @@ class StoredSamplesTest {
     }
 
     @Test
+    void a_log_of_batches_resumes_with_another_concurrency() throws Exception {
+        assertThat(Command.reading(numbers(1, 10)).run("--joblog", copy("batches.log"), "--resume-failed", "-j1", "-X", "echo"))
+                .isEqualTo(new Result(0, "4 5 6\n", ""));
+    }
+
+    @Test
+    void lines_that_were_logged_with_sh_resume_silently_in_bash() throws Exception {
+        assertThat(Command.reading("echo -e a\necho {1..3}\n").run("--joblog", copy("commands.log"), "--resume-failed"))
+                .isEqualTo(new Result(0, "1 2 3\n", ""));
+    }
+
+    @Test
     void a_GNU_parallel_log_without_a_header_resumes() throws Exception {
         assertThat(Command.reading("a\nb\nc\nd\n").run("--joblog", "+" + copy("gnu-appended.log"), "--resume-failed", "echo"))
                 .isEqualTo(new Result(0, "b\nd\n", ""));

@@ -1,0 +1,62 @@
+package dev.braid.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.run.Command.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Warnings about commands that run, but probably not as intended. */
+class CommandWarningTest {
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @BeforeEach
+    void createFileForSecondInput() throws IOException {
+        Files.createFile(Files.createDirectory(directory.resolve("[b]")).resolve("x.txt"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '´', textBlock = """
+            ssh {} uptime '|' wc                    → | is passed to ssh
+            -I{} kubectl get {} -o jsonpath={.}     → {.} is left as text
+            -I{} 'echo {} {/}'                      → {/} is left as text
+            rm -f '{}/*.txt'                        → [b]/*.txt would match files
+            show '$(({%}-1))'                       → no shell runs the command
+            show '-i {} -o {}.out'                  → no shell runs the command
+            show '"{}"'                             → no shell runs the command
+            -I{} bash -c 'echo {}'                  → bash -c '… "$1"' _ {}
+            -q -I% sudo sh -ec 'echo %'             → sh -c '… "$1"' _ %
+            docker exec db sh -c 'ls $(echo {})'    → to sh as code
+            "braid run -j 2 -I@ 'echo @ {}' ::: 1"  → to braid as code
+            parallel -a list echo {}                → to parallel as code
+            """)
+    void a_likely_mistake_causes_one_warning(String command, String warning) throws Exception {
+        Result result = dryRun(command);
+
+        assertThat(result.status()).isZero();
+        assertThat(result.err()).hasLineCount(1).contains(warning);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "rm -f '{}/*.none'", "-q rm '{}/*.txt'", "find . -path '{}/*'", "git add '{}/*'", "grep '\"{}\"' f", "sed -i 's/a/b/;' {}",
+        "-I{} grep -E 'x{2}' {}", "-I% find % -exec ls {} +", "sh -c 'echo \"$1\" {#}' _ {}", "sh -c {}", "ssh {} uptime",
+        "braid run -a {} echo {}", "'parallel echo ::: {}'", "show '--title=My {}'", "show '{\"id\":\"{}\"}'"
+    })
+    void an_ordinary_command_causes_none(String command) throws Exception {
+        assertThat(dryRun(command).err()).isEmpty();
+    }
+
+    private Result dryRun(String command) throws UsageException {
+        return new Command().runLine("--dry-run --wd " + directory + " " + command + " ::: a [b] [b]");
+    }
+}
