@@ -68,6 +68,7 @@ public final class Training {
             List<Bytes> words = Stream.of(run.split(" ")).map(word -> Bytes.of(word.replace('_', ' '))).toList();
             Main.run(new ArrayList<>(words), console("a\nb c\n", true)); // the class of the real arguments
         }
+        Main.run(Stream.of("run", "-j1", "-X", "printf", "%999s").map(Bytes::of).toList(), console("x\n".repeat(TASK_COUNT), false));
         runWithJobLog();
         CommandLine.arguments(args);
         if (args.length > 0 && args[0].equals("cluster")) {

@@ -6,6 +6,7 @@ import dev.braid.cli.os.Environment;
 import dev.braid.cli.os.Libc;
 import dev.braid.cli.os.NativeStrings;
 import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.PackedList;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
@@ -163,10 +164,7 @@ final class Spawner {
 
     private int trySpawn(Workspace workspace, Bytes file, MemorySegment actions, List<Bytes> command, long environment) {
         // The file name comes first; the pointers to the arguments begin with the second.
-        List<Bytes> strings = new ArrayList<>(command.size() + 1);
-        strings.add(file);
-        strings.addAll(command);
-        MemorySegment pointers = workspace.strings(strings);
+        MemorySegment pointers = workspace.strings(PackedList.concat(List.of(List.of(file), command)));
         return workspace.libc()
                 .spawn(workspace.ints(), pointers.get(JAVA_LONG, 0), actions, attributes, pointers.address() + Long.BYTES, environment);
     }

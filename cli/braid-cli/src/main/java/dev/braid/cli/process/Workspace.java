@@ -2,14 +2,13 @@ package dev.braid.cli.process;
 
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import dev.braid.cli.os.Libc;
-import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.PackedList;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.List;
+import java.util.Arrays;
 
 /** Native memory for system calls, used by one thread at a time and then reused, because allocating it costs more than a call. */
 final class Workspace {
@@ -59,24 +58,21 @@ final class Workspace {
     }
 
     /** Stores strings in the form of C: pointers to each string, a null pointer, then the strings. Valid until the next call. */
-    MemorySegment strings(List<Bytes> values) {
-        int pointers = 8 * (values.size() + 1);
-        int size = pointers;
-        for (Bytes value : values) {
-            size += value.latin1().length() + 1;
+    MemorySegment strings(PackedList values) {
+        long[] pointers = new long[values.size() + 1];
+        byte[] text = Arrays.copyOf(values.joined().toArray(), values.end(values.size() - 1) + 1);
+        long textOffset = (long) Long.BYTES * pointers.length;
+        if (textOffset + text.length > strings.byteSize()) {
+            strings = Arena.ofAuto().allocate(textOffset + text.length, 8);
         }
-        if (size > strings.byteSize()) {
-            strings = Arena.ofAuto().allocate(size, 8);
+        long address = strings.address() + textOffset;
+        for (int i = 0, start = 0; i < values.size(); i++) {
+            pointers[i] = address + start;
+            text[values.end(i)] = 0;
+            start = values.end(i) + 1;
         }
-        ByteBuffer image = ByteBuffer.allocate(size).order(ByteOrder.nativeOrder());
-        int at = pointers;
-        for (int i = 0; i < values.size(); i++) {
-            image.putLong(8 * i, strings.address() + at);
-            byte[] bytes = values.get(i).toArray();
-            image.put(at, bytes);
-            at += bytes.length + 1;
-        }
-        MemorySegment.copy(image.array(), 0, strings, JAVA_BYTE, 0, size);
+        MemorySegment.copy(pointers, 0, strings, JAVA_LONG, 0, pointers.length);
+        MemorySegment.copy(text, 0, strings, JAVA_BYTE, textOffset, text.length);
         return strings;
     }
 }

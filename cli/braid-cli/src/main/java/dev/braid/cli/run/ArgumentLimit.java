@@ -5,8 +5,7 @@ import dev.braid.cli.os.Environment;
 import dev.braid.cli.template.CommandForm;
 import dev.braid.cli.template.JobCommand;
 import dev.braid.cli.template.Template;
-import dev.braid.cli.text.Bytes;
-import java.util.List;
+import dev.braid.cli.text.PackedList;
 
 /**
  * Limits the size of a job's command line.
@@ -44,11 +43,8 @@ record ArgumentLimit(long textBytes, long systemBytes) {
 
     /** Returns the share of the limit that a job uses; above 1 if it does not fit. */
     double usage(CommandForm form, Line job) {
-        List<Bytes> arguments = form.fill(job, 1);
-        long text = 0;
-        for (Bytes argument : arguments) {
-            text += argument.latin1().length() + 1;
-        }
+        PackedList arguments = PackedList.of(form.fill(job, 1));
+        long text = arguments.joined().latin1().length() + 1L;
         long system = (text + (long) Long.BYTES * arguments.size()) * (form instanceof Template ? 1 : SCRIPT_COPIES);
         return Math.max((double) text / textBytes, (double) system / systemBytes);
     }

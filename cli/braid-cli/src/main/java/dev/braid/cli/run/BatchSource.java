@@ -91,10 +91,13 @@ final class BatchSource implements LineSource {
     /** Returns the job size with which the remaining inputs fill all slots in each round of jobs. It is recomputed once per round. */
     private int evenShare(int capacity) {
         if (jobsLeftInRound == 0) {
-            jobsLeftInRound = slots.getAsInt();
+            int width = slots.getAsInt();
             long remaining = source.lineCount() - progress.inputs();
-            long rounds = Math.ceilDiv(remaining, (long) capacity * jobsLeftInRound);
-            share = Math.clamp(Math.ceilDiv(remaining, Math.max(1, rounds) * jobsLeftInRound), 1, capacity);
+            long minJobs = Math.ceilDiv(remaining, capacity);
+            int started = minJobs > width ? (int) (progress.jobs() % width) : 0; // before the number of inputs was known
+            long jobs = Math.max(1, Math.ceilDiv(minJobs + started, width)) * width - started;
+            share = Math.clamp(Math.ceilDiv(remaining, jobs), 1, capacity);
+            jobsLeftInRound = width - started;
         }
         jobsLeftInRound--;
         return share;

@@ -14,7 +14,6 @@ import dev.braid.cli.template.JobCommand;
 import dev.braid.cli.template.Template;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.DurationText;
-import dev.braid.cli.text.PackedList;
 import dev.braid.cli.text.ShellQuoter;
 import dev.braid.cli.trace.Trace;
 import java.io.IOException;
@@ -159,16 +158,11 @@ public final class LineRunner {
                 }
                 variables.put("PWD", Folder.realName(processFolder.get()).filter(Bytes::isText).map(Bytes::text).orElse("")); // none rather than a wrong one
             }
-            List<Bytes> fallback = launch.fallback().map(this::arguments).orElse(List.of());
-            var process = new ProcessSpec(arguments(launch.preferred()), fallback, variables, processFolder, line.standardInput());
+            List<Bytes> fallback = launch.fallback().map(other -> other.fill(line, slot)).orElse(List.of());
+            var process = new ProcessSpec(launch.preferred().fill(line, slot), fallback, variables, processFolder, line.standardInput());
             ProcessEnd end = processes.run(process, this::takeOutput, taskTrace.err(), this);
             output.finish();
             return result(outcome(end), end.termination(), end.leftBackgroundProcesses() ? describeBackgroundProcesses() : "");
-        }
-
-        private List<Bytes> arguments(CommandForm launched) {
-            List<Bytes> arguments = launched.fill(line, slot);
-            return line.batch().isEmpty() ? arguments : new PackedList(arguments);
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.braid.cli.template;
 
 import dev.braid.cli.input.Line;
 import dev.braid.cli.text.Bytes;
+import dev.braid.cli.text.PackedList;
 import dev.braid.cli.text.ShellQuoter;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,12 +64,12 @@ public final class Template implements CommandForm {
 
     @Override
     public List<Bytes> fill(Line line, int slot) {
-        List<Bytes> filled = new ArrayList<>();
-        words(line).forEach(word -> filled.addAll(word.fill(line, slot)));
+        List<List<Bytes>> filled = new ArrayList<>();
+        words(line).forEach(word -> filled.add(word.fill(line, slot)));
         if (appends(line)) {
-            filled.addAll(line.arguments());
+            filled.add(line.arguments());
         }
-        return filled;
+        return PackedList.concat(filled);
     }
 
     /** Returns the text for a line, if this is a template of a text. */

@@ -13,13 +13,48 @@ public final class PackedList extends AbstractList<Bytes> implements RandomAcces
     private final String joined;
     private final int[] ends;
 
-    public PackedList(List<Bytes> elements) {
-        var text = new StringBuilder();
-        this.ends = new int[elements.size()];
-        for (int i = 0; i < ends.length; i++) {
-            ends[i] = text.append(i == 0 ? "" : " ").append(elements.get(i).latin1()).length();
+    private PackedList(String joined, int[] ends) {
+        this.joined = joined;
+        this.ends = ends;
+    }
+
+    /** Packs a list, unless it is packed already. */
+    public static PackedList of(List<Bytes> elements) {
+        if (elements instanceof PackedList packed) {
+            return packed;
         }
-        this.joined = text.toString();
+        var text = new StringBuilder();
+        int[] ends = new int[elements.size()];
+        for (int i = 0; i < ends.length; i++) {
+            ends[i] = text.append(elements.get(i).latin1()).length();
+            text.append(' ');
+        }
+        return new PackedList(text.substring(0, Math.max(0, text.length() - 1)), ends);
+    }
+
+    /** Concatenates lists without unpacking them. */
+    public static PackedList concat(List<List<Bytes>> lists) {
+        int size = 0;
+        for (List<Bytes> list : lists) {
+            size += list.size();
+        }
+        var text = new StringBuilder();
+        int[] ends = new int[size];
+        int count = 0;
+        for (List<Bytes> list : lists) {
+            PackedList part = of(list);
+            int offset = text.append(count == 0 || part.isEmpty() ? "" : " ").length();
+            for (int end : part.ends) {
+                ends[count++] = offset + end;
+            }
+            text.append(part.joined);
+        }
+        return new PackedList(text.toString(), ends);
+    }
+
+    /** Returns the offset in {@link #joined} at which an element ends. */
+    public int end(int index) {
+        return ends[index];
     }
 
     /** Returns the elements with a space between each two. */
