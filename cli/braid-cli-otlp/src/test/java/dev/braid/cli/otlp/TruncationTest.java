@@ -5,10 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.cli.trace.EndedProcess.Failure;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Commands and outputs are shortened in traces, so that thousands of spans fit into memory. */
 class TruncationTest {
+
+    @Test
+    void the_failure_of_a_batch_names_its_lines() {
+        assertThat(CommandFailure.ofLine(2, new Failure("3", "exit status 3", "", List.of(), Optional.of("lines 3-4"))))
+                .hasMessage("lines 3-4: exit status 3");
+    }
 
     @Test
     void a_short_command_is_recorded_whole() {

@@ -20,7 +20,8 @@ public final class AmbiguityCheck implements LineSource {
     private boolean hasWarned;
 
     /** Skips the first {@code accepted} lines, which an earlier run has checked; its jobs may have removed the files since. */
-    public AmbiguityCheck(LineSource source, Grouping.Ambiguity ambiguity, long accepted, Predicate<Line> namesFile, Consumer<String> warn) {
+    public AmbiguityCheck(
+            LineSource source, Grouping.Ambiguity ambiguity, long accepted, Predicate<Line> namesFile, Consumer<String> warn) {
         this.source = source;
         this.ambiguity = ambiguity;
         this.namesFile = namesFile;

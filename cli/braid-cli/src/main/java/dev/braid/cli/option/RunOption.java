@@ -36,8 +36,8 @@ public enum RunOption {
                     + "header without a separator means one column. Without --header, a separator other than the comma must occur in "
                     + "most of those rows")),
     HEADER(Section.INPUT, option("--header", text(":", ":"), "read column names from the first line")
-            .withDetails("{name} is then replaced with that column. Any other word in braces is an error, except awk's {print} and the like. "
-                    + "Columns are tab-separated unless you use --csv or --colsep")),
+            .withDetails("{name} is then replaced with that column. Any other word in braces is an error, except awk's {print} and "
+                    + "the like. Columns are tab-separated unless you use --csv or --colsep")),
     SKIP_FIRST_LINE(Section.INPUT, flag("--skip-first-line", "ignore the first line of the first input")
             .withDetails("this happens before --header is applied")
             .withAliases("--skipfirstline")),

@@ -73,7 +73,8 @@ public final class ProgramCall {
     /** Returns this call, and those that may be hidden in the arguments of a wrapper, as in {@code docker exec db sh -c …}. */
     public Stream<ProgramCall> possibleCalls() {
         Stream<ProgramCall> hidden = IntStream.range(programIndex + 1, has(Trait.WRAPPER) ? words.size() : 0)
-                .filter(i -> roles[i] == Role.UNKNOWN && !ShellBuiltins.contains(words.get(i)) && ProgramTable.lookUp(words.get(i)).isKnown())
+                .filter(i -> roles[i] == Role.UNKNOWN && !ShellBuiltins.contains(words.get(i)))
+                .filter(i -> ProgramTable.lookUp(words.get(i)).isKnown())
                 .mapToObj(i -> new ProgramCall(words.subList(i, words.size())));
         return Stream.concat(Stream.of(this), hidden);
     }

@@ -17,6 +17,7 @@ import static dev.braid.cli.program.Trait.OPTIONAL_SHELL;
 import static dev.braid.cli.program.Trait.OVERWRITES;
 import static dev.braid.cli.program.Trait.OWN_GLOBS;
 import static dev.braid.cli.program.Trait.OWN_OPERATORS;
+import static dev.braid.cli.program.Trait.OWN_PLACEHOLDERS;
 import static dev.braid.cli.program.Trait.PREFIX;
 import static dev.braid.cli.program.Trait.PRINTS_ARGUMENTS;
 import static dev.braid.cli.program.Trait.SEARCHES;
@@ -71,7 +72,7 @@ public final class ProgramTable {
             case "ionice" -> wrapper("-[cn]|--class(data)?", WRAPPER);
             case "srun" -> wrapper("-[AcCDeGiJnNopqtwx]", WRAPPER);
             case "stdbuf", "time" -> wrapper("-[efio]|--(error|format|input|output)", WRAPPER);
-            case "xargs" -> wrapper("-[aEILnPs]|--(arg-file|max-args|max-procs)", WRAPPER).options(TEXT, "-d");
+            case "xargs" -> wrapper("-[aEILnPs]|--(arg-file|max-args|max-procs)", WRAPPER, OWN_PLACEHOLDERS).options(TEXT, "-d");
             case "chroot", "chrt", "taskset", "timeout" -> wrapper("-[ks]|--(kill-after|signal)", WRAPPER).operands(VALUE, PROGRAM);
             case "flock" -> wrapper("-[Ew]|--(timeout|wait)", WRAPPER).options(CODE, "-c|--command").operands(VALUE, PROGRAM);
             case "git" -> wrapper("-[Cc]|--(git-dir|work-tree)", OWN_GLOBS); // its rm, mv and grep resemble those programs
@@ -88,8 +89,8 @@ public final class ProgramTable {
             case "ssh" -> row(JOINS_CODE, CODE_FROM_STDIN).options(VALUE, "-[BbcDEeFIiJLlmOopQRSWw]").operands(VALUE, CODE)
                     .safeForm(QUOTE_IT);
             case "su" -> row().options(CODE, "-c|--command").safeForm(QUOTE_IT);
-            case "parallel" -> jobRunner(JOB_RUNNER, JOINS_CODE).operands(CODE);
-            case "braid" -> jobRunner(JOB_RUNNER, JOINS_CODE, OPTIONAL_SHELL).operands(VALUE, CODE);
+            case "parallel" -> jobRunner(JOB_RUNNER, JOINS_CODE, OWN_PLACEHOLDERS).operands(CODE);
+            case "braid" -> jobRunner(JOB_RUNNER, JOINS_CODE, OWN_PLACEHOLDERS, OPTIONAL_SHELL).operands(VALUE, CODE);
             case "awk", "gawk", "mawk", "nawk" -> row(INTERPRETER, USES_REGEX).operands(CODE, FILE)
                     .options(TEXT, "-F").options(VALUE, "-[fiv]").scriptFrom("-f").overwritesWith("-i")
                     .keywords("break|continue|exit|getline|next|nextfile|print|return|\\w+--")

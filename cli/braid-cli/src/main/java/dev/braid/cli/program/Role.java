@@ -1,7 +1,5 @@
 package dev.braid.cli.program;
 
-import java.net.URL;
-
 /** What a word of a command means to the program that receives it. */
 public enum Role {
     /** The name of a program, including one that a wrapper runs. */

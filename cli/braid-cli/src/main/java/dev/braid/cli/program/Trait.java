@@ -32,6 +32,8 @@ public enum Trait {
     USES_REGEX,
     /** Has operators that look like the shell's. */
     OWN_OPERATORS,
+    /** Replaces placeholders itself. */
+    OWN_PLACEHOLDERS,
     /** Expands globs itself. */
     OWN_GLOBS
 }

@@ -50,14 +50,14 @@ public final class Outline {
 
     /** Returns the file operands of programs that delete or overwrite them. */
     public Stream<Target> overwrittenOperands() {
-        return calls.stream()
+        return callsWithFinalArguments()
                 .filter(ProgramCall::overwrites)
                 .flatMap(call -> call.words(Role.FILE).stream().map(word -> new Target(word, call.program())));
     }
 
     /** Returns those operands and the targets of redirections, including the ones in the script of {@code sh -c}. */
     public Stream<Target> overwrittenFiles() {
-        Stream<Target> nested = calls.stream()
+        Stream<Target> nested = callsWithFinalArguments()
                 .filter(call -> call.has(Trait.SHELL))
                 .flatMap(call -> call.words(Role.CODE).stream())
                 .flatMap(script -> ofScript(script).overwrittenFiles());
@@ -73,5 +73,10 @@ public final class Outline {
     /** Returns whether a word has the form {@code name=(…)}. */
     public static boolean isArrayAssignment(String word) {
         return SimpleCommand.isElementList(word);
+    }
+
+    /** Omits commands such as <code>xargs -I{} rm {}</code>, in which another program replaces the braces. */
+    private Stream<ProgramCall> callsWithFinalArguments() {
+        return calls.stream().filter(call -> !call.has(Trait.OWN_PLACEHOLDERS));
     }
 }

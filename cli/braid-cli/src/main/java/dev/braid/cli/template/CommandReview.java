@@ -40,7 +40,9 @@ record CommandReview(Optional<String> refusal, List<String> warnings, List<Word>
         List<String> warnings = new ArrayList<>();
         if (!settings.isLiteral()) {
             Optional<String> syntax = command.isScript() ? Optional.empty() : LiteralWarning.ofShellSyntax(command);
-            syntax.or(() -> settings.replaceText().flatMap(_ -> LiteralWarning.ofLeftover(command, line))).ifPresent(warnings::add);
+            syntax.or(() -> settings.replaceText().flatMap(_ -> LiteralWarning.ofLeftover(command, line)))
+                    .or(() -> LiteralWarning.ofOptionValue(command))
+                    .ifPresent(warnings::add);
         }
         if (!command.isScript() && !runsInputAsCommand(command.outline().calls().getFirst())) { // scripts have their own analysis
             String placeholder = settings.replaceText().map(Bytes::toString).orElse("{}");

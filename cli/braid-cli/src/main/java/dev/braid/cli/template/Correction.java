@@ -1,6 +1,7 @@
 package dev.braid.cli.template;
 
 import dev.braid.cli.program.ProgramCall;
+import dev.braid.cli.program.Role;
 import dev.braid.cli.script.Markers;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.ShellQuoter;
@@ -41,33 +42,55 @@ final class Correction {
         if (command.isScript()) {
             return List.of(restore(joined));
         }
-        Set<Integer> operators = operators();
-        if (operators.isEmpty() && leftovers.stream().noneMatch(index -> isHidden(joined, index))) {
+        Set<Integer> unquoted = shellWords();
+        if (unquoted.isEmpty() && Markers.indexesIn(joined).noneMatch(index -> isHidden(joined, index) || mustStayText(index))) {
             return command.words().stream().map(this::restore).toList();
         }
         return List.of(restore(IntStream.range(0, command.words().size())
-                .mapToObj(i -> operators.contains(i) ? command.words().get(i) : quoteInScript(command.words().get(i)))
+                .mapToObj(i -> unquoted.contains(i) ? command.words().get(i) : quoteInScript(command.words().get(i)))
                 .collect(Collectors.joining(" "))));
     }
 
-    /** Judges each word by the program that it was meant for, so that a later {@code cut -d ';'} keeps its argument. */
-    private Set<Integer> operators() {
+    /**
+     * Returns the indexes of the operators, and if there are any, of the globs and variables. Each word is judged by the program that it
+     * was meant for, so that a later {@code cut -d ';'} keeps its argument.
+     */
+    private Set<Integer> shellWords() {
         List<String> words = command.plainWords();
         Set<Integer> operators = new HashSet<>();
+        Set<Integer> expansions = new HashSet<>();
         for (int start = 0, i = 1; i < words.size(); i++) {
             var call = new ProgramCall(words.subList(start, Math.min(i + 2, words.size()))); // later options may be another program's
             if (i > start && (ShellOperators.isOperator(call, i - start) || ShellOperators.isOperatorAsFile(call, i - start))) {
                 operators.add(i);
                 start = words.get(i).matches(".*[;&|]") ? i + 1 : start;
+            } else if (words.get(i).matches("[\\w./{}*?$~-]+") && Set.of(Role.FILE, Role.UNKNOWN).contains(call.role(i - start))) {
+                expansions.add(i);
             }
+        }
+        if (!operators.isEmpty()) {
+            operators.addAll(expansions);
         }
         return operators;
     }
 
     private String restore(String marked) {
-        return Markers.replace(marked, index -> isHidden(marked, index)
-                ? ShellQuoter.emptyQuotesAfter(before(marked, index)) + symbol(index)
-                : symbol(index));
+        return Markers.replace(marked, index -> {
+            String quotes = ShellQuoter.emptyQuotesAfter(before(marked, index));
+            if (mustStayText(index)) {
+                return "{" + quotes + symbol(index).substring(1);
+            }
+            return (isHidden(marked, index) ? quotes : "") + symbol(index);
+        });
+    }
+
+    /** Recognizes braces that {@code -I} has been protecting, such as those of <code>find -exec rm {}</code>. */
+    private boolean mustStayText(int index) {
+        return dropsReplaceOption() && command.isLeftover(index) && command.symbol(index).equals("{}") && !leftovers.contains(index);
+    }
+
+    private boolean dropsReplaceOption() {
+        return settings.replaceText().isPresent() && !leftovers.isEmpty();
     }
 
     private String symbol(int index) {
@@ -75,8 +98,7 @@ final class Correction {
         if (leftovers.contains(index)) {
             return settings.columns() == 1 ? typed.replaceFirst("-?\\d+", "") : typed;
         }
-        boolean dropsReplaceOption = settings.replaceText().isPresent() && !leftovers.isEmpty();
-        return dropsReplaceOption && !command.isLeftover(index) ? "{}" : typed;
+        return dropsReplaceOption() && !command.isLeftover(index) ? "{}" : typed;
     }
 
     /** Returns whether the preceding character would still keep a leftover from being replaced. */

@@ -44,6 +44,16 @@ final class LiteralWarning {
                         + "to have it replaced, omit -I and use {} for the line");
     }
 
+    /** Returns a warning about a leftover in an option that may name the output, as in <code>zstd --rm -o [new]{1}</code>. */
+    static Optional<String> ofOptionValue(MarkedCommand command) {
+        return command.outline().calls().stream()
+                .filter(ProgramCall::overwrites)
+                .flatMap(call -> call.words(Role.VALUE).stream())
+                .filter(word -> Markers.indexesIn(word).anyMatch(command::isLeftover))
+                .findFirst()
+                .map(word -> "braces in " + command.typed(word) + " are left as text; to insert the input there, use {} without -I");
+    }
+
     /** Returns whether a word has a placeholder, and is not known to be in a syntax that the program interprets. */
     static boolean isOrdinaryArgument(MarkedCommand command, ProgramCall call, int at) {
         int fromEnd = call.words().size() - at;

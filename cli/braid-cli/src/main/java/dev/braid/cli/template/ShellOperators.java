@@ -25,8 +25,9 @@ public final class ShellOperators {
             + "(?:(?:[12&]?>>?|<|\\|[|&]?|&&|;)\\s+\\S|(?:[12&]>>?|>>|>&)[^>\\s]"
             + "|[<>][^<>=\\s]*[./{][^<>]*$|(?:\\|\\|?|&&|;)[a-z./][\\w./-]*(?:\\s|$))");
 
-    /** Matches a word that continues after a placeholder with an operator and at most a program, as in <code>{.}.out;cp</code>. */
-    private static final Pattern ATTACHED = Pattern.compile(".*\\{}[^\\s<]*?\\s*(?:[<>]|[;&|]+\\s*(?:[a-z]{2,}\\d?(?: -\\w+)*)?)");
+    /** Matches a word that ends with an operator or goes on to the next program, as in <code>{.}.out;./convert</code>. */
+    private static final Pattern ATTACHED = Pattern.compile(
+            "(?:.*\\{}[^\\s<]*|[\\w/-]+\\.\\w+)\\s*(?:[<>&|]|(?:;|&&|\\|)\\s*(?:[a-z][\\w-]+|\\.{0,2}/\\S+)(?: [-{].*)?)");
 
     private ShellOperators() {}
 

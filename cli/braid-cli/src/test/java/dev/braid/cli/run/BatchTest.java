@@ -113,6 +113,16 @@ class BatchTest {
     }
 
     @Test
+    void output_that_is_flushed_line_by_line_arrives_completely_before_and_after_a_pause() throws Exception {
+        Path printed = directory.resolve("printed");
+        String script = "for x in {}; do echo $x; done; until [ -e " + printed + " ]; do sleep 0.01; done; seq 501 50000";
+
+        Result result = Command.reading(Numbers.numbers(1, 500)).createWhenPrinted(printed, "500").run("-n500", "-u", script);
+
+        assertThat(result).isEqualTo(new Result(0, Numbers.numbers(1, 50_000), ""));
+    }
+
+    @Test
     void an_unusable_input_does_not_fail_the_others() throws Exception {
         Result result = Command.reading("a\nb\0c\nd\n").runLine("-k -X -j1 echo");
 
@@ -124,7 +134,8 @@ class BatchTest {
     void a_failure_names_the_lines_of_its_job() throws Exception {
         Path report = directory.resolve("run.html");
 
-        Result result = Command.reading("a\nb\n\nc\nd\n").runLine("-k -n2 --tag --retries 2 --report " + report + " 'echo {2}; [ {1} = a ]'");
+        Result result = Command.reading("a\nb\n\nc\nd\n")
+                .runLine("-k -n2 --tag --retries 2 --report " + report + " 'echo {2}; [ {1} = a ]'");
 
         assertThat(result.out()).isEqualTo("a b\tb\nc d\td\n");
         assertThat(result.err()).contains("lines 4-5 (\"c d\"): exit status 1", "the last of 2 attempts", "1 done, 1 failed");

@@ -29,6 +29,7 @@ class CommandWarningTest {
             ssh {} uptime '|' wc                    → | is passed to ssh
             -I{} kubectl get {} -o jsonpath={.}     → {.} is left as text
             -I{} 'echo {} {/}'                      → {/} is left as text
+            zstd --rm {} -o '[x]{1}'                → [x]{1} are left as text
             rm -f '{}/*.txt'                        → [b]/*.txt would match files
             show '$(({%}-1))'                       → no shell runs the command
             show '-i {} -o {}.out'                  → no shell runs the command

@@ -39,6 +39,9 @@ class FileLossTest {
             env A=1 timeout -s KILL 99 nice gzip '<{}' '>{.}.z' → a.txt,a.z,b.txt,b.z
             sed -i.old 's/a/b/;' {} '&&' cut -d ';' -f1 {}      → a.txt,a.txt.old,b.txt,b.txt.old
             -I% rm -f %.out ';' cp % %.out                      → a.txt,a.txt.out,b.txt,b.txt.out
+            -I% 'cp % {.}.md; find {.}.md -exec rm {} +'        → a.txt,b.txt
+            cp {} {.}.tmp ';' rm -f '{.}*.tmp'                  → a.txt,b.txt
+            rm -f '{.}.out;/bin/cp' {} {.}.out                  → a.out,a.txt,b.out,b.txt
             -I{} mv {} {.}.md                                   → a.md,b.md
             -I% mv % {}.md                                      → a.txt.md,b.txt.md
             -I% 'mv % {/.}-{#}'                                 → a-1,b-2
@@ -61,8 +64,9 @@ class FileLossTest {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "sudo -u me /bin/rm -- x ';' ls", "xz -T 2 {} '|' wc", "perl -pi -e 1 {} '>' x", "sed -n p {} '|' grep -i x", "git -C x rm y ';' ls",
-        "tee '<' {}", "rsync -a --delete {} x '&&' ls", "--header : rm {a} ';' ls {b}", "mv {} 'out;'", "flock x cp {} '>log'"
+        "sudo -u me /bin/rm -- x ';' ls", "xz -T 2 {} '|' wc", "perl -pi -e 1 {} '>' x", "sed -n p {} '|' grep -i x",
+        "git -C x rm y ';' ls", "tee '<' {}", "rsync -a --delete {} x '&&' ls", "--header : rm {a} ';' ls {b}",
+        "mv {} 'out;'", "flock x cp {} '>log'"
     })
     void other_programs_that_overwrite_files_are_refused_too(String command) {
         assertThatThrownBy(() -> run("--dry-run " + command)).hasMessageContaining("may delete or overwrite");
@@ -70,10 +74,10 @@ class FileLossTest {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "sed -i 's/a/b/;' {}", "sed -i -e '1d;' -e '2d;' {}", "sed -Ei 's/[0-9]{2}//' {}", "-I{} sed -i 's/{.}/x/' {}", "perl -pi -e 'x;' {}",
+        "sed -i 's/a/b/;' {}", "sed -i -e '1d;' -e '2d;' {}", "sed -Ei 's/[0-9]{2}//' {}", "-I{} sed -i 's/{.}/x/' {}",
         "cp -bS ';' {} x", "gzip --suffix '|' {}", "rm ::: ';' '>' '{.}'", "mv {} '{} | copy'", "mv {} 'R&D/{}'", "mv {} '<old>{}'",
         "find {} -exec rm {} ';'", "timeout 5 ssh {} rm x ';' ls", "-q rm {} ';'", "-q -I{} mv {} {.}", "'mv {} [x]\\{1\\}'",
-        "-C , mv {1} {1}@{2}", "rename 's/(a){2}/b/' {}"
+        "-C , mv {1} {1}@{2}", "rename 's/(a){2}/b/' {}", "-I% 'ls % | xargs -I{} rm {}'", "cp '{.}&co' x", "perl -pi -e 'x;' {}"
     })
     void inputs_option_values_scripts_and_q_are_not_refused(String command) throws Exception {
         assertThat(run("--dry-run " + command).status()).isZero();
