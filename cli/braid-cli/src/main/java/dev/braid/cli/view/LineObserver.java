@@ -4,7 +4,6 @@ import dev.braid.Observer;
 import dev.braid.Outcome;
 import dev.braid.Propagator;
 import dev.braid.cli.input.Line;
-import dev.braid.cli.report.Summary;
 import dev.braid.cli.trace.EndedProcess;
 import dev.braid.cli.trace.EndedProcess.Failure;
 import dev.braid.cli.trace.EndedRun;
