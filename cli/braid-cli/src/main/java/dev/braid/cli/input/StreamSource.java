@@ -77,8 +77,8 @@ public final class StreamSource implements LineSource {
             boolean hasMore = !header.skipsFirstLine() || skipLine(in);
             for (int count; hasMore && (count = in.read(buffer)) >= 0; ) {
                 if (count > 0) {
-                    isAtLineStart = countLines(buffer, count, isAtLineStart);
                     Chunk read = new Chunk(Bytes.of(buffer, 0, count).latin1(), Instant.now());
+                    isAtLineStart = countLines(read.latin1(), isAtLineStart);
                     if (!ahead.add(read, read.size())) {
                         return;
                     }
@@ -102,18 +102,19 @@ public final class StreamSource implements LineSource {
     }
 
     /** Counts lines at their beginning. Returns whether the next byte begins a line. */
-    private boolean countLines(byte[] bytes, int count, boolean isFirstAtLineStart) {
+    private boolean countLines(String text, boolean isFirstAtLineStart) {
         boolean isAtLineStart = isFirstAtLineStart;
         long lines = lineCount;
         long empty = emptyLineCount;
-        for (int i = 0; i < count; i++) {
-            boolean isEnd = bytes[i] == separator.character();
+        for (int start = 0; start < text.length(); ) {
+            int end = text.indexOf(Byte.toUnsignedInt(separator.character()), start);
             if (isAtLineStart) {
-                boolean isSkipped = isEnd && separator.isText();
+                boolean isSkipped = end == start && separator.isText();
                 lines += isSkipped ? 0 : 1;
                 empty += isSkipped ? 1 : 0;
             }
-            isAtLineStart = isEnd;
+            isAtLineStart = end >= 0;
+            start = end < 0 ? text.length() : end + 1;
         }
         lineCount = lines;
         emptyLineCount = empty;

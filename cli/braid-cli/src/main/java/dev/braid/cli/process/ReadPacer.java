@@ -9,7 +9,7 @@ package dev.braid.cli.process;
  */
 final class ReadPacer {
 
-    private static final long INITIAL_INTERVAL_NANOS = 8_000_000;
+    private static final long INITIAL_INTERVAL_NANOS = 16_000_000;
     private static final long MIN_INTERVAL_NANOS = 500_000;
     private static final int BURST_READS = 16;
     private static final int SMALL_READ_BYTES = 1_024;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs each example in {@code docs/migrating/xargs-and-gnu-parallel.md} with Braid and with the original tool, in separate directories.
@@ -138,6 +139,14 @@ class CompatibilityIT {
         assertThat(lines(braid, row.isOrdered())).as(row.braid() + "\n" + braid.err()).isEqualTo(lines(original, row.isOrdered()));
         assertThat(braid.status() == 0).as(row.braid() + "\n" + braid.err()).isEqualTo(original.status() == 0);
         assertThat(files(here)).as(row.braid()).isEqualTo(files(there));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"< bash-commands.txt", "::: 'greet you' 'echo reads_{1,2}.fq' 'echo -e a' 'source ./commands.txt; true'"})
+    void lines_that_need_bash_run_without_choosing_a_shell(String input) throws Exception {
+        String setup = "greet() { echo hi $1; }; export -f greet; ";
+
+        braid_does_the_same(new Row(setup + "parallel -k " + input, setup + "PARALLEL_SHELL= braid run " + input, false));
     }
 
     @ParameterizedTest

@@ -36,7 +36,7 @@ class ReadPacerTest {
             read(1, 65_536, 10_000);
         }
 
-        assertThat(delay).isBetween(1L, 16_000_000L);
+        assertThat(delay).isBetween(1L, 32_000_000L);
     }
 
     private void read(int reads, int bytes, long gapNanos) {
