@@ -85,6 +85,15 @@ final class ReadAhead<T> {
         }
     }
 
+    boolean isEmpty() {
+        lock.lock();
+        try {
+            return pieces.isEmpty();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Ends the waits of both threads. Pieces that were read can still be taken. */
     void close() {
         lock.lock();

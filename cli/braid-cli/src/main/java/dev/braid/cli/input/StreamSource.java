@@ -162,7 +162,7 @@ public final class StreamSource implements LineSource {
         while (start < text.length() && text.charAt(start) == end) {
             start++;
         }
-        return text.indexOf(end, start) >= 0;
+        return text.indexOf(end, start) >= 0 || (start < text.length() && isCountFinal && ahead.isEmpty());
     }
 
     /** Returns the next line, even if it is empty; null at the end. */

@@ -43,6 +43,9 @@ final class BatchSource implements LineSource {
     /** Written by the thread that takes lines; the others estimate the total from it. */
     private volatile Progress progress = new Progress(0, 0);
 
+    /** Set by the thread that closes the input; the last job may then lack inputs that were never read. */
+    private volatile boolean isClosed;
+
     // Used by the thread that takes lines.
     private final List<Line> pending = new ArrayList<>();
     private int share;
@@ -63,7 +66,9 @@ final class BatchSource implements LineSource {
             return null;
         }
         Line job = logged.spanAt(progress.jobs() + 1, progress.inputs() + 1).map(this::restore).orElseGet(this::create);
-        logged.verify(job);
+        if (!isClosed) {
+            logged.verify(job);
+        }
         int count = job.batch().orElseThrow().inputs().size();
         pending.subList(0, count).clear();
         progress = new Progress(job.number(), progress.inputs() + count);
@@ -181,6 +186,7 @@ final class BatchSource implements LineSource {
 
     @Override
     public void close() {
+        isClosed = true;
         source.close();
     }
 }

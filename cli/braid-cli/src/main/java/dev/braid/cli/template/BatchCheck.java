@@ -1,15 +1,18 @@
 package dev.braid.cli.template;
 
+import dev.braid.cli.input.Grouping;
+import dev.braid.cli.input.Line;
 import dev.braid.cli.program.ProgramCall;
 import dev.braid.cli.program.Role;
 import dev.braid.cli.program.Trait;
 import dev.braid.cli.script.Expansion;
 import dev.braid.cli.script.Markers;
 import dev.braid.cli.script.Outline;
+import dev.braid.cli.text.Bytes;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Refuses a command that is safe with one input per job, but would execute or destroy inputs if a job had several. */
+/** Finds commands that are safe with one input per job, but would execute, destroy or ignore inputs if a job had several. */
 final class BatchCheck {
 
     private BatchCheck() {}
@@ -34,6 +37,17 @@ final class BatchCheck {
                 .map(target -> command.typed(target.word()) + ": only the first or last input of a job would get the text around the "
                         + "placeholder, so " + target.writer() + " could delete or overwrite the others; use "
                         + (expansion == Expansion.SPLIT ? "-N or -X, which repeat the word for each input" : "one input per job"));
+    }
+
+    /** Returns a warning if the command only picks single values out of a job, although it cannot address all of them. */
+    static Optional<String> unusedInputWarning(MarkedCommand command, Line line) {
+        String text = String.join(" ", command.words());
+        return line.batch()
+                .filter(batch -> batch.inputs().size() > 1 && !hasList(command, text))
+                .filter(batch -> batch.grouping().size() == Grouping.AS_MANY_AS_FIT || !line.columnNames().isEmpty())
+                .flatMap(_ -> Markers.indexesIn(text).filter(command::isInput).mapToObj(command::symbol).findFirst())
+                .map(symbol -> new Bytes(symbol) + " stands for a single value, so a job's other inputs may be ignored; "
+                        + "use {} for all of them, or one input per job");
     }
 
     private static boolean hasList(MarkedCommand command, String word) {

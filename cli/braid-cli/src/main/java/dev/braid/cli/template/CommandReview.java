@@ -38,6 +38,7 @@ record CommandReview(Optional<String> refusal, List<String> warnings, List<Word>
 
     private static List<String> findWarnings(MarkedCommand command, CommandSettings settings, Line line) {
         List<String> warnings = new ArrayList<>();
+        BatchCheck.unusedInputWarning(command, line).ifPresent(warnings::add);
         if (!settings.isLiteral()) {
             Optional<String> syntax = command.isScript() ? Optional.empty() : LiteralWarning.ofShellSyntax(command);
             syntax.or(() -> settings.replaceText().flatMap(_ -> LiteralWarning.ofLeftover(command, line)))

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
@@ -329,5 +330,18 @@ class StreamSourceTest {
                 return super.read(target, from, Math.min(length, 1 + random.nextInt(random.nextBoolean() ? 8 : 65_536)));
             }
         };
+    }
+
+    @Test
+    void a_last_line_without_a_newline_is_ready_once_the_input_has_ended() {
+        var source = new StreamSource(new ByteArrayInputStream(Bytes.of("a\nb").toArray()), Separator.NEWLINE);
+        assertThat(source.next()).isNotNull();
+        for (int polls = 0; polls < 60_000 && !source.isCountFinal(); polls++) {
+            LockSupport.parkNanos(1_000_000);
+        }
+
+        assertThat(source.isReady()).isTrue();
+        assertThat(source.next()).isNotNull();
+        assertThat(source.isReady()).isFalse();
     }
 }

@@ -38,6 +38,7 @@ class CommandWarningTest {
             -q -I% sudo sh -ec 'echo %'             → sh -c '… "$1"' _ %
             docker exec db sh -c 'ls $(echo {})'    → to sh as code
             "braid run -j 2 -I@ 'echo @ {}' ::: 1"  → to braid as code
+            -X -j1 gzip {1}                         → other inputs may be ignored
             parallel -a list echo {}                → to parallel as code
             """)
     void a_likely_mistake_causes_one_warning(String command, String warning) throws Exception {
