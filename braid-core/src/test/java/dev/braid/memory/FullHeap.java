@@ -3,6 +3,7 @@ package dev.braid.memory;
 import dev.braid.FanOut;
 import dev.braid.Permits;
 import java.util.Collections;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
 /**
@@ -38,6 +39,26 @@ enum FullHeap {
             } finally {
                 if (permits.available() != permits.total()) {
                     System.out.println(permits.available() + " of " + permits.total() + " permits are free");
+                }
+            }
+        }
+    },
+    /** Linking a VarHandle call site allocates, so the first release in a JVM is the one at risk. */
+    FIRST_RELEASE_OF_A_PERMIT {
+        @Override
+        void run() throws InterruptedException {
+            Permits permits = Permits.adaptive(1, 2); // releases under the lock, as a pool with waiters does
+            var ballast = new AtomicReference<>(new Object());
+            try {
+                permits.run(() -> {
+                    for (int i = 0; i < Integer.MAX_VALUE; i++) {
+                        ballast.set(new Object[] {ballast.get()});
+                    }
+                });
+            } finally {
+                ballast.set(permits);
+                if (permits.inUse() > 0) {
+                    System.out.println("the permit has leaked");
                 }
             }
         }

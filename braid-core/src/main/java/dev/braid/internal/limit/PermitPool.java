@@ -2,7 +2,6 @@ package dev.braid.internal.limit;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.host.IntrusiveList;
-import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,15 +25,6 @@ public final class PermitPool extends PermitSource {
     private static final long SEVERAL_COMBINATIONS = -1;
 
     private static final AtomicLong IDS = new AtomicLong();
-    private static final VarHandle STATE;
-
-    static {
-        try {
-            STATE = MethodHandles.lookup().findVarHandle(PermitPool.class, "state", long.class);
-        } catch (ReflectiveOperationException e) {
-            throw new ExceptionInInitializerError(e);
-        }
-    }
 
     private final long id = IDS.incrementAndGet();
     private final OverloadControl overload = new OverloadControl(DurationEstimate.Pricing.BY_TIME);
@@ -48,8 +38,11 @@ public final class PermitPool extends PermitSource {
     /** Finds the size; null if users set it. Guarded by this. */
     private final @Nullable AdaptiveLimit adaptive;
 
-    /** How many permits are held, and whether requests wait. Changed by any thread, by CAS; while requests wait, only under the lock. */
-    private volatile long state;
+    /**
+     * How many permits are held, and whether requests wait. Changed by any thread, by CAS; while requests wait, only under the lock. Not
+     * a VarHandle, whose call sites allocate on first use: a release on a full heap would fail and leak the permits.
+     */
+    private final AtomicLong state = new AtomicLong();
 
     /** The size; written under the lock. A thread that has read an earlier one takes permits as if it had come before the change. */
     private volatile int total;
@@ -138,7 +131,7 @@ public final class PermitPool extends PermitSource {
     }
 
     public int held() {
-        return held(state);
+        return held(state.get());
     }
 
     private static int held(long state) {
@@ -199,8 +192,8 @@ public final class PermitPool extends PermitSource {
     }
 
     private boolean tryTakeUnqueued(int weight) {
-        for (long now = state; now < QUEUED && hasRoomFor(held(now), weight); now = state) {
-            if (STATE.compareAndSet(this, now, now + weight)) {
+        for (long now = state.get(); now < QUEUED && hasRoomFor(held(now), weight); now = state.get()) {
+            if (state.compareAndSet(now, now + weight)) {
                 return true;
             }
         }
@@ -209,13 +202,13 @@ public final class PermitPool extends PermitSource {
 
     /** Takes permits that none of the waiting attempts can use. */
     private synchronized boolean tryPass(int weight, List<Object> laneKeys) {
-        if (state < QUEUED) {
+        if (state.get() < QUEUED) {
             return tryTakeUnqueued(weight);
         }
         if (isAnyoneAhead(laneKeys) || !hasRoomFor(held() + lanes.yielded(laneKeys), weight)) {
             return false;
         }
-        STATE.getAndAdd(this, (long) weight);
+        state.getAndAdd(weight);
         return true;
     }
 
@@ -255,15 +248,15 @@ public final class PermitPool extends PermitSource {
     @GuardedBy("this")
     private void enqueue(QueueEntry entry) {
         waiting.add(entry, ++lastTicket);
-        STATE.getAndBitwiseOr(this, QUEUED);
+        setQueued(QUEUED);
         serve(); // permits may have been released meanwhile
     }
 
     /** Lets others use the permits of an attempt that waits for another limit. It must take them back or {@link #forfeit} them. */
     synchronized void yieldPermits(int weight, Object lane) {
         lanes.addYielded(lane, weight);
-        STATE.getAndBitwiseOr(this, QUEUED);
-        STATE.getAndAdd(this, (long) -weight);
+        setQueued(QUEUED);
+        state.getAndAdd(-weight);
         serve();
     }
 
@@ -288,7 +281,7 @@ public final class PermitPool extends PermitSource {
         if (!returning.isEmpty() || !hasRoomFor(held(), weight)) {
             return false;
         }
-        STATE.getAndAdd(this, (long) weight);
+        state.getAndAdd(weight);
         forfeit(weight, lane);
         return true;
     }
@@ -315,8 +308,8 @@ public final class PermitPool extends PermitSource {
 
     @Override
     void release(int weight, long latency) {
-        for (long now = state; adaptive == null && now < QUEUED; now = state) {
-            if (STATE.compareAndSet(this, now, now - weight)) {
+        for (long now = state.get(); adaptive == null && now < QUEUED; now = state.get()) {
+            if (state.compareAndSet(now, now - weight)) {
                 return;
             }
         }
@@ -328,7 +321,7 @@ public final class PermitPool extends PermitSource {
             adaptive.record(latency, weight, held(), next() == null ? 0 : waiting.size());
             total = adaptive.permits();
         }
-        STATE.getAndAdd(this, (long) -weight);
+        state.getAndAdd(-weight);
         serve();
     }
 
@@ -336,7 +329,7 @@ public final class PermitPool extends PermitSource {
     synchronized void abandon(QueueEntry entry) {
         waiting.remove(entry);
         if (entry.granted) {
-            STATE.getAndAdd(this, -entry.cost);
+            state.getAndAdd(-entry.cost);
         }
         serve(); // it may have blocked later waiters
     }
@@ -350,7 +343,7 @@ public final class PermitPool extends PermitSource {
             if (!hasRoomFor(held(), next.cost)) {
                 break;
             }
-            STATE.getAndAdd(this, next.cost);
+            state.getAndAdd(next.cost);
             if (returning.remove(next)) {
                 lanes.removeYielded(next.laneKeys.getFirst(), next.cost);
             } else {
@@ -360,7 +353,7 @@ public final class PermitPool extends PermitSource {
             next.waiter.signal();
         }
         if (waiting.size() == 0 && lanes.isEmpty()) {
-            STATE.getAndBitwiseAnd(this, ~QUEUED);
+            setQueued(0);
         }
     }
 
@@ -372,6 +365,11 @@ public final class PermitPool extends PermitSource {
     @GuardedBy("this")
     private boolean isAnyoneAhead(List<Object> laneKeys) {
         return next() != null || lanes.hasWaiters(laneKeys);
+    }
+
+    @GuardedBy("this") // only the lock's holder changes this bit
+    private void setQueued(long bit) {
+        state.getAndAdd(bit - (state.get() & QUEUED));
     }
 
     private boolean hasRoomFor(long held, long weight) {
