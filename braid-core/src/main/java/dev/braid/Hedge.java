@@ -2,7 +2,6 @@ package dev.braid;
 
 import dev.braid.internal.attempt.AttemptAccess;
 import dev.braid.internal.attempt.HedgeDelay;
-import dev.braid.internal.attempt.Latencies;
 import dev.braid.internal.context.Durations;
 import java.time.Duration;
 
@@ -37,7 +36,7 @@ public final class Hedge {
      */
     public static Hedge after(Duration delay) {
         Durations.requirePositive(delay, "delay", "Hedge.after");
-        return new Hedge(new HedgeDelay(Latencies.NONE, Durations.nanos(delay)));
+        return new Hedge(HedgeDelay.fixed(Durations.nanos(delay)));
     }
 
     /**
@@ -50,7 +49,7 @@ public final class Hedge {
      */
     public static Hedge afterP95(Duration initial) {
         Durations.requirePositive(initial, "delay", "Hedge.afterP95");
-        return new Hedge(new HedgeDelay(new Latencies.Recent(), Durations.nanos(initial)));
+        return new Hedge(HedgeDelay.p95(Durations.nanos(initial)));
     }
 
     /** Returns the delay after which an attempt that started now would be hedged. */

@@ -1,28 +1,71 @@
 package dev.braid.internal.attempt;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.host.Host;
+import java.util.Arrays;
 
 /**
- * The delay after which the second attempt begins. Thread-safe.
+ * The delay after which the second attempt begins: fixed, or the 95th percentile of recent latencies. Thread-safe.
  *
- * @param latencies the latencies of successful attempts
- * @param initial the delay in nanoseconds until enough latencies are known
+ * <p>A {@code DurationEstimate} could supply the percentile, but it allocates two objects per sample to account for calls that were cut
+ * off. Only successes count here, and every hedged task would pay for those objects.
  */
-public record HedgeDelay(Latencies latencies, long initial) {
+public final class HedgeDelay {
+
+    private static final int SAMPLES = 256;
+    private static final int MIN_SAMPLES = 32;
+
+    /** The number of samples between updates of the percentile, because sorting costs more than adding a sample. */
+    private static final int UPDATE_INTERVAL = 16;
+
+    private final long initial;
+
+    /** Empty if the delay is fixed. */
+    private final long[] latencies;
+
+    @GuardedBy("this")
+    private long added;
+
+    /** Written under the lock, read without it: a slightly stale value does no harm. */
+    private volatile long nanos;
+
+    private HedgeDelay(long initial, int samples) {
+        this.initial = initial;
+        this.nanos = initial;
+        this.latencies = new long[samples];
+    }
+
+    public static HedgeDelay fixed(long nanos) {
+        return new HedgeDelay(nanos, 0);
+    }
+
+    public static HedgeDelay p95(long initial) {
+        return new HedgeDelay(initial, SAMPLES);
+    }
 
     public long nanos() {
-        long observed = latencies.p95();
-        return observed == Latencies.UNKNOWN ? initial : observed;
+        return nanos;
     }
 
     /** Records a success, now, of a task whose first attempt began at {@code start}. */
     void recordSuccess(Host host, long start) {
-        latencies.add(host.nanoTime() - start);
+        if (latencies.length > 0) {
+            add(Math.max(0, host.nanoTime() - start));
+        }
+    }
+
+    private synchronized void add(long latency) {
+        latencies[(int) (added++ % SAMPLES)] = latency;
+        if (added >= MIN_SAMPLES && added % UPDATE_INTERVAL == 0) {
+            long[] sorted = Arrays.copyOf(latencies, (int) Math.min(SAMPLES, added));
+            Arrays.sort(sorted);
+            nanos = sorted[Math.ceilDiv(sorted.length * 95, 100) - 1];
+        }
     }
 
     @Override
     public String toString() {
-        return "hedge after " + (latencies == Latencies.NONE ? "" : "the 95th percentile, initially ") + Durations.text(initial);
+        return "hedge after " + (latencies.length == 0 ? "" : "the 95th percentile, initially ") + Durations.text(initial);
     }
 }

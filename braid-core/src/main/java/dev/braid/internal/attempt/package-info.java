@@ -7,7 +7,7 @@
  * task also aborts the wait.
  *
  * <p>{@code HedgeLayer} runs two attempts over a {@code HedgeSource}, and {@code HedgeFanIn} cancels the slower one. {@code Backoff},
- * {@code RetryRule}, {@code RetryTokens}, {@code HedgeDelay} and {@code Latencies} implement the public value types, which
+ * {@code RetryRule}, {@code RetryTokens} and {@code HedgeDelay} implement the public value types, which
  * {@code AttemptAccess} unwraps. {@code TimedAttempt} is an attempt with a timeout. Permits and rates are in the {@code limit} package.
  */
 @NullMarked

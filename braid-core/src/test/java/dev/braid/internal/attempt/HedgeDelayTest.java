@@ -43,14 +43,14 @@ class HedgeDelayTest {
 
     @Test
     void the_percentile_follows_recent_latencies() {
-        var window = new Latencies.Recent();
+        HedgeDelay delay = HedgeDelay.p95(1);
 
-        IntStream.range(0, 1_000).forEach(i -> window.add(1_000_000));
-        assertThat(window.p95()).isEqualTo(1_000_000);
-        IntStream.range(0, 256).forEach(i -> window.add(i));
-        assertThat(window.p95()).isEqualTo(243);
-        IntStream.range(0, 256).forEach(i -> window.add(-5));
-        assertThat(window.p95()).as("latencies measured by a clock that went back").isZero();
+        IntStream.range(0, 1_000).forEach(i -> delay.recordSuccess(host, host.nanoTime() - 1_000_000));
+        assertThat(delay.nanos()).isEqualTo(1_000_000);
+        IntStream.range(0, 256).forEach(i -> delay.recordSuccess(host, host.nanoTime() - i));
+        assertThat(delay.nanos()).isEqualTo(243);
+        IntStream.range(0, 256).forEach(i -> delay.recordSuccess(host, host.nanoTime() + 5));
+        assertThat(delay.nanos()).as("latencies measured by a clock that went back").isZero();
     }
 
     /** A task that seems to end before it began counts as 0 ns. */
