@@ -26,8 +26,40 @@ public final class ContextLink extends CancelListener {
     @GuardedBy("this")
     private boolean closed;
 
+    /** Whether the chain of links from here to the top may still have a gap. */
+    @GuardedBy("this")
+    private boolean incomplete = true;
+
+    @GuardedBy("this")
+    private boolean countedInProgress;
+
+    /** The next link of an incomplete chain; used by the opening thread only. */
+    @Nullable ContextLink openedNext;
+
     ContextLink(ContextTreeNode node) {
         this.node = node;
+    }
+
+    /**
+     * Called when another listener relies on this link. A cancellation might miss it while the chain is incomplete, so the top context
+     * counts that time as in progress. Counting every opening instead would make all calls write a field that all tasks read.
+     */
+    synchronized void share() {
+        if (incomplete && !countedInProgress) {
+            countedInProgress = true;
+            node.addInProgress(1);
+        }
+    }
+
+    /** Records that the whole chain is open, and returns its next link. */
+    synchronized @Nullable ContextLink markComplete() {
+        incomplete = false;
+        if (countedInProgress) {
+            node.addInProgress(-1);
+        }
+        ContextLink next = openedNext;
+        openedNext = null;
+        return next;
     }
 
     /**
@@ -110,6 +142,6 @@ public final class ContextLink extends CancelListener {
             }
             successor = opening;
         }
-        node.openLinks(opening.open());
+        node.openLinks(opening);
     }
 }

@@ -41,7 +41,7 @@ abstract class ContextState {
 
     /**
      * Used in the top context only: the number of cancellations that are propagating, plus the number of links that are being opened and
-     * that a cancellation might miss.
+     * are already {@linkplain ContextLink#share shared}.
      */
     @SuppressWarnings("UnusedVariable") // accessed through its VarHandle
     private volatile int inProgress;

@@ -156,8 +156,9 @@ public abstract class ContextTreeNode extends ContextState {
                 }
                 listeners.add(listener);
                 if (opening != null) {
-                    addInProgress(1); // the thread that adds the next listener assumes that this context is already linked
                     link = opening;
+                } else if (link != null) {
+                    link.share();
                 }
             }
         }
@@ -170,19 +171,17 @@ public abstract class ContextTreeNode extends ContextState {
     }
 
     /**
-     * Opens a link returned by {@link #register}, and any ancestor links that it needs. Iterative, because contexts may be nested too
+     * Opens a new link, if any, and any ancestor links that it needs. Iterative, because contexts may be nested too
      * deeply for recursion.
      */
     final void openLinks(@Nullable ContextLink first) {
-        int opened = 0;
         try {
-            for (ContextLink next = first; next != null; ) {
-                opened++;
-                next = next.open();
+            for (ContextLink next = first; next != null; next = next.openedNext) {
+                next.openedNext = next.open();
             }
         } finally {
-            if (opened > 0) {
-                addInProgress(-opened);
+            for (ContextLink next = first; next != null; ) {
+                next = next.markComplete();
             }
         }
     }
@@ -223,11 +222,11 @@ public abstract class ContextTreeNode extends ContextState {
             keepsLink = true;
             if (link == null) {
                 link = opening = new ContextLink(this);
+            } else {
+                link.share();
             }
         }
-        if (opening != null) {
-            openLinks(opening.open());
-        }
+        openLinks(opening);
         setLinked();
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * a resource must be able to pass it on, a cancel must reach all listeners, and no claimed task may be lost. Not thread-safe; guarded by
  * its owner.
  */
-public final class IntrusiveList<N extends IntrusiveList.Node<N>> {
+public class IntrusiveList<N extends IntrusiveList.Node<N>> {
 
     /** Is in one list at most. */
     public abstract static class Node<N extends Node<N>> {

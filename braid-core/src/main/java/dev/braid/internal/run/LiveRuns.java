@@ -1,6 +1,5 @@
 package dev.braid.internal.run;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.Context;
 import dev.braid.RunInfo;
 import dev.braid.internal.context.CurrentContext;
@@ -25,31 +24,34 @@ public final class LiveRuns {
     private static final long LONGEST_PAUSE_NANOS = 50_000_000;
 
     private static final int STRIPES = 64;
-    private static final LiveRuns[] ALL = new LiveRuns[STRIPES];
+    private static final Stripe[] ALL = new Stripe[STRIPES];
 
     static {
         for (int i = 0; i < STRIPES; i++) {
-            ALL[i] = new LiveRuns();
+            ALL[i] = new Stripe();
         }
     }
 
-    @GuardedBy("this")
-    private final IntrusiveList<LiveRun> runs = new IntrusiveList<>();
+    /** Guarded by its own monitor. The padding follows the lock word and the list, and keeps the next stripe off their cache lines. */
+    @SuppressWarnings("unused")
+    private static final class Stripe extends IntrusiveList<LiveRun> {
+        private long p0, p1, p2, p3, p4, p5, p6, p7, p8, p9, p10, p11, p12, p13, p14;
+    }
 
     private LiveRuns() {}
 
     static void add(LiveRun run) {
-        LiveRuns stripe = stripeOf(run);
+        Stripe stripe = stripeOf(run);
         synchronized (stripe) {
-            stripe.runs.add(run);
+            stripe.add(run);
         }
     }
 
     /** Removes a run, if it is listed. */
     static void remove(LiveRun run) {
-        LiveRuns stripe = stripeOf(run);
+        Stripe stripe = stripeOf(run);
         synchronized (stripe) {
-            stripe.runs.remove(run);
+            stripe.remove(run);
         }
     }
 
@@ -90,7 +92,7 @@ public final class LiveRuns {
         return all().stream().filter(run -> run.id() == id).anyMatch(run -> run.cancel(cause));
     }
 
-    private static LiveRuns stripeOf(LiveRun run) {
+    private static Stripe stripeOf(LiveRun run) {
         return ALL[run.stripe & (STRIPES - 1)];
     }
 
@@ -101,15 +103,13 @@ public final class LiveRuns {
     /** Returns all live runs. Not an atomic snapshot. */
     private static List<LiveRun> all() {
         List<LiveRun> all = new ArrayList<>();
-        for (LiveRuns stripe : ALL) {
-            stripe.addTo(all);
+        for (Stripe stripe : ALL) {
+            synchronized (stripe) {
+                for (LiveRun run = stripe.first(); run != null; run = stripe.next(run)) {
+                    all.add(run);
+                }
+            }
         }
         return all;
-    }
-
-    private synchronized void addTo(List<LiveRun> all) {
-        for (LiveRun run = runs.first(); run != null; run = runs.next(run)) {
-            all.add(run);
-        }
     }
 }

@@ -51,6 +51,31 @@ class ContextLinkTest {
     }
 
     @Test
+    void P3_a_run_sees_a_cancellation_while_another_thread_is_still_linking_an_ancestor() {
+        var request = new CancellableContextNode(parent);
+        ContextLink unopened = request.register(new CancelCallback(request, () -> {}));
+        var run = new CancellableContextNode(new CancellableContextNode(request));
+        run.link();
+
+        parent.cancel();
+
+        assertThat(run.isCancelledHereOrAbove()).isTrue();
+        request.openLinks(unopened);
+        assertThat(run.ownCause()).isNotNull();
+        assertThat(parent).extracting("inProgress").isEqualTo(0);
+    }
+
+    @Test
+    void linking_a_request_does_not_write_the_counter_that_all_requests_read() {
+        var request = new CancellableContextNode(parent);
+
+        ContextLink unopened = request.register(new CancelCallback(request, () -> {}));
+
+        assertThat(unopened).isNotNull();
+        assertThat(parent).extracting("inProgress").isEqualTo(0);
+    }
+
+    @Test
     void runs_that_succeed_fail_or_pass_a_deadline_leave_nothing() throws InterruptedException {
         FanOut policy = FanOut.limit(2).withTimeout(HOUR).withTaskTimeout(HOUR);
 

@@ -7,11 +7,13 @@ import dev.braid.FanOut;
 import dev.braid.RunInfo;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The contexts of all runs of one application. Another application in the same JVM has its own. */
 public final class ApplicationRuns {
 
     private static final String REASON = "the application is shutting down";
+    private static final int STRIPES = 64;
 
     /** Around everything; replaced when a stopped application starts again. */
     private volatile CancellableContext all = Context.detached().withCancel();
@@ -19,13 +21,16 @@ public final class ApplicationRuns {
     /** For calls from outside requests and jobs: {@link #all} or, from the beginning of the shutdown, a cancelled context. */
     private volatile Context base = all;
 
+    /** Children of {@link #all}, replaced with it. Each call locks its request's parent twice, so requests are spread over several. */
+    private volatile List<Context> stripes = stripesOf(all);
+
     /**
      * Returns the context around requests that the calling thread handles. Shutdown cancels it when the time of all requests is over. A
      * thread that has a context already keeps that: with MockMvc, the thread of the test handles the request, perhaps in virtual time or with
      * all tasks in the caller's thread.
      */
     public Context aroundRequests() {
-        return Context.currentOr(all);
+        return Context.currentOr(stripes.get((int) (Thread.currentThread().threadId() % STRIPES)));
     }
 
     /** Returns the context for calls from code that is in none. It is cancelled from the beginning of the shutdown. */
@@ -67,5 +72,12 @@ public final class ApplicationRuns {
     void reopen() {
         all = Context.detached().withCancel();
         base = all;
+        stripes = stripesOf(all);
+    }
+
+    private static List<Context> stripesOf(Context parent) {
+        List<Context> children = Stream.<Context>generate(parent::withCancel).limit(STRIPES).toList();
+        children.forEach(child -> child.onCancel(_ -> {})); // a listener keeps the child linked, so that calls need not lock the parent
+        return children;
     }
 }
