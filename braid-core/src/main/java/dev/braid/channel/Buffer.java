@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class Buffer {
 
+    /** About how long it takes to add or remove an element. */
+    static final int NANOS_PER_ELEMENT = 10;
+
     /** Appends an element; returns false if there is no room. Under the senders' lock. */
     abstract boolean offer(Object element);
 
@@ -33,11 +36,13 @@ abstract class Buffer {
     }
 
     /**
-     * Returns how long a thread that found the buffer full or empty pauses before it looks again, in spins. Meanwhile the other side gets
+     * Returns how long a thread that found the buffer full or empty pauses before it looks again. Meanwhile the other side gets
      * through a batch of elements. If the slots were read all the time, their cache lines would move between two processors with each
      * element.
      */
-    abstract int pauseSpins();
+    int pauseNanos() {
+        return NANOS_PER_ELEMENT * SegmentedBuffer.LENGTH;
+    }
 
     /** Returns the number of elements. Under both locks. */
     abstract int size();

@@ -1,5 +1,6 @@
 package dev.braid.channel;
 
+import dev.braid.internal.host.Spinner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class BufferFastPath implements FastPath {
 
-    /** A thread spins for several elements, or for room for them, until a pause would be longer than this: some two microseconds in all. */
-    private static final int LONGEST_PAUSE_FOR_SEVERAL = 32;
+    /** A thread spins for several elements, or for room for them, until a pause would be longer than this many nanoseconds. */
+    private static final int LONGEST_PAUSE_FOR_SEVERAL = 32 * Buffer.NANOS_PER_ELEMENT;
 
     private final Exchange exchange;
     private final Buffer buffer;
@@ -37,19 +38,17 @@ final class BufferFastPath implements FastPath {
     }
 
     @Override
-    public Exchange.@Nullable SendResult send(Object element, SpinEstimator spin) {
+    public Exchange.@Nullable SendResult send(Object element, Spinner spin) {
         Exchange.SendResult sent = trySend(element);
-        int budget = sent == Exchange.SendResult.FULL ? spin.budget() : 0;
+        int budget = sent == Exchange.SendResult.FULL ? spin.budgetNanos() : 0;
         if (budget > 0) {
             int room = buffer.roomToAwait();
-            int pause = buffer.pauseSpins();
-            do {
-                SpinEstimator.pause(pause);
+            long deadline = Spinner.deadline(budget);
+            for (int pause = buffer.pauseNanos(); sent == Exchange.SendResult.FULL && Spinner.pause(deadline, pause); pause *= 2) {
                 if (buffer.hasRoom(pause <= LONGEST_PAUSE_FOR_SEVERAL ? room : 1)) {
                     sent = trySend(element);
                 }
-                pause *= 2;
-            } while (pause < budget && sent == Exchange.SendResult.FULL);
+            }
             spin.learn(sent != Exchange.SendResult.FULL);
         }
         return sent == Exchange.SendResult.SENT ? sent : null;
@@ -72,19 +71,17 @@ final class BufferFastPath implements FastPath {
     }
 
     @Override
-    public @Nullable Object receive(SpinEstimator spin) {
+    public @Nullable Object receive(Spinner spin) {
         Object element = tryReceive();
-        int budget = element == Exchange.NOTHING ? spin.budget() : 0;
+        int budget = element == Exchange.NOTHING ? spin.budgetNanos() : 0;
         if (budget > 0) {
             int elements = buffer.elementsToAwait();
-            int pause = buffer.pauseSpins();
-            do {
-                SpinEstimator.pause(pause);
+            long deadline = Spinner.deadline(budget);
+            for (int pause = buffer.pauseNanos(); element == Exchange.NOTHING && Spinner.pause(deadline, pause); pause *= 2) {
                 if (buffer.hasElements(pause <= LONGEST_PAUSE_FOR_SEVERAL ? elements : 1)) {
                     element = tryReceive();
                 }
-                pause *= 2;
-            } while (pause < budget && element == Exchange.NOTHING);
+            }
             spin.learn(element != Exchange.NOTHING);
         }
         return element == Exchange.NOTHING ? null : element;

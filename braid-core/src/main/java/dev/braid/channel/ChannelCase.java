@@ -1,5 +1,6 @@
 package dev.braid.channel;
 
+import dev.braid.internal.host.Spinner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +13,8 @@ sealed interface ChannelCase<R extends @Nullable Object, X extends Exception> ex
 
     Exchange exchange();
 
-    /** Returns the estimator for this side of the channel. */
-    SpinEstimator spinEstimator();
+    /** Returns the spinner for this side of the channel. */
+    Spinner spinner();
 
     /** Tries the case and returns its outcome; null if it is not possible at once. Takes no lock if it is probably impossible. */
     @Nullable Object tryNow();

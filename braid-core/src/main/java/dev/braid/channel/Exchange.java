@@ -1,6 +1,7 @@
 package dev.braid.channel;
 
 import dev.braid.internal.host.Interrupts;
+import dev.braid.internal.host.Spinner;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ final class Exchange {
     /** The {@code nanos} of a wait without a timeout. */
     static final long FOREVER = Long.MAX_VALUE;
 
-    /** Shorter waits do not spin: the longest spin takes about as long as this. */
+    /** Shorter waits do not spin: the longest spin would take a large part of them. */
     static final long MIN_NANOS_TO_SPIN = 100_000;
 
     /** Returned instead of an element: there is none at the moment. */
@@ -77,8 +78,8 @@ final class Exchange {
     private final ChannelWaitQueue receivers = new ChannelWaitQueue();
 
     private final FastPath fastPath;
-    private final SpinEstimator sendSpin = new SpinEstimator();
-    private final SpinEstimator receiveSpin = new SpinEstimator();
+    private final Spinner sendSpin = new Spinner();
+    private final Spinner receiveSpin = new Spinner();
 
     /** The cause passed to the first close, if any. Written before {@link #closed}. */
     private @Nullable Throwable cause;
@@ -190,7 +191,7 @@ final class Exchange {
         return !receivers.isEmpty() || fastPath.maySend();
     }
 
-    SpinEstimator sendSpin() {
+    Spinner sendSpin() {
         return sendSpin;
     }
 
@@ -288,7 +289,7 @@ final class Exchange {
         return closed || !senders.isEmpty() || fastPath.mayReceive();
     }
 
-    SpinEstimator receiveSpin() {
+    Spinner receiveSpin() {
         return receiveSpin;
     }
 

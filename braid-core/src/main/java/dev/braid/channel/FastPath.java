@@ -1,5 +1,6 @@
 package dev.braid.channel;
 
+import dev.braid.internal.host.Spinner;
 import org.jspecify.annotations.Nullable;
 
 /** Sends and receives without taking both locks of an {@link Exchange}. A result of null means: undecided, take both locks. */
@@ -9,13 +10,13 @@ sealed interface FastPath permits BufferFastPath, RendezvousSlot {
     Exchange.@Nullable SendResult trySend(Object element);
 
     /** Tries to send; may spin for a while. Returns {@code SENT} or null. */
-    Exchange.@Nullable SendResult send(Object element, SpinEstimator spin);
+    Exchange.@Nullable SendResult send(Object element, Spinner spin);
 
     /** Tries to receive at once: an element, {@link Exchange#NOTHING} or null. */
     @Nullable Object tryReceive();
 
     /** Tries to receive; may spin for a while. Returns an element or null. */
-    @Nullable Object receive(SpinEstimator spin);
+    @Nullable Object receive(Spinner spin);
 
     /** Whether a send would probably succeed at once. Takes no lock. */
     boolean maySend();

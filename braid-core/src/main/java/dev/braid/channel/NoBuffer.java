@@ -26,11 +26,6 @@ final class NoBuffer extends Buffer {
     }
 
     @Override
-    int pauseSpins() {
-        return 0;
-    }
-
-    @Override
     int size() {
         return 0;
     }

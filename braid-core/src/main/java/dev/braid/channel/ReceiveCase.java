@@ -1,5 +1,6 @@
 package dev.braid.channel;
 
+import dev.braid.internal.host.Spinner;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ record ReceiveCase<T, R extends @Nullable Object, X extends Exception>(
     }
 
     @Override
-    public SpinEstimator spinEstimator() {
+    public Spinner spinner() {
         return exchange().receiveSpin();
     }
 

@@ -1,5 +1,7 @@
 package dev.braid.channel;
 
+import dev.braid.internal.host.CacheLinePadding;
+import dev.braid.internal.host.Spinner;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +39,8 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
     /** Replaces the element of a sender that was claimed. */
     private static final Object TAKEN = new Object();
 
-    /** How often a claimed receiver looks for its element before it naps. */
-    private static final int SPINS_BEFORE_NAP = 1000;
+    /** A pause takes as long as a handoff between two cores, so the first checks do without one. */
+    private static final int CHECKS_WITHOUT_PAUSE = 20;
 
     private final Exchange exchange;
     private final ChannelWaitQueue senders;
@@ -80,7 +82,7 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
 
     /** Sends to a receiver that spins here, or that arrives while this thread spins. Does not spin while receivers wait in the queue. */
     @Override
-    public Exchange.@Nullable SendResult send(Object element, SpinEstimator spin) {
+    public Exchange.@Nullable SendResult send(Object element, Spinner spin) {
         int budget = budget(spin, receivers);
         if (budget == 0) {
             return trySend(element);
@@ -100,7 +102,7 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
 
     /** Receives from a sender that spins here, or that arrives while this thread spins. Does not spin while senders wait in the queue. */
     @Override
-    public @Nullable Object receive(SpinEstimator spin) {
+    public @Nullable Object receive(Spinner spin) {
         int budget = budget(spin, senders);
         if (budget == 0) {
             return tryReceive();
@@ -125,8 +127,8 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
         return found != null && found.isSender;
     }
 
-    private int budget(SpinEstimator spin, ChannelWaitQueue waiting) {
-        return waiting.isEmpty() && !exchange.isClosed() ? spin.budget() : 0;
+    private int budget(Spinner spin, ChannelWaitQueue waiting) {
+        return waiting.isEmpty() && !exchange.isClosed() ? spin.budgetNanos() : 0;
     }
 
     /** Whether it is the turn of the threads in the queue, not of a party in the slot. */
@@ -169,16 +171,16 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
      *
      * @param initialElement the party's element before a claim, which changes it
      */
-    private boolean spinUntilClaimed(Party self, @Nullable Object initialElement, SpinEstimator spin, int budget, ChannelWaitQueue waiting) {
-        for (int spins = 0; ELEMENT.getAcquire(self) == initialElement; spins++) {
-            if (spins >= budget || !waiting.isEmpty()) {
+    private boolean spinUntilClaimed(Party self, @Nullable Object initialElement, Spinner spin, int budget, ChannelWaitQueue waiting) {
+        long deadline = Spinner.deadline(budget);
+        for (int checks = 0; ELEMENT.getAcquire(self) == initialElement; checks++) {
+            if (!waiting.isEmpty() || (checks >= CHECKS_WITHOUT_PAUSE && !Spinner.pause(deadline, 0))) {
                 if (PARTY.compareAndSet(this, self, null)) {
                     spin.learn(false);
                     return false;
                 }
                 break; // claimed at the last moment
             }
-            SpinEstimator.pauseUnlessEarly(spins);
         }
         spin.learn(true);
         return true;
@@ -187,17 +189,8 @@ final class RendezvousSlot extends CacheLinePadding implements FastPath {
     /** Returns the element of a claimed receiver, as soon as the claimer has written it. */
     private static Object awaitElement(Party receiver) {
         Object element = ELEMENT.getAcquire(receiver);
-        boolean interrupted = false;
-        for (int spins = 0; element == null; spins++) {
-            if (spins < SPINS_BEFORE_NAP) {
-                Thread.onSpinWait();
-            } else {
-                interrupted |= SpinLock.nap(); // the claimer has lost its processor
-            }
-            element = ELEMENT.getAcquire(receiver);
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
+        for (long spin = 0; element == null; element = ELEMENT.getAcquire(receiver)) {
+            spin = Spinner.backOff(spin);
         }
         return element;
     }

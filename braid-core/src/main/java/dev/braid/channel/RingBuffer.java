@@ -1,5 +1,6 @@
 package dev.braid.channel;
 
+import dev.braid.internal.host.CacheLinePadding;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
@@ -103,8 +104,8 @@ final class RingBuffer extends Buffer {
     }
 
     @Override
-    int pauseSpins() {
-        return Math.clamp(capacity / 2, 4, SegmentedBuffer.LENGTH);
+    int pauseNanos() {
+        return NANOS_PER_ELEMENT * Math.clamp(capacity / 2, 4, SegmentedBuffer.LENGTH);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.braid.channel;
 
+import dev.braid.internal.host.CacheLinePadding;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
@@ -88,11 +89,6 @@ final class SegmentedBuffer extends Buffer {
         Chunk chunk = head.chunk;
         int index = head.index;
         return index == LENGTH ? chunk.next != null : SLOTS.getOpaque(chunk.slots, index) != null;
-    }
-
-    @Override
-    int pauseSpins() {
-        return LENGTH;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.braid.channel;
 
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Interrupts;
+import dev.braid.internal.host.Spinner;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -117,23 +118,24 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
         long start = Exchange.startTime(nanos);
         int[] order = randomOrder();
         int budget = 0;
-        for (int spins = 0; spins <= budget; spins++) {
+        long deadline = 0;
+        do {
             for (int index : order) {
                 Object outcome = cases.get(index).tryNow();
                 if (outcome != null) {
-                    if (spins > 0) {
-                        spinEstimator().learn(true);
+                    if (budget > 0) {
+                        spinner().learn(true);
                     }
                     return cases.get(index).callFunction(outcome);
                 }
             }
-            if (spins == 0) {
+            if (budget == 0) {
                 budget = budget(nanos);
+                deadline = budget == 0 ? 0 : Spinner.deadline(budget);
             }
-            SpinEstimator.pauseUnlessEarly(spins);
-        }
+        } while (budget > 0 && Spinner.pause(deadline, 0));
         if (budget > 0) {
-            spinEstimator().learn(false);
+            spinner().learn(false);
         }
         return awaitCase(order, nanos, start);
     }
@@ -195,17 +197,17 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
         }
     }
 
-    /** Returns how many times to try all cases again before parking. Fewer with more cases, because each round takes longer. */
+    /** Returns how long to keep trying all cases before parking. */
     private int budget(long nanos) {
         if (otherwise != null || nanos < Exchange.MIN_NANOS_TO_SPIN || cases.isEmpty()) {
             return 0;
         }
-        return spinEstimator().budget() / cases.size();
+        return spinner().budgetNanos();
     }
 
-    /** Returns the estimator of the first case, standing in for all of them. */
-    private SpinEstimator spinEstimator() {
-        return cases.getFirst().spinEstimator();
+    /** Returns the spinner of the first case, standing in for all of them. */
+    private Spinner spinner() {
+        return cases.getFirst().spinner();
     }
 
     /** Returns the indices of the cases in a random order (Fisher–Yates shuffle). */

@@ -1,5 +1,6 @@
 package dev.braid.channel;
 
+import dev.braid.internal.host.Spinner;
 import org.jspecify.annotations.Nullable;
 
 /** A send as a case of a {@link Select}. */
@@ -20,7 +21,7 @@ record SendCase<T, R extends @Nullable Object, X extends Exception>(
     }
 
     @Override
-    public SpinEstimator spinEstimator() {
+    public Spinner spinner() {
         return exchange().sendSpin();
     }
 

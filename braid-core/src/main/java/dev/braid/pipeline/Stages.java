@@ -180,7 +180,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * limit, use a large window such as 1,024, because threads have to be woken each time a small one fills up.
      *
      * <p>With {@link FanOut#perCore()}, the window grows automatically, and tasks that take only microseconds are processed in batches. A
-     * result may then arrive 0.4 ms after its task has finished. If the source can be read again (a collection, a range or a file), the
+     * result may then arrive 1 ms after its task has finished. If the source can be read again (a collection, a range or a file), the
      * stage may also pull a few thousand elements before their tasks start, and the functions upstream run on those elements too.
      */
     public final <R> Pipeline<R> parallel(FanOut policy, TaskFunction<? super T, ? extends R, ? extends Exception> function) {

@@ -16,9 +16,11 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.braid.FanOut;
+import dev.braid.internal.host.CacheLinePadding;
 import dev.braid.internal.host.Cancellation;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Interrupts;
+import dev.braid.internal.host.Spinner;
 import dev.braid.internal.host.TimedPark;
 import java.io.IOException;
 import java.io.InputStream;
@@ -180,7 +182,8 @@ class ArchitectureTest {
                 .resideInAPackage("dev.braid.channel")
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage("dev.braid.channel", "java..", NULLNESS, LOCKS)
-                        .or(belongToAnyOf(Cancellation.class, Host.class, Interrupts.class, TimedPark.class)))
+                        .or(belongToAnyOf(Cancellation.class, Host.class, Interrupts.class, TimedPark.class))
+                        .or(belongToAnyOf(Spinner.class, CacheLinePadding.class)))
                 .check(CORE);
     }
 

@@ -2,6 +2,7 @@ package dev.braid.channel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.braid.internal.host.Spinner;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ class BargingLimitTest {
 
     @Test
     void a_spinning_receiver_barges_at_most_32_times_in_a_row() {
-        var spin = new SpinEstimator();
+        var spin = new Spinner();
 
         assertThat(mostInARow(slot -> slot.receive(spin))).isLessThanOrEqualTo(BargingLimit.MAX_BARGES);
     }
@@ -40,7 +41,7 @@ class BargingLimitTest {
         senders.add(entry());
         var stop = new AtomicBoolean();
         TestThread<Boolean> busy = TestThread.run(ThreadKind.PLATFORM, () -> {
-            var spin = new SpinEstimator();
+            var spin = new Spinner();
             while (!stop.get()) {
                 slot.send("element", spin);
             }

@@ -46,8 +46,8 @@ public final class ContextLink extends CancelListener {
      */
     synchronized void share() {
         if (incomplete && !countedInProgress) {
-            countedInProgress = true;
             node.addInProgress(1);
+            countedInProgress = true;
         }
     }
 

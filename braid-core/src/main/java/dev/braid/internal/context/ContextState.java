@@ -126,8 +126,8 @@ abstract class ContextState {
     }
 
     /**
-     * Adjusts the count of cancellations that are propagating, and links that are being opened, from this context or a descendant. The
-     * count must be incremented before a cause is set.
+     * Adjusts the count of cancellations that are propagating, and shared links that are being opened, from this context or a descendant.
+     * The count must be incremented before a cause is set.
      */
     final void addInProgress(int delta) {
         IN_PROGRESS.getAndAdd(top, delta);

@@ -35,9 +35,9 @@ final class AbsentWorkers {
         Host host = crew.host();
         if (leave()) {
             host.yieldCarrier();
+            slice.restartAt(host.workNanos());
         }
         count.getAndDecrement();
-        slice.restartAt(host.workNanos());
     }
 
     /** Waits until other threads have made tasks claimable, or a few hundred microseconds have passed. */

@@ -9,10 +9,12 @@ public interface ClaimBound {
      */
     long roomAfter(long claimed);
 
-    /**
-     * As {@link #roomAfter}, for a thread that is about to claim: it may wait some microseconds for room, if such waits have paid off.
-     *
-     * @param wanted how many tasks the thread would claim
-     */
-    long awaitRoomAfter(long claimed, int wanted);
+    /** Spins or yields briefly if there is no room and a reader is about to make some. Called by a thread before it claims. */
+    void awaitRoom(Source tasks);
+
+    /** Records how long the latest tasks of the calling thread took on average. */
+    void recordTaskNanos(long nanos);
+
+    /** Adapts the room to the recorded duration. Called only in runs that may claim batches. */
+    void resize();
 }

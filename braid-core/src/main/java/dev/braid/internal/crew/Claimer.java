@@ -1,6 +1,7 @@
 package dev.braid.internal.crew;
 
 import dev.braid.internal.host.Host;
+import dev.braid.internal.host.Spinner;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
@@ -73,13 +74,13 @@ abstract sealed class Claimer permits StrictClaimer, OptimisticClaimer {
      * claim them. This method waits for it, because a task claimed in the meantime could exceed the limit.
      */
     final boolean steal(Worker thief) {
-        for (int spins = 0; reserved > 0; spins++) {
+        for (long spin = 0; reserved > 0; ) {
             for (Worker victim = crew.roster().newest(); victim != null; victim = victim.next()) {
                 if (thief.stealFrom(victim)) {
                     return true;
                 }
             }
-            Spin.once(spins);
+            spin = Spinner.backOff(spin);
         }
         return false;
     }

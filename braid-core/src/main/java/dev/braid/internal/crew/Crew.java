@@ -1,6 +1,8 @@
 package dev.braid.internal.crew;
 
 import dev.braid.internal.host.Host;
+import dev.braid.internal.host.Spinner;
+import dev.braid.internal.host.TimeSlice;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +32,6 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     private static final int MAX_SPARES = 64;
 
     private static final int SMALL_SCOPE_FORKS = 3;
-
-    /** A few microseconds. */
-    private static final int SHORT_RUN_SPINS = 200;
 
     private static final long ONE_ACTIVE = 1;
     private static final long ONE_SPARE = 1L << 32;
@@ -80,6 +79,9 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     private final Claimer claimer;
     private final AbsentWorkers absentWorkers;
 
+    /** The room for results, or null; written before the crew starts. */
+    private @Nullable ClaimBound room;
+
     /** Creates a crew that has not started. Its threads get the class loader of the calling thread. */
     public Crew(Source source, Work work, CrewSettings settings, Roster roster) {
         this.roster = roster;
@@ -89,6 +91,11 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         this.claimer = settings.computing() && settings.batches() ? new OptimisticClaimer(this) : new StrictClaimer(this);
         this.absentWorkers = new AbsentWorkers(this);
         this.enforcer = new CancellationEnforcer(this, settings, roster.joiners);
+    }
+
+    /** Tells the crew what bounds its source. */
+    public void boundBy(ClaimBound room) {
+        this.room = room;
     }
 
     /** Starts work. Does not block; without any tasks the crew is closed when this returns. */
@@ -325,9 +332,8 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
 
     /** Waits a few microseconds without a timer, then a little longer, for a short run to finish. */
     private void awaitShortRun() {
-        for (int spins = 0; spins < SHORT_RUN_SPINS && !isClosed(); spins++) {
-            Thread.onSpinWait();
-        }
+        long deadline = Spinner.deadline(Spinner.PARK_NANOS);
+        while (!isClosed() && Spinner.pause(deadline, 0)) {}
         if (!isClosed()) {
             settings.host().giveWay(1);
         }
@@ -336,6 +342,9 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     /** Called when a thread has claimed its first task. */
     void onFirstTaskClaimed() {
         newWorkerStreak++;
+        if (settings.computing() && settings.batches()) {
+            onTasksTimed(TimeSlice.NANOS); // assume long tasks: threads that run one task each never measure, and the window must shrink
+        }
         settings.host().mayYield(); // in tests another thread may run here, between claim and start
     }
 
@@ -347,12 +356,22 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         settings.host().mayYield(); // as above
     }
 
+    /** Called when a thread has measured its latest tasks. */
+    void onTasksTimed(long nanosPerTask) {
+        if (room != null) {
+            room.recordTaskNanos(nanosPerTask);
+            if (settings.batches()) {
+                room.resize();
+            }
+        }
+    }
+
     /** Returns whether all tasks have started: none can be claimed from the source or from another worker. */
     boolean isFinished() {
         return claimer.reserved() == 0 && source.exhausted();
     }
 
-    /** Returns whether a claim would fail now. If so, the thread leaves instead, because others may be waiting for it to leave. */
+    /** Returns whether a claim would fail now. If so, the thread must not pause, because others may be waiting for it to leave. */
     boolean hasNoTaskNow() {
         return cancelled || (claimer.reserved() == 0 && source.available() == 0);
     }
@@ -387,12 +406,17 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
         return active(state);
     }
 
-    private int limit() {
+    @Override
+    public int limit() {
         return settings.limit() + lentSlots;
     }
 
     /** Assigns up to {@code wanted} tasks to the worker; returns false if there is none for it now. */
     boolean claim(Worker worker, int wanted) {
+        // Reserved and deferred tasks already have their place in the window.
+        if (room != null && claimer.reserved() == 0 && !(source instanceof KeyedSource && source.available() > 0)) {
+            room.awaitRoom(source); // before reserving tasks or locking the iterator, which would make other threads wait too
+        }
         if (freeSlots() < 0) {
             return false;
         }

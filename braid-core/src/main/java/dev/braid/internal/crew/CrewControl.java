@@ -8,6 +8,12 @@ public interface CrewControl {
     /** Starts threads for the tasks that can be claimed, as far as the limit allows. Does not block. */
     void ensureWorkers();
 
+    /** Returns whether there is a task that a thread could start now. */
+    boolean hasTask();
+
+    /** Returns how many threads may be active. */
+    int limit();
+
     /** Returns whether as many threads are active as the limit allows. */
     boolean isAtLimit();
 

@@ -2,6 +2,7 @@ package dev.braid.internal.crew;
 
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Interrupts;
+import dev.braid.internal.host.Spinner;
 import java.lang.invoke.VarHandle;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -24,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * neither counted nor announced.
  */
 public final class ForkSource implements Source, TaskEndListener, UninterruptibleWait.Awaitable {
-
-    private static final int SPINS = 1 << 7;
 
     /** A block that has forked fewer tasks is probably about to join, and would then have to wait for the spinning thread. */
     private static final int MIN_FORKS_TO_SPIN = 8;
@@ -177,17 +176,13 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
      * it takes to start a thread.
      */
     private @Nullable Object poll() {
-        Object task = null;
-        for (int spins = 0; task == null && spins < SPINS && !closed; spins++) {
-            task = waiting.poll();
-            if (task == null) {
-                if (waiter != null || sealed || claimed.get() < MIN_FORKS_TO_SPIN) {
-                    break;
-                }
-                Thread.onSpinWait();
+        for (long spin = 0; spin != Spinner.EXPIRED && !closed; spin = Spinner.spin(spin, Spinner.PARK_NANOS)) {
+            Object task = waiting.poll();
+            if (task != null || waiter != null || sealed || claimed.get() < MIN_FORKS_TO_SPIN) {
+                return task;
             }
         }
-        return task;
+        return null;
     }
 
     @Override

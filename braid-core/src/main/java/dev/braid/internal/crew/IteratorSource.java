@@ -1,6 +1,7 @@
 package dev.braid.internal.crew;
 
 import dev.braid.internal.host.Host;
+import dev.braid.internal.host.Spinner;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Iterator;
@@ -24,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * by a daemon thread of its own.
  */
 public final class IteratorSource implements ElementSource {
-
-    private static final int SPINS = 1 << 7;
 
     /** The maximum time spent pulling one group, because other threads may be waiting for its tasks. */
     private static final long GROUP_NANOS = 50_000;
@@ -146,9 +145,6 @@ public final class IteratorSource implements ElementSource {
     @Override
     public Claim claim(Worker worker, int maxTasks) throws Throwable {
         VarHandle.fullFence(); // required by Source: a thread that closes the source after this sees this worker's phase
-        if (room != null) {
-            room.awaitRoomAfter(claimed, maxTasks); // wait before locking other threads out of the iterator
-        }
         if (!enter()) {
             return claimPulled(worker, maxTasks) ? Claim.TASK : exhausted() ? Claim.NONE : Claim.NOT_NOW;
         }
@@ -185,14 +181,10 @@ public final class IteratorSource implements ElementSource {
     }
 
     private boolean enter() {
-        for (int spins = SPINS; !exhausted(); spins--) {
+        for (long spin = 0; spin != Spinner.EXPIRED && !exhausted(); spin = Spinner.spin(spin, Spinner.PARK_NANOS)) {
             if (!inside && INSIDE.compareAndSet(this, false, true)) {
                 return true;
             }
-            if (spins == 0) {
-                return false;
-            }
-            Thread.onSpinWait();
         }
         return false;
     }

@@ -2,6 +2,7 @@ package dev.braid.internal.crew;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.host.IntrusiveList;
+import dev.braid.internal.host.Spinner;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.HashMap;
@@ -96,8 +97,6 @@ public final class KeyedSource implements Source, TaskEndListener {
         }
     }
 
-    private static final int SPINS = 1 << 7;
-
     private static final VarHandle INSIDE;
 
     static {
@@ -163,7 +162,7 @@ public final class KeyedSource implements Source, TaskEndListener {
     @Override
     public Claim claim(Worker worker, int maxTasks) throws Throwable {
         VarHandle.fullFence(); // required by Source: a thread that closes the source after this sees this worker's phase
-        for (int spins = SPINS; ; spins--) {
+        for (long spin = 0; spin != Spinner.EXPIRED; spin = Spinner.spin(spin, Spinner.PARK_NANOS)) {
             if (assignReadyTask(worker)) {
                 return Claim.TASK;
             }
@@ -182,11 +181,8 @@ public final class KeyedSource implements Source, TaskEndListener {
                     }
                 }
             }
-            if (spins == 0) {
-                return Claim.NOT_NOW;
-            }
-            Thread.onSpinWait();
         }
+        return Claim.NOT_NOW;
     }
 
     private synchronized boolean assignReadyTask(Worker worker) {

@@ -1,5 +1,6 @@
 package dev.braid.internal.crew;
 
+import dev.braid.internal.host.Spinner;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
@@ -67,7 +68,7 @@ public final class ListSource implements ElementSource, IndexedTasks {
                 VarHandle.fullFence(); // Source requires a fence in every claim
                 return Claim.NONE;
             }
-            int count = (int) Math.min(Math.min(maxTasks, size - index), room.awaitRoomAfter(index, maxTasks));
+            int count = (int) Math.min(Math.min(maxTasks, size - index), room.roomAfter(index));
             if (count == 0) {
                 return Claim.NOT_NOW;
             }
@@ -124,8 +125,8 @@ public final class ListSource implements ElementSource, IndexedTasks {
         if (position < CLOSED) {
             return Math.min(position, size);
         }
-        for (int spins = 0; claimedAtClose < 0; spins++) { // the closing thread is between its two writes
-            Spin.once(spins);
+        for (long spin = 0; claimedAtClose < 0; ) { // the closing thread is between its two writes
+            spin = Spinner.backOff(spin);
         }
         return claimedAtClose;
     }

@@ -1,5 +1,7 @@
 package dev.braid.internal.crew;
 
+import dev.braid.internal.host.Spinner;
+
 /**
  * Claims CPU-bound tasks. A thread takes as many as it expects to complete soon, even if the concurrency limit would not let that many run
  * at once. If tasks block after all, the {@link StallWatchdog} gets the reserved ones started.
@@ -48,11 +50,11 @@ final class OptimisticClaimer extends Claimer {
      * and then more would run than the {@link StallWatchdog} guarantees. So if another thread was faster, this one retries.
      */
     private Claim claimFirst(Worker worker) {
-        for (int spins = 0; reserved() > 0; spins++) {
+        for (long spin = 0; reserved() > 0; ) {
             if (takeOverFirst(worker)) {
                 return Claim.TASK;
             }
-            Spin.once(spins);
+            spin = Spinner.backOff(spin);
         }
         return crew.work().claim(worker, 1); // with a batch, the thread would not leave after one task
     }

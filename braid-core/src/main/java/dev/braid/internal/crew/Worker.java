@@ -1,6 +1,7 @@
 package dev.braid.internal.crew;
 
 import dev.braid.internal.host.InterruptHandler;
+import dev.braid.internal.host.Spinner;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Objects;
@@ -176,10 +177,10 @@ public abstract class Worker {
     }
 
     private void publishRemaining(int tasks) {
-        for (int spins = 0; ; spins++) {
+        for (long spin = 0; ; ) {
             long now = state;
             if ((now & PHASE) == INTERRUPTING) {
-                Spin.once(spins); // the canceller will write the state back
+                spin = Spinner.backOff(spin); // the canceller will write the state back
             } else if (STATE.compareAndSet(this, now, now + tasks * ONE_REMAINING)) {
                 return;
             }
@@ -274,10 +275,10 @@ public abstract class Worker {
      * @return whether the task was cancelled while it ran
      */
     public final boolean end() {
-        for (int spins = 0; ; spins++) {
+        for (long spin = 0; ; ) {
             long now = state;
             if ((now & PHASE) == INTERRUPTING) {
-                Spin.once(spins);
+                spin = Spinner.backOff(spin);
             } else if (STATE.compareAndSet(this, now, now - (now & PHASE) + IDLE + ONE_EPOCH)) { // the next index belongs to the next epoch
                 Thread.interrupted(); // an interrupt from Braid, or one left by the task, must not reach the next task
                 return (now & PHASE) != RUNNING;
@@ -294,12 +295,12 @@ public abstract class Worker {
         long known = startClock;
         clearStartClock(); // for threads that read the offset now
         long last;
-        for (int spins = 0; ; spins++) {
+        for (long spin = 0; ; ) {
             last = state;
             if ((last & PHASE) != INTERRUPTING && STATE.compareAndSet(this, last, last - (last & PHASE) + CHANGING)) {
                 break;
             }
-            Spin.once(spins);
+            spin = Spinner.backOff(spin);
         }
         indexOffset--; // keeps the index; other threads wait for the new epoch
         state = last - (last & PHASE) + SHIELDED + ONE_EPOCH;
@@ -319,7 +320,7 @@ public abstract class Worker {
     }
 
     private boolean stealFrom(Worker victim, int divisor) {
-        for (int spins = 0; ; spins++) {
+        for (long spin = 0; ; ) {
             long theirs = victim.state;
             int remaining = remaining(theirs);
             if (remaining == 0) {
@@ -329,7 +330,7 @@ public abstract class Worker {
                 return false; // the canceller will write the state back, and a cancelled batch is not worth stealing
             }
             if ((theirs & PHASE) == CHANGING) {
-                Spin.once(spins);
+                spin = Spinner.backOff(spin);
                 continue;
             }
             int stolen = Math.ceilDiv(remaining, divisor);
@@ -408,7 +409,7 @@ public abstract class Worker {
      * @return whether this call cancelled it
      */
     final boolean cancel(long epoch, boolean interrupt, long nowNanos) {
-        for (int spins = 0; ; spins++) {
+        for (long spin = 0; ; ) {
             long now = state;
             if (epochNumber(now) != epoch) {
                 return false;
@@ -428,7 +429,7 @@ public abstract class Worker {
                         return true;
                     }
                 }
-                case (int) CHANGING -> Spin.once(spins);
+                case (int) CHANGING -> spin = Spinner.backOff(spin);
                 default -> {
                     return false;
                 }
@@ -479,8 +480,8 @@ public abstract class Worker {
     /** Replaces the handler, and waits for a canceller that may have seen the previous one. Called by the worker's own thread. */
     public final void setInterruptHandler(@Nullable InterruptHandler handler) {
         interruptHandler = handler;
-        for (int spins = 0; (state & PHASE) == INTERRUPTING; spins++) {
-            Spin.once(spins);
+        for (long spin = 0; (state & PHASE) == INTERRUPTING; ) {
+            spin = Spinner.backOff(spin);
         }
     }
 
@@ -549,7 +550,7 @@ public abstract class Worker {
      * @return whether the task was not shielded before, so that the caller must unshield it
      */
     public final boolean shield(boolean interrupt) {
-        for (int spins = 0; ; spins++) {
+        for (long spin = 0; ; ) {
             long now = state;
             switch ((int) (now & PHASE)) {
                 case (int) RUNNING -> {
@@ -565,7 +566,7 @@ public abstract class Worker {
                         return true;
                     }
                 }
-                case (int) INTERRUPTING -> Spin.once(spins);
+                case (int) INTERRUPTING -> spin = Spinner.backOff(spin);
                 default -> {
                     return false;
                 }
@@ -579,10 +580,10 @@ public abstract class Worker {
      */
     public final void unshield(boolean interrupt) {
         restartCleanupTime();
-        for (int spins = 0; ; spins++) {
+        for (long spin = 0; ; ) {
             long now = state;
             if ((now & PHASE) == INTERRUPTING) {
-                Spin.once(spins);
+                spin = Spinner.backOff(spin);
                 continue;
             }
             boolean cancelled = (now & PHASE) == SHIELDED_CANCELLED;

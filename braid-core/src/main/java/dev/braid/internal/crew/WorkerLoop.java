@@ -174,6 +174,7 @@ public final class WorkerLoop implements Runnable {
         } else {
             now = host.nanoTimeAt(workNanos);
         }
+        crew.onTasksTimed(slice.stepNanos());
         migrationDue = mayMigrate && now - previous > LONG_TASK_NANOS;
         if (migrationDue) {
             worker.suspendBatch();

@@ -6,7 +6,7 @@ import dev.braid.internal.crew.Claim;
 import dev.braid.internal.crew.Source;
 import dev.braid.internal.crew.TaskEndListener;
 import dev.braid.internal.crew.Worker;
-import dev.braid.internal.fanin.SpinBudget;
+import dev.braid.internal.host.Spinner;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.LiveRun;
@@ -25,13 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueueRun implements Source, TaskEndListener {
 
-    /**
-     * How many times a thread polls for another task before it exits. It spins for a few microseconds, because short tasks often arrive in
-     * quick succession. It polls infrequently, because each poll takes a cache line away from the submitting thread.
-     */
-    private static final int CHECKS = SpinBudget.IS_MULTIPROCESSOR ? 8 : 0;
-
-    private static final int PAUSES_PER_CHECK = 1 << 4;
+    private static final int CHECK_INTERVAL_NANOS = 250;
 
     private final SubmissionGate gate;
     private final ContextNode context;
@@ -129,8 +123,9 @@ final class QueueRun implements Source, TaskEndListener {
     @Override
     public Claim claim(Worker worker, int maxTasks) {
         VarHandle.fullFence(); // required by Source: a thread that closes the source after this sees this worker's phase
-        for (int checks = 0; checks < CHECKS && queue.size() == 0 && !queue.isExhausted(); checks++) {
-            SpinBudget.pause(PAUSES_PER_CHECK);
+        if (queue.size() == 0 && context.host().carriers() > 1) { // short tasks often arrive in quick succession
+            long deadline = Spinner.deadline(8 * CHECK_INTERVAL_NANOS);
+            while (queue.size() == 0 && !queue.isExhausted() && Spinner.pause(deadline, CHECK_INTERVAL_NANOS)) {}
         }
         synchronized (queue) {
             SubmittedTask task = queue.take();

@@ -73,6 +73,9 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
     /** Called when the number of tasks is known, either at the start or once the source is exhausted. May be called more than once. */
     public void onTaskCountKnown(long tasks) {}
 
+    /** Called when a thread has found no task to claim. */
+    public void onNoTask() {}
+
     /** Drops the results, because the run has failed and they may be what fills the heap. */
     public void discard() {}
 

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Why not a queue.</b> The cost of a trivial task is mostly the wait for a cache line or, far longer, for a wakeup. A locked queue
  * that signals every result pays both several times. Here results are delivered in batches. In {@code collect}, the thread with the next
- * result delivers all that are ready. The reader of a stream or stage is not woken for each result while they arrive quickly, at the price
- * of keeping a CPU busy for up to about 25 µs at a time.
+ * result delivers all that are ready. The reader of a stream or stage is not woken for each result while they arrive quickly.
  */
 public final class ResultRing {
 
@@ -116,7 +115,8 @@ public final class ResultRing {
     public boolean mark(long number) {
         while (true) {
             @Nullable Object[] known = cells;
-            Object found = CELL.compareAndExchange(known, at(known, number), null, MARK);
+            boolean fits = !grows || number - window.delivered() < known.length;
+            Object found = fits ? CELL.compareAndExchange(known, at(known, number), null, MARK) : MOVING;
             if (found != MOVING) {
                 return found == null || found == MARK;
             }

@@ -1,6 +1,9 @@
 package dev.braid.internal.fanin;
 
 import dev.braid.internal.crew.ClaimBound;
+import dev.braid.internal.crew.Source;
+import dev.braid.internal.host.Spinner;
+import dev.braid.internal.host.TimeSlice;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,7 +36,13 @@ public final class Window implements ClaimBound {
      */
     private static final int BATCHES = 1 << 4;
 
-    private static final int PAUSES_PER_CHECK = 1 << 4;
+    /** Shorter tasks are unlikely to block, and take little longer than waking a thread. */
+    private static final long SHORT_TASK_NANOS = 50_000;
+
+    /** Long enough for the operating system to wake a platform reader. */
+    private static final int MAX_SPIN_NANOS = 16_000;
+
+    private static final int CHECK_INTERVAL_NANOS = 300;
 
     private final long minSize;
     private final boolean elastic;
@@ -60,8 +69,14 @@ public final class Window implements ClaimBound {
     /** Whether room must be followed by starting threads; set by threads that found none, before they check again. */
     private volatile boolean awaited;
 
-    /** For waits for room; null if they do not pay. */
-    private @Nullable SpinBudget spin;
+    /** The approximate duration of recent tasks; written by their threads. */
+    private volatile long taskNanos = TimeSlice.NANOS;
+
+    /** Whether the reader may need a worker's carrier to make room; written by the reader. */
+    private volatile boolean readerNeedsCarrier;
+
+    /** For waits for room; null if there is no reader. */
+    private @Nullable Spinner spinner;
 
     /** Creates a window of {@code size} results; without a limit, running tasks may exceed it. */
     public Window(long size, boolean limited) {
@@ -85,7 +100,22 @@ public final class Window implements ClaimBound {
 
     /** Tells the window that a thread delivers results and does nothing else, so that short waits for room may pay. */
     public void expectReader() {
-        spin = SpinBudget.IS_MULTIPROCESSOR ? new SpinBudget(PAUSES_PER_CHECK) : null;
+        spinner = new Spinner(MAX_SPIN_NANOS, 1);
+    }
+
+    /** Tells the window that the reader is a virtual thread, and that tasks may occupy all carriers. */
+    public void yieldToReader() {
+        if (!readerNeedsCarrier) {
+            readerNeedsCarrier = true;
+        }
+    }
+
+    public long taskNanos() {
+        return taskNanos;
+    }
+
+    public boolean hasShortTasks() {
+        return taskNanos < SHORT_TASK_NANOS;
     }
 
     /** Returns how many results may be held back now. */
@@ -93,9 +123,8 @@ public final class Window implements ClaimBound {
         return size;
     }
 
-    /** Returns whether the window is larger while tasks take microseconds. */
-    public boolean isElastic() {
-        return elastic;
+    public boolean hasGrown() {
+        return size > minSize;
     }
 
     /** Returns how many results may ever be held back. */
@@ -124,32 +153,30 @@ public final class Window implements ClaimBound {
     }
 
     @Override
-    public long awaitRoomAfter(long claimed, int wanted) {
-        if (elastic) {
-            resize(wanted == 1 ? minSize : Math.min((BATCHES + minSize) * wanted, MAX_ELASTIC));
+    public void awaitRoom(Source tasks) {
+        if (spinner == null || room(tasks.claimed()) > 0 || tasks.exhausted()) {
+            return;
         }
-        long room = room(claimed);
-        if (room > 0) {
-            return room;
-        }
-        SpinBudget known = spin;
-        if (known == null) {
-            return roomAfter(claimed);
-        }
-        long enough = Math.max(1, size / 8); // waiting for one would mean waiting for each
-        for (int checks = known.checks(); checks > 0; checks--) {
-            known.pause();
-            room = room(claimed);
-            if (room >= enough) {
-                known.learn(true);
-                return room;
+        if (hasShortTasks() && (readerNeedsCarrier || !Thread.currentThread().isVirtual())) {
+            Thread.yield(); // cheaper than exiting and being replaced
+            if (room(tasks.claimed()) > 0) {
+                return;
             }
         }
-        known.learn(false);
-        return roomAfter(claimed);
+        long enough = Math.max(1, size / 8); // waiting for one would mean waiting for each
+        spinner.spinUntil(() -> room(tasks.claimed()) >= enough, CHECK_INTERVAL_NANOS);
     }
 
-    private void resize(long fitting) {
+    @Override
+    public void recordTaskNanos(long nanos) {
+        if (Math.abs(nanos - taskNanos) > taskNanos / 4) { // all threads read this cache line, so small changes are ignored
+            taskNanos = nanos;
+        }
+    }
+
+    @Override
+    public void resize() {
+        long fitting = Math.clamp((BATCHES + minSize) * TimeSlice.BATCH_NANOS / taskNanos, minSize, Math.min(4 * size, maxSize()));
         if (fitting != size) {
             size = fitting;
             bound = 0; // to be computed again
@@ -164,9 +191,13 @@ public final class Window implements ClaimBound {
         if (!reserving) {
             return completed.get() - delivered() < size ? Long.MAX_VALUE : 0;
         }
-        long finished = delivered() + skipped.get();
-        bound = finished + size;
-        return Math.max(0, finished + size - claimed);
+        long knownSize = size;
+        long end = delivered() + skipped.get() + knownSize;
+        bound = end;
+        if (size != knownSize) {
+            bound = 0; // this thread may have overwritten the reset in resize()
+        }
+        return Math.max(0, end - claimed);
     }
 
     /** Counts a result that will be delivered. */

@@ -5,8 +5,8 @@
  * them.
  *
  * <p>{@code ListFanIn}, {@code NoResultFanIn}, {@code OutcomesFanIn}, {@code QuorumFanIn} and {@code CollectorFanIn} serve the forms.
- * {@code ResultArray} holds results by index; {@code CollectorWatchdog} keeps a slow collector from taking a slot; {@code SpinBudget}
- * decides how long threads spin; {@code Tolerance} specifies how many tasks may fail.
+ * {@code ResultArray} holds results by index; {@code CollectorWatchdog} keeps a slow collector from taking a slot; {@code Tolerance}
+ * specifies how many tasks may fail.
  */
 @NullMarked
 package dev.braid.internal.fanin;

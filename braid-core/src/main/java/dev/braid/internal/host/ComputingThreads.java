@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs long CPU-bound tasks for {@code perCore()} and {@code forComputing()}. A virtual thread that computes keeps its carrier and starves
  * other virtual threads. A platform thread does not, but starting platform threads up front would make short runs many times slower. So a
- * few virtual threads may compute, most carriers are left to others, and platform threads do the rest.
+ * few virtual threads may compute, most carriers are left to others, and platform threads do the rest. They are not pooled, because
+ * thread-locals would then leak between runs (P11).
  */
 final class ComputingThreads {
 

@@ -118,11 +118,10 @@ public interface Host extends Executor {
         LockSupport.park(blocker);
     }
 
-    /**
-     * As {@link #parkForTasks(Object)}, for at most {@code nanos}, while results accumulate. Returns at once in tests that run one thread
-     * at a time.
-     */
-    default void parkForTasks(Object blocker, long nanos) {}
+    /** Returns how many virtual threads run in parallel; 0 in tests, where no result may be delayed until a timer fires. */
+    default int carriers() {
+        return 0;
+    }
 
     /**
      * Signals that the calling thread has submitted a task that it may wait for outside of Braid. Tests that run tasks on the caller's

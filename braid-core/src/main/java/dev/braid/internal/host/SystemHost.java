@@ -40,7 +40,7 @@ public final class SystemHost implements Host {
     private final AtomicLong stacksSpentUntil = new AtomicLong(System.nanoTime() - SECOND);
 
     private SystemHost() {
-        FullHeap.initialize(CarrierTurns.class);
+        FullHeap.initialize(CarrierTurns.class, Spinner.class);
     }
 
     @Override
@@ -134,8 +134,8 @@ public final class SystemHost implements Host {
     }
 
     @Override
-    public void parkForTasks(Object blocker, long nanos) {
-        TimedPark.park(blocker, nanos);
+    public int carriers() {
+        return ComputingThreads.CARRIERS;
     }
 
     /** A platform thread simply yields, as in {@link #giveWay}. */

@@ -13,7 +13,7 @@ public final class TimeSlice {
     public static final long NANOS = 2_000_000;
 
     /** How long a batch may take: long compared with claiming it, and short compared with a slice. */
-    private static final long BATCH_NANOS = 100_000;
+    public static final long BATCH_NANOS = 100_000;
 
     private static final long SHORT_STRIDE_NANOS = 25_000;
     private static final long LONG_STRIDE_NANOS = 50_000;
@@ -28,6 +28,7 @@ public final class TimeSlice {
     private int batchSize = 1;
     private long start = NOT_STARTED;
     private long lastReading;
+    private long stepNanos = NANOS;
 
     /** Counts a step, and returns whether it is time to read the clock. Keeps returning true until {@link #recordReading} is called. */
     public boolean countStep() {
@@ -74,9 +75,14 @@ public final class TimeSlice {
         return batchSize;
     }
 
+    /** Returns the average duration of the last steps, or a whole slice if none has been measured. */
+    public long stepNanos() {
+        return stepNanos;
+    }
+
     private void adapt(long strideNanos) {
-        long fitting = BATCH_NANOS * stride / Math.max(1, strideNanos);
-        batchSize = (int) Math.clamp(fitting, 1, Math.min(MAX_BATCH, 2L * batchSize));
+        stepNanos = Math.max(1, strideNanos / stride);
+        batchSize = (int) Math.clamp(BATCH_NANOS / stepNanos, 1, Math.min(MAX_BATCH, 2L * batchSize));
         if (strideNanos > LONG_STRIDE_NANOS) {
             stride = Math.max(1, stride / 2);
         } else if (strideNanos < SHORT_STRIDE_NANOS) {

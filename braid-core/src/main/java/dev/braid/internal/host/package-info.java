@@ -10,7 +10,7 @@
  * when to yield, and {@code CarrierTurns} lets it do so fairly. A {@code Watchdog} runs a periodic check as long as there is anything to
  * check, and a {@code TimerChain} is a sequence of timers that can be closed. {@link dev.braid.internal.host.FullHeap} describes what
  * happens when memory runs out. {@code Cancellation} and {@code Interrupts} abort waits; {@code ContextClassLoader} sets the class loader
- * for user code, and {@code BraidLog} writes to the log.
+ * for user code, and {@code BraidLog} writes to the log. A {@code Spinner} waits for handoffs between threads.
  *
  * <p>One {@code braid-callback} thread is enough while actions are quick. Every 20 ms, {@code braid-monitor} checks whether they are slow
  * or blocked, and if so adds threads in doubling batches. Even {@code braid-timer} can block: {@code Thread.interrupt()} closes the channel

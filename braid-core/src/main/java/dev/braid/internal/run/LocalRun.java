@@ -136,6 +136,7 @@ public final class LocalRun<A extends @Nullable Object> {
         fanIn.attach(termination);
         if (fanIn instanceof StreamingFanIn<?, ?> streaming) {
             ((ElementSource) tasks).boundBy(streaming.window());
+            crew.boundBy(streaming.window());
             streaming.attachCrew(crew);
         }
         if (fanIn instanceof CollectorFanIn<?, ?, ?, ?> collecting) {

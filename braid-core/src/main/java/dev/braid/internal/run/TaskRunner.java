@@ -84,8 +84,11 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         } catch (Throwable thrown) {
             onSourceThrew((TaskWorker) worker, thrown);
         }
-        if (claim != Claim.TASK && !sized && context.ownCause() == null) {
-            reportTaskCount();
+        if (claim != Claim.TASK) {
+            fanIn.onNoTask();
+            if (!sized && context.ownCause() == null) {
+                reportTaskCount();
+            }
         }
         return claim;
     }

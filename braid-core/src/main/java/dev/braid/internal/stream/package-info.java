@@ -4,8 +4,8 @@
  *
  * <p>{@code StreamForm} and {@code ResultSpliterator} create the stream, and {@code LostRunLog} reports it if it is abandoned.
  * {@code ParallelRun} is the run of a parallel stage ({@code ParallelStageSpec}, {@code ParallelFanIn}), and {@code GroupRun} runs tasks
- * that may add more tasks; both extend {@code NestedRun}. Results wait in a {@code ResultBuffer}, which {@code StreamFanIn} and
- * {@code ParallelFanIn} fill; a {@code ResultSource} delivers them to the reader, and a {@code ReaderForm} describes the kind of reader.
+ * that may add more tasks; both extend {@code NestedRun}. Results wait in a {@code BufferingFanIn}, which {@code StreamFanIn} and
+ * {@code ParallelFanIn} extend; a {@code ResultSource} delivers them to the reader, and a {@code ReaderForm} describes the kind of reader.
  */
 @NullMarked
 package dev.braid.internal.stream;

@@ -3,6 +3,7 @@ package dev.braid.internal.crew;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.internal.host.ContextClassLoader;
+import dev.braid.internal.host.Spinner;
 import dev.braid.internal.host.SystemHost;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +88,7 @@ class WorkerTest {
     void P5_waiting_for_another_thread_keeps_the_interrupt_flag() {
         Thread.currentThread().interrupt();
 
-        Spin.once(Integer.MAX_VALUE);
+        Spinner.backOff(Spinner.EXPIRED);
 
         assertThat(Thread.interrupted()).isTrue();
     }

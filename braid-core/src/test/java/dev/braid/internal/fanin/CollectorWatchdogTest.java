@@ -56,6 +56,16 @@ class CollectorWatchdogTest {
         }
 
         @Override
+        public boolean hasTask() {
+            return true;
+        }
+
+        @Override
+        public int limit() {
+            return 1;
+        }
+
+        @Override
         public boolean isAtLimit() {
             return true;
         }

@@ -9,6 +9,7 @@ import dev.braid.internal.crew.IteratorSource;
 import dev.braid.internal.crew.ListSource;
 import dev.braid.internal.crew.Worker;
 import dev.braid.internal.plan.Policy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -40,17 +41,31 @@ class WindowTest {
     }
 
     @Test
-    void P8_the_default_window_for_tasks_that_compute_grows_only_while_threads_claim_several() {
+    void P8_the_default_window_for_cpu_bound_tasks_grows_only_while_they_take_microseconds() {
         var window = Policy.planOf(FanOut.limit(2).forComputing()).newWindow();
 
-        window.awaitRoomAfter(0, 1);
-        assertThat(window.size()).isEqualTo(4);
+        assertThat(sizesAfter(window, 1_000_000, 500_000)).containsOnly(4L);
+        assertThat(sizesAfter(window, 80_000, 80_000, 80_000)).containsExactly(16L, 25L, 25L);
+        assertThat(sizesAfter(window, 10_000, 10_000, 10_000)).containsExactly(100L, 200L, 200L);
+        assertThat(sizesAfter(window, 1, 1, 1, 1)).containsExactly(800L, 3_200L, 8_192L, 8_192L);
+        assertThat(sizesAfter(window, 1_000_000)).containsExactly(4L);
+    }
 
-        window.awaitRoomAfter(0, 10);
-        assertThat(window.size()).isEqualTo(200);
+    @Test
+    void P8_other_windows_never_grow() {
+        assertThat(sizesAfter(Policy.planOf(FanOut.limit(2)).newWindow(), 1, 1)).containsOnly(4L);
+        assertThat(sizesAfter(Policy.planOf(FanOut.perCore().withWindow(5)).newWindow(), 1, 1)).containsOnly(5L);
+        assertThat(sizesAfter(Policy.planOf(FanOut.limit(10_000).forComputing()).newWindow(), 1, 1)).containsOnly(20_000L);
+    }
 
-        window.awaitRoomAfter(0, 1);
-        assertThat(window.size()).isEqualTo(4);
+    private static List<Long> sizesAfter(Window window, long... taskNanos) {
+        List<Long> sizes = new ArrayList<>();
+        for (long nanos : taskNanos) {
+            window.recordTaskNanos(nanos);
+            window.resize();
+            sizes.add(window.size());
+        }
+        return sizes;
     }
 
     private static Claim claim(ElementSource tasks) throws Throwable {

@@ -81,9 +81,11 @@ public final class CallerThreadHost extends ForwardingHost implements AutoClosea
         carriers.get().parkForTasks(delegate(), blocker);
     }
 
-    /** Returns at once: no other thread brings results. */
+    /** No other thread brings results, so there are no batches to wait for. */
     @Override
-    public void parkForTasks(Object blocker, long nanos) {}
+    public int carriers() {
+        return 0;
+    }
 
     @Override
     public void onTaskSubmitted() {

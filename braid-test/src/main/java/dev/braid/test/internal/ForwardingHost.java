@@ -81,8 +81,8 @@ public abstract class ForwardingHost implements Host {
     }
 
     @Override
-    public void parkForTasks(Object blocker, long nanos) {
-        delegate.parkForTasks(blocker, nanos);
+    public int carriers() {
+        return delegate.carriers();
     }
 
     @Override

@@ -3,27 +3,17 @@ package dev.braid.pipeline.internal.graph;
 import dev.braid.Context;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.host.Interrupts;
+import dev.braid.internal.host.Spinner;
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.run.TaskWorker;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The place where one thread waits until other threads have something for it: it spins for a moment, then parks. It has an estimate of its
- * own for how long to spin, because the threads of many segments may wait at once: with the longer spins of a {@code SpinBudget}, they keep
- * the processors from one another.
- */
+/** The place where one thread waits until other threads have something for it: it spins for a moment, then parks. */
 public final class Gate implements Waker {
 
-    /** The most checks before a thread parks. They take some microseconds, about as long as to park and be woken. */
-    private static final int MAX_CHECKS = 16;
-
-    /** Pauses between two checks: time for the other side to deliver some elements without losing the cache line for each. */
-    private static final int PAUSES_PER_CHECK = 8;
-
-    /** After this many waits without a spin, spinning is tried again. */
-    private static final int WAITS_WITHOUT_SPIN = 64;
+    private static final int CHECK_INTERVAL_NANOS = 150;
 
     /**
      * The thread that waits. It writes this before it checks its condition again; other threads read it after they have made the condition
@@ -31,10 +21,7 @@ public final class Gate implements Waker {
      */
     private volatile @Nullable Thread waiting;
 
-    /** How many checks the next spin makes; grows while spins succeed. Of the waiting thread, like the next. */
-    private int checks = MAX_CHECKS / 2;
-
-    private int waitsUntilSpin;
+    private final Spinner spinner = new Spinner(Spinner.PARK_NANOS / 2, 64); // short, because many segments may compete for the CPUs
 
     @Override
     public void wake() {
@@ -46,21 +33,7 @@ public final class Gate implements Waker {
 
     /** Spins for a moment; returns whether {@code ready} holds by then. */
     boolean spin(BooleanSupplier ready) {
-        if (checks == 0 && --waitsUntilSpin <= 0) {
-            checks = 2;
-            waitsUntilSpin = WAITS_WITHOUT_SPIN;
-        }
-        for (int check = 0; check < checks; check++) {
-            if (ready.getAsBoolean()) {
-                checks = Math.min(MAX_CHECKS, checks + 2);
-                return true;
-            }
-            for (int pause = 0; pause < PAUSES_PER_CHECK; pause++) {
-                Thread.onSpinWait();
-            }
-        }
-        checks = Math.max(0, checks - 1);
-        return ready.getAsBoolean();
+        return spinner.spinUntil(ready, CHECK_INTERVAL_NANOS);
     }
 
     /**

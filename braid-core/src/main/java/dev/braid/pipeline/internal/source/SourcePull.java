@@ -4,6 +4,7 @@ import dev.braid.Context;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.TimeSlice;
+import dev.braid.internal.run.TaskWorker;
 import dev.braid.pipeline.internal.graph.Pull;
 
 /** An opened source that produces elements on the pulling thread. Every long-running loop on a pipeline thread pulls from one. */
@@ -33,7 +34,9 @@ public abstract class SourcePull extends Pull {
         long now = host.workNanos();
         boolean hasWaited = slice.hasGapUntil(now);
         if (slice.recordReading(now)) {
-            if (!hasWaited) {
+            // CPU-bound runs leave most carriers free anyway, and yielding here would keep all their workers from the source.
+            TaskWorker worker = TaskWorker.current();
+            if (!hasWaited && (worker == null || !worker.run().plan().threads().computing())) {
                 host.yieldCarrier();
             }
             slice.restartAt(host.workNanos());

@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.stage;
 
+import dev.braid.internal.host.Spinner;
 import dev.braid.pipeline.internal.graph.BranchStage;
 import dev.braid.pipeline.internal.graph.Branches;
 import dev.braid.pipeline.internal.graph.OpeningContext;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Branches that pull from one input themselves: a branch that is free takes the next element. One branch pulls at a time. */
 final class SharedBranches implements Branches {
 
-    private static final int SPINS = 1 << 6;
+    private static final int SPIN_NANOS = 1_000;
 
     private final int number;
     private final ReentrantLock lock = new ReentrantLock();
@@ -140,11 +141,10 @@ final class SharedBranches implements Branches {
      * Acquires the lock, or gives up after a short spin. Most inputs return their next element in less time than it takes to park a thread.
      */
     private boolean tryLock() {
-        for (int spins = 0; spins < SPINS; spins++) {
+        for (long spin = 0; spin != Spinner.EXPIRED; spin = Spinner.spin(spin, SPIN_NANOS)) {
             if (!lock.isLocked() && lock.tryLock()) {
                 return true;
             }
-            Thread.onSpinWait();
         }
         return false;
     }

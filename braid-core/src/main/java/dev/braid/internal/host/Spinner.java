@@ -1,0 +1,131 @@
+package dev.braid.internal.host;
+
+import java.util.function.BooleanSupplier;
+
+/**
+ * Waits briefly for a handoff from another thread, because parking and waking a thread take as long as many handoffs.
+ *
+ * <p>Spinning pays only while the other thread runs on another CPU, and only success shows whether it does. So a success allows the longest
+ * spin, and each failure shortens the next. Once the budget is zero, waits skip the spin, except for retries with exponential backoff.
+ * Spinning therefore costs almost nothing where it never pays, as with a thousand stages on two CPUs.
+ *
+ * <p>Spins are bounded by {@link System#nanoTime}: the pause instruction is several times longer on some CPUs than on others, and a
+ * {@link Host}'s clock may stand still. Any waiting thread writes the fields without a lock, since a lost update only affects the estimate.
+ */
+public final class Spinner extends CacheLinePadding {
+
+    /** About the cost of parking and waking a virtual thread, or of starting another. */
+    public static final int PARK_NANOS = 2_000;
+
+    /** Returned by {@link #spin} when its time is up. */
+    public static final long EXPIRED = Long.MIN_VALUE;
+
+    /** How much longer a platform thread spins, because the operating system is slower to wake it. */
+    private static final int PLATFORM_FACTOR = 8;
+
+    private static final int STEPS = 8;
+    private static final int MAX_SKIPS = 1024;
+
+    /** After this many successes one wait parks. Two threads that always find each other spinning would never free their carriers. */
+    private static final int MAX_STREAK = 1000;
+
+    private final int maxNanos;
+    private final int minSkips;
+    private int budget;
+    private int skips;
+    private int skipsLeft;
+    private int streak;
+
+    /** Creates a spinner that retries rarely, for places where it could keep a CPU from other threads with work to do. */
+    public Spinner() {
+        this(PARK_NANOS, 64);
+    }
+
+    /** Creates a spinner that spins for up to {@code maxNanos} on a virtual thread, and first retries after {@code minSkips} waits. */
+    public Spinner(int maxNanos, int minSkips) {
+        this.maxNanos = maxNanos;
+        this.minSkips = skipsLeft = skips = minSkips;
+        this.budget = maxNanos / STEPS;
+    }
+
+    /** Spins until {@code ready} holds, checking it every {@code intervalNanos}. Returns false if the caller should park instead. */
+    public boolean spinUntil(BooleanSupplier ready, int intervalNanos) {
+        int nanos = budgetNanos();
+        if (nanos == 0) {
+            return ready.getAsBoolean();
+        }
+        long deadline = deadline(nanos);
+        boolean succeeded = ready.getAsBoolean();
+        while (!succeeded && pause(deadline, intervalNanos)) {
+            succeeded = ready.getAsBoolean();
+        }
+        learn(succeeded);
+        return succeeded;
+    }
+
+    /** Returns how long the calling thread should spin, or 0. Called once for each wait. */
+    public int budgetNanos() {
+        int nanos = budget;
+        if (streak >= MAX_STREAK) {
+            streak = 0;
+            return 0;
+        }
+        if (nanos == 0 && --skipsLeft <= 0) {
+            nanos = skips == MAX_SKIPS ? maxNanos : maxNanos / 4;
+            skipsLeft = skips = Math.min(MAX_SKIPS, 2 * skips);
+        }
+        return Thread.currentThread().isVirtual() ? nanos : PLATFORM_FACTOR * Math.min(nanos, PARK_NANOS);
+    }
+
+    /** Records the outcome of a spin. */
+    public void learn(boolean succeeded) {
+        if (succeeded) {
+            streak++;
+            budget = maxNanos;
+            skipsLeft = skips = minSkips;
+        } else {
+            budget = Math.max(0, budget - maxNanos / STEPS);
+        }
+    }
+
+    /** Returns the deadline of a spin that starts now. */
+    public static long deadline(int nanos) {
+        return System.nanoTime() + nanos;
+    }
+
+    /**
+     * Pauses between two checks, or returns false if the deadline has passed. Each check takes a cache line away from the other thread, so
+     * a longer interval lets that thread hand off several elements at once.
+     */
+    public static boolean pause(long deadline, int intervalNanos) {
+        long start = System.nanoTime();
+        if (deadline - start <= 0) {
+            return false;
+        }
+        do {
+            Thread.onSpinWait();
+        } while (intervalNanos > 0 && System.nanoTime() - start < Math.min(intervalNanos, deadline - start));
+        return true;
+    }
+
+    /**
+     * Takes one step of a spin that lasts {@code nanos} regardless of earlier outcomes. The {@code state} is 0 at first, and then the
+     * previous result, so a loop that succeeds at once never reads the clock.
+     */
+    public static long spin(long state, int nanos) {
+        return state == 0 ? deadline(nanos) : pause(state, 0) ? state : EXPIRED;
+    }
+
+    /** Like {@link #spin}, but then keeps parking briefly. For waiting on a thread that is between two writes. Preserves interrupts. */
+    public static long backOff(long state) {
+        if (state != EXPIRED) {
+            return spin(state, PLATFORM_FACTOR * PARK_NANOS);
+        }
+        boolean interrupted = Thread.interrupted(); // or parking would return at once
+        TimedPark.park(1); // the other thread may need this carrier, and yielding would starve timers: see CarrierTurns
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return EXPIRED;
+    }
+}
