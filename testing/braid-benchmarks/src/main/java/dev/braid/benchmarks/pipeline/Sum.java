@@ -1,15 +1,15 @@
 package dev.braid.benchmarks.pipeline;
 
 /** Adds up numbers without boxing the intermediate sums. For one thread at a time. */
-final class Sum {
+public final class Sum {
 
     private long total;
 
-    void add(long element) {
+    public void add(long element) {
         total += element;
     }
 
-    long total() {
+    public long total() {
         return total;
     }
 }

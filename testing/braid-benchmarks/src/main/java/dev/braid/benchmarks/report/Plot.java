@@ -43,6 +43,7 @@ public final class Plot {
         SVGGraphics2D svg = switch (part.section().chart()) {
             case Section.Bars _ -> drawBars(part);
             case Section.Lines lines -> draw(LineChart.of(part, lines), LineChart.HEIGHT);
+            case Section.Ratios ratios -> draw(LineChart.of(part, ratios), LineChart.HEIGHT);
         };
         Files.createDirectories(file.getParent());
         Files.writeString(file, svg.getSVGElement(part.section().id()) + "\n");

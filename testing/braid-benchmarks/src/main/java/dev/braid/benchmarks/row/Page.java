@@ -12,6 +12,8 @@ public enum Page {
     OVERHEAD("overhead", Sections::overhead),
     CHANNELS("channels", Sections::channels),
     PIPELINES("pipelines", Sections::pipelines),
+    STREAMING("streaming", Sections::streaming),
+    CALLERS("callers", Sections::callers),
     TELEMETRY("telemetry", Sections::telemetry),
     EXECUTORS("executors", Sections::executors),
     PERMITS("permits", Sections::permits),

@@ -21,6 +21,9 @@ public record Section(String id, String title, String text, List<Row> rows, Char
     /** A line for each candidate, over an x-axis that has one of the {@code values} for each row. */
     public record Lines(String axis, List<Integer> values) implements Chart {}
 
+    /** Like {@link Lines}, but with a logarithmic x-axis, and each value divided by the {@code baseline} candidate's. */
+    public record Ratios(String axis, List<Integer> values, String baseline) implements Chart {}
+
     /** Creates a section that is plotted as bars. */
     public Section(String id, String title, String text, List<Row> rows) {
         this(id, title, text, rows, new Bars());

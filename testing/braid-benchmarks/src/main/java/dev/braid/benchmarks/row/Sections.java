@@ -61,6 +61,14 @@ public final class Sections {
                 FusedStages.section(size));
     }
 
+    static List<Section> streaming(Size size) {
+        return TaskSizes.ALL.stream().map(sweep -> sweep.section(size)).toList();
+    }
+
+    static List<Section> callers(Size size) {
+        return List.of(ConcurrentCallers.section(size));
+    }
+
     static List<Section> telemetry(Size size) {
         return List.of(Telemetry.section(size), WatchedRuns.section(size));
     }
