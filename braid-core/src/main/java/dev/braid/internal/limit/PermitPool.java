@@ -2,7 +2,6 @@ package dev.braid.internal.limit;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.host.IntrusiveList;
-import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;

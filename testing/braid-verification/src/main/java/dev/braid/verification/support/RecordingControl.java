@@ -41,6 +41,16 @@ public final class RecordingControl implements FanIn.Control, CrewControl {
     public void ensureWorkers() {}
 
     @Override
+    public boolean hasTask() {
+        return false;
+    }
+
+    @Override
+    public int limit() {
+        return Integer.MAX_VALUE;
+    }
+
+    @Override
     public boolean isAtLimit() {
         return false;
     }
