@@ -282,7 +282,9 @@ final class CheckedRun {
             failed += outcome instanceof Outcome.Failure ? 1 : 0;
         }
         int tolerated = shape.policies().tolerated();
-        require(tolerated < 0 || failed <= tolerated, "P2 more failures than tolerated: " + failed);
+        // A running task may fail just as the deadline stops the run. It remains a failure, although the deadline decides the result.
+        int racing = !partial ? 0 : shape.limit() == 0 ? shape.tasks() : shape.limit();
+        require(tolerated < 0 || failed <= tolerated + racing, "P2 more failures than tolerated: " + failed);
     }
 
     private boolean isOf(int task, Outcome<?> outcome, boolean maybeCancelled) {
