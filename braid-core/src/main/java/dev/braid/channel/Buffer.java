@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 abstract class Buffer {
 
     /** About how long it takes to add or remove an element. */
-    static final int NANOS_PER_ELEMENT = 10;
+    static final int NANOS_PER_ELEMENT = 30;
 
     /** Appends an element; returns false if there is no room. Under the senders' lock. */
     abstract boolean offer(Object element);

@@ -9,7 +9,7 @@ import java.lang.invoke.VarHandle;
  * A lock for critical sections of a few instructions.
  *
  * <p>Its holder waits for nothing but other spin locks. So a holder's thread is almost always running, and a short spin almost always gets
- * the lock. Threads park briefly if the holder has lost its CPU, or is itself waiting for the next lock.
+ * the lock. Threads yield and then park if the holder has lost its CPU, or is itself waiting for the next lock.
  */
 class SpinLock extends CacheLinePadding {
 
@@ -22,6 +22,8 @@ class SpinLock extends CacheLinePadding {
             throw new ExceptionInInitializerError(e);
         }
     }
+
+    private static final int YIELDS = 10;
 
     /** 1 while held. Set by CAS and cleared by the holder. */
     private volatile int held;
@@ -37,8 +39,15 @@ class SpinLock extends CacheLinePadding {
     }
 
     private void contend() {
+        int yields = 0;
         for (long spin = 0; held != 0 || !HELD.compareAndSet(this, 0, 1); ) {
-            spin = Spinner.backOff(spin);
+            if (spin != Spinner.EXPIRED) {
+                spin = Spinner.spin(spin, Spinner.PARK_NANOS);
+            } else if (yields++ < YIELDS) {
+                Thread.yield();
+            } else {
+                spin = Spinner.backOff(spin);
+            }
         }
     }
 }

@@ -15,14 +15,18 @@ import java.util.function.BooleanSupplier;
 public final class Spinner extends CacheLinePadding {
 
     /** About the cost of parking and waking a virtual thread, or of starting another. */
-    public static final int PARK_NANOS = 2_000;
+    public static final int PARK_NANOS = 3_000;
 
     /** Returned by {@link #spin} when its time is up. */
     public static final long EXPIRED = Long.MIN_VALUE;
 
+    /** Outlasts the wakeup of the other thread. With shorter spins, threads that have parked once keep taking turns to park. */
+    private static final int DEFAULT_NANOS = 2 * PARK_NANOS;
+
     /** How much longer a platform thread spins, because the operating system is slower to wake it. */
     private static final int PLATFORM_FACTOR = 8;
 
+    private static final int BACKOFF_NANOS = 50_000;
     private static final int STEPS = 8;
     private static final int MAX_SKIPS = 1024;
 
@@ -38,7 +42,7 @@ public final class Spinner extends CacheLinePadding {
 
     /** Creates a spinner that retries rarely, for places where it could keep a CPU from other threads with work to do. */
     public Spinner() {
-        this(PARK_NANOS, 64);
+        this(DEFAULT_NANOS, 64);
     }
 
     /** Creates a spinner that spins for up to {@code maxNanos} on a virtual thread, and first retries after {@code minSkips} waits. */
@@ -74,7 +78,7 @@ public final class Spinner extends CacheLinePadding {
             nanos = skips == MAX_SKIPS ? maxNanos : maxNanos / 4;
             skipsLeft = skips = Math.min(MAX_SKIPS, 2 * skips);
         }
-        return Thread.currentThread().isVirtual() ? nanos : PLATFORM_FACTOR * Math.min(nanos, PARK_NANOS);
+        return Thread.currentThread().isVirtual() ? nanos : PLATFORM_FACTOR * Math.min(nanos, DEFAULT_NANOS);
     }
 
     /** Records the outcome of a spin. */
@@ -122,7 +126,10 @@ public final class Spinner extends CacheLinePadding {
             return spin(state, PLATFORM_FACTOR * PARK_NANOS);
         }
         boolean interrupted = Thread.interrupted(); // or parking would return at once
-        TimedPark.park(1); // the other thread may need this carrier, and yielding would starve timers: see CarrierTurns
+        if (interrupted) {
+            TimedPark.park(1); // consumes the permit that each interrupt leaves, or this thread would never free its carrier
+        }
+        TimedPark.park(BACKOFF_NANOS); // the other thread may need this carrier, and yielding would starve timers: see CarrierTurns
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
