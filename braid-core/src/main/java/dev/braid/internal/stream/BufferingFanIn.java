@@ -28,9 +28,9 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
     /** The reader spins for half of the window, but for no more results than this. */
     private static final int MAX_SPIN_RESULTS = 1 << 8;
 
-    private static final int MAX_SPIN_NANOS = 12_000;
+    private static final int MAX_SPIN_NANOS = 30_000;
     private static final int CHECK_NANOS_PER_RESULT = 300;
-    private static final int MAX_CHECK_NANOS = 1_000;
+    private static final int MAX_CHECK_NANOS = 2_500;
 
     private final Window window;
     private final ResultRing ring;
