@@ -199,10 +199,7 @@ public final class Select<R extends @Nullable Object, X extends Exception> {
 
     /** Returns how long to keep trying all cases before parking. */
     private int budget(long nanos) {
-        if (otherwise != null || nanos < Exchange.MIN_NANOS_TO_SPIN || cases.isEmpty()) {
-            return 0;
-        }
-        return spinner().budgetNanos();
+        return otherwise != null || nanos < Exchange.MIN_NANOS_TO_SPIN || cases.isEmpty() ? 0 : spinner().budgetNanos();
     }
 
     /** Returns the spinner of the first case, standing in for all of them. */

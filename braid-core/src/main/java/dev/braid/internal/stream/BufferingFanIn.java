@@ -32,7 +32,6 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
     private static final int CHECK_NANOS_PER_RESULT = 300;
     private static final int MAX_CHECK_NANOS = 2_500;
 
-    private final Window window;
     private final ResultRing ring;
 
     /** The number of results so far, if they are read as completed; null if they are read in order. */
@@ -60,7 +59,6 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
 
     BufferingFanIn(Window window, boolean ordered) {
         super(window);
-        this.window = window;
         this.ring = new ResultRing(window);
         window.expectReader();
         this.tail = ordered ? null : new AtomicLong();
@@ -68,7 +66,7 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
 
     /** Puts the result of the task with this index. */
     void put(long index, Object result) {
-        window.countCompleted();
+        window().countCompleted();
         long number = tail == null ? index : tail.getAndIncrement();
         if (ring.put(number, result) && number >= batchEnd) { // an earlier mark is left over from a wait that was cut short
             wake();
@@ -79,7 +77,7 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
     protected void onTolerated(long index) {
         if (tail == null) {
             put(index, ResultRing.LEFT_OUT);
-        } else if (window.countSkipped()) {
+        } else if (window().countSkipped()) {
             crew().ensureWorkers();
         }
     }
@@ -107,10 +105,7 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
     }
 
     void wake() {
-        Thread thread = waitingReader;
-        if (thread != null) {
-            LockSupport.unpark(thread);
-        }
+        LockSupport.unpark(waitingReader); // does nothing if null
     }
 
     /** Returns about how many results were not taken yet. */
@@ -120,7 +115,7 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
 
     /** Returns whether there is a result to read, or none will come. */
     boolean isReady() {
-        return ring.has(window.delivered()) || closed;
+        return ring.has(window().delivered()) || closed;
     }
 
     // For the reader
@@ -134,9 +129,9 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
     Object take(Runnable beforeWaiting, Runnable afterWaiting) throws InterruptedException {
         while (true) {
             boolean last = closed;
-            Object next = ring.take(window.delivered());
+            Object next = ring.take(window().delivered());
             if (next != null) {
-                if (window.countDelivered()) {
+                if (window().countDelivered()) {
                     crew().ensureWorkers();
                 }
                 if (next != ResultRing.LEFT_OUT) {
@@ -145,7 +140,7 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
             } else if (last) {
                 return ResultSource.END;
             } else {
-                if (window.isAwaited()) {
+                if (window().isAwaited()) {
                     crew().ensureWorkers();
                 }
                 waitForMore(beforeWaiting, afterWaiting);
@@ -154,9 +149,9 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
     }
 
     private void waitForMore(Runnable beforeWaiting, Runnable afterWaiting) throws InterruptedException {
-        long first = window.delivered();
+        long first = window().delivered();
         long now = crew().host().workNanos();
-        boolean keepsUp = 2 * (now - wokenAt) < window.taskNanos() * (first - emptyCount); // delaying a slow reader would delay the run
+        boolean keepsUp = 2 * (now - wokenAt) < window().taskNanos() * (first - emptyCount); // delaying a slow reader would delay the run
         long interval = first == emptyCount ? Long.MAX_VALUE : (now - emptyAt) / (first - emptyCount); // between recent results
         emptyAt = now;
         emptyCount = first;
@@ -164,12 +159,12 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
         int carriers = crew().host().carriers();
         boolean needsCarrier = virtual && crew().limit() >= carriers;
         if (needsCarrier) {
-            window.yieldToReader();
+            window().yieldToReader();
         }
-        if (carriers > 1 && !window.hasGrown()) {
-            spin(first, Math.min(interval, window.taskNanos()), needsCarrier ? SPIN_NANOS / 2 : SPIN_NANOS);
+        if (carriers > 1 && !window().hasGrown()) {
+            spin(first, Math.min(interval, window().taskNanos()), needsCarrier ? SPIN_NANOS / 2 : SPIN_NANOS);
         }
-        if (carriers > 0 && (window.hasGrown() || (!virtual && keepsUp && window.hasShortTasks() && !ring.has(first)))) {
+        if (carriers > 0 && (window().hasGrown() || (!virtual && keepsUp && window().hasShortTasks() && !ring.has(first)))) {
             awaitBatch(first, interval);
         }
         if (!ring.has(first)) {
@@ -185,7 +180,7 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
 
     /** Spins for several results, if they are expected within {@code nanos}. */
     private void spin(long first, long interval, long nanos) {
-        int several = Math.clamp(window.size() / 2, 1, MAX_SPIN_RESULTS);
+        int several = Math.clamp(window().size() / 2, 1, MAX_SPIN_RESULTS);
         int budget = interval > Math.max(TRIVIAL_NANOS, nanos / several) ? 0 : spinner.budgetNanos();
         if (budget > 0) {
             long deadline = Spinner.deadline(Math.min(budget, MAX_SPIN_NANOS));
@@ -197,7 +192,7 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
 
     private void awaitBatch(long first, long interval) {
         if (batcher == null) {
-            batcher = new ResultBatcher(window, crew(), this::wake);
+            batcher = new ResultBatcher(window(), crew(), this::wake);
         }
         waitingReader = Thread.currentThread();
         try {
@@ -215,7 +210,7 @@ abstract class BufferingFanIn<V extends @Nullable Object> extends StreamingFanIn
     private void await(Host host) throws InterruptedException {
         waitingReader = Thread.currentThread();
         try {
-            while (ring.mark(window.delivered()) && !closed) {
+            while (ring.mark(window().delivered()) && !closed) {
                 if (Interrupts.interrupted()) {
                     throw new InterruptedException();
                 }

@@ -25,10 +25,7 @@ public final class Gate implements Waker {
 
     @Override
     public void wake() {
-        Thread thread = waiting;
-        if (thread != null) {
-            LockSupport.unpark(thread);
-        }
+        LockSupport.unpark(waiting); // does nothing if null
     }
 
     /** Spins for a moment; returns whether {@code ready} holds by then. */

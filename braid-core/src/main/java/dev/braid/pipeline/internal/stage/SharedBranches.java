@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** Branches that pull from one input themselves: a branch that is free takes the next element. One branch pulls at a time. */
 final class SharedBranches implements Branches {
 
-    private static final int SPIN_NANOS = 1_000;
-
     private final int number;
     private final ReentrantLock lock = new ReentrantLock();
     private final Segment inputSegment;
@@ -141,7 +139,7 @@ final class SharedBranches implements Branches {
      * Acquires the lock, or gives up after a short spin. Most inputs return their next element in less time than it takes to park a thread.
      */
     private boolean tryLock() {
-        for (long spin = 0; spin != Spinner.EXPIRED; spin = Spinner.spin(spin, SPIN_NANOS)) {
+        for (long spin = 0; spin != Spinner.EXPIRED; spin = Spinner.spin(spin, Spinner.PARK_NANOS / 2)) {
             if (!lock.isLocked() && lock.tryLock()) {
                 return true;
             }
