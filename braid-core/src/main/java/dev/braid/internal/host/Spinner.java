@@ -27,6 +27,7 @@ public final class Spinner extends CacheLinePadding {
     private static final int PLATFORM_FACTOR = 8;
 
     private static final int BACKOFF_NANOS = 50_000;
+    private static final int MAX_PAUSES_PER_TICK = 16;
     private static final int STEPS = 8;
     private static final int MAX_SKIPS = 1024;
 
@@ -55,15 +56,13 @@ public final class Spinner extends CacheLinePadding {
     /** Spins until {@code ready} holds, checking it every {@code intervalNanos}. Returns false if the caller should park instead. */
     public boolean spinUntil(BooleanSupplier ready, int intervalNanos) {
         int nanos = budgetNanos();
-        if (nanos == 0) {
-            return ready.getAsBoolean();
-        }
-        long deadline = deadline(nanos);
         boolean succeeded = ready.getAsBoolean();
-        while (!succeeded && pause(deadline, intervalNanos)) {
-            succeeded = ready.getAsBoolean();
+        if (nanos > 0) {
+            for (long deadline = deadline(nanos); !succeeded && pause(deadline, intervalNanos); ) {
+                succeeded = ready.getAsBoolean();
+            }
+            learn(succeeded);
         }
-        learn(succeeded);
         return succeeded;
     }
 
@@ -99,17 +98,18 @@ public final class Spinner extends CacheLinePadding {
 
     /**
      * Pauses between two checks, or returns false if the deadline has passed. Each check takes a cache line away from the other thread, so
-     * a longer interval lets that thread hand off several elements at once.
+     * a longer interval lets that thread hand off several elements at once. Also returns false if the clock does not advance: a coarse
+     * clock would prolong the spin, and one that a model checker has frozen would never end it.
      */
     public static boolean pause(long deadline, int intervalNanos) {
         long start = System.nanoTime();
-        if (deadline - start <= 0) {
-            return false;
-        }
-        do {
+        long nanos = Math.min(Math.max(1, intervalNanos), deadline - start);
+        long elapsed = 0;
+        for (int pauses = 0; elapsed < nanos && (elapsed > 0 || pauses < MAX_PAUSES_PER_TICK); pauses++) {
             Thread.onSpinWait();
-        } while (intervalNanos > 0 && System.nanoTime() - start < Math.min(intervalNanos, deadline - start));
-        return true;
+            elapsed = System.nanoTime() - start;
+        }
+        return elapsed > 0;
     }
 
     /**
