@@ -105,7 +105,7 @@ final class RingBuffer extends Buffer {
 
     @Override
     int pauseNanos() {
-        return NANOS_PER_ELEMENT * Math.clamp(capacity / 2, 4, SegmentedBuffer.LENGTH);
+        return NANOS_PER_ELEMENT * Math.clamp(capacity / 2, 2, SegmentedBuffer.LENGTH);
     }
 
     @Override

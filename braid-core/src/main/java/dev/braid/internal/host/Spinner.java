@@ -104,12 +104,12 @@ public final class Spinner extends CacheLinePadding {
     public static boolean pause(long deadline, int intervalNanos) {
         long start = System.nanoTime();
         long nanos = Math.min(Math.max(1, intervalNanos), deadline - start);
-        long elapsed = 0;
+        long elapsed = System.nanoTime() - start; // without an interval, reading the clock is enough of a pause
         for (int pauses = 0; elapsed < nanos && (elapsed > 0 || pauses < MAX_PAUSES_PER_TICK); pauses++) {
             Thread.onSpinWait();
             elapsed = System.nanoTime() - start;
         }
-        return elapsed > 0;
+        return nanos > 0 && elapsed > 0;
     }
 
     /**
