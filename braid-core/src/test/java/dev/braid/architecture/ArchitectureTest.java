@@ -130,7 +130,7 @@ class ArchitectureTest {
                 "UndeliveredResults.add", "WaitQueue.trySelect");
         List<String> reports = List.of(
                 "Failures.suppress", "PipelineSubscription.toSignalledFailure", "RunTermination.addThrownByCancelled",
-                "RunTermination.fail", "RunTermination.withFailures", "WorkerLoop.nameAfterTask");
+                "RunTermination.withFailures", "WorkerLoop.nameAfterTask");
 
         assertThat(CORE.stream()
                         .filter(type -> !type.getPackageName().matches(".*\\.(wire|member|remote)"))

@@ -11,6 +11,7 @@ import dev.braid.FanOutException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Spliterator;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +29,18 @@ class StreamTest {
     void elements_come_in_order() {
         try (Stream<Long> stream = Pipeline.range(0, 10_000).map(i -> i).stream()) {
             assertThat(stream.toList()).isEqualTo(LongStream.range(0, 10_000).boxed().toList());
+        }
+    }
+
+    @Test
+    void a_parallel_stream_skips_and_limits_in_encounter_order() {
+        Pipeline<String> lines = Pipeline.of("header", "row 1", "row 2", "footer");
+
+        try (Stream<String> stream = lines.stream()) {
+            assertThat(stream.spliterator().hasCharacteristics(Spliterator.ORDERED)).isTrue();
+        }
+        try (Stream<String> stream = lines.stream()) {
+            assertThat(stream.parallel().skip(1).limit(2).toList()).containsExactly("row 1", "row 2");
         }
     }
 

@@ -209,7 +209,11 @@ public final class ForkSource implements Source, TaskEndListener, Uninterruptibl
     }
 
     private void drop(Object task) {
-        dropped.accept(task);
+        try {
+            dropped.accept(task);
+        } catch (Throwable noMemoryOrStack) {
+            // The run has been cancelled or has failed. Its owner would wait forever unless every task is counted.
+        }
         countEnded();
     }
 

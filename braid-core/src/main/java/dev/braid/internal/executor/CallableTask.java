@@ -53,6 +53,10 @@ final class CallableTask extends SubmittedTask implements Callable<@Nullable Obj
         }
     }
 
+    void failUnlessDone(Throwable thrown) {
+        future.fail(thrown);
+    }
+
     @Override
     void fail(Throwable thrown) {
         future.fail(thrown);

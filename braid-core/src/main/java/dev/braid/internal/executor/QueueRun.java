@@ -153,6 +153,10 @@ final class QueueRun implements Source, TaskEndListener {
     @Override
     public boolean onEnded(Object task) {
         removeDeferred((SubmittedTask) task); // its key function may have failed
+        Throwable failure = run.termination().failure();
+        if (failure != null && task instanceof CallableTask callable) {
+            callable.failUnlessDone(failure); // there may have been no memory to report its outcome
+        }
         queue.countEnded();
         return false;
     }
@@ -196,7 +200,7 @@ final class QueueRun implements Source, TaskEndListener {
 
     private void abort(SubmittedTask task) {
         task.closeAdmission();
-        task.fail(Objects.requireNonNull(run.context().ownCause()));
+        task.fail(Objects.requireNonNull(run.termination().cause()));
     }
 
     @Override

@@ -63,9 +63,9 @@ public final class ResultArray {
         blocks = NONE;
     }
 
-    /** Returns the first {@code size} results as an unmodifiable list. */
+    /** Returns the first {@code size} results in the JDK's unmodifiable list, whose class serialization libraries know. */
     <R extends @Nullable Object> List<R> toList(long size) {
-        return new Results<>(blocksWith(size), Math.toIntExact(size));
+        return Collections.unmodifiableList(new Results<R>(blocksWith(size), Math.toIntExact(size)));
     }
 
     /** Compacts the first {@code size} results by removing {@link #ABSENT} entries, preserving order; returns how many remain. */
@@ -146,7 +146,7 @@ public final class ResultArray {
 
         /** Serializes as an ordinary list. */
         private Object writeReplace() {
-            return Collections.unmodifiableList(new ArrayList<>(this));
+            return new ArrayList<>(this);
         }
     }
 }

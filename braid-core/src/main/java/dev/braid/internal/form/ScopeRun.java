@@ -245,7 +245,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
      * not reported to the block.
      */
     private @Nullable Throwable exceptionAtEnd(@Nullable InterruptedException interrupt, @Nullable Throwable escaped, boolean interrupted) {
-        Throwable cause = context.ownCause();
+        Throwable cause = termination.cause();
         if (interrupt == null && escaped == null && (cause == null || cause == reportedCause || isCancelledByItself())) {
             return null;
         }
@@ -325,7 +325,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
 
     private void cancelDropped(Object fork) {
         run.onForkDropped((ForkTask<?, ?>) fork);
-        Throwable cause = context.ownCause();
+        Throwable cause = termination.cause();
         ((ForkTask<?, ?>) fork).onDropped(cause == null ? Exceptions.cancelled(label(), " has finished") : cause);
         ((ForkTask<?, ?>) fork).announceEnd();
     }
@@ -339,7 +339,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     // Joining
 
     boolean isCancelled() {
-        return context.isCancelled();
+        return context.isCancelled() || termination.failure() != null;
     }
 
     @Override
@@ -357,7 +357,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         block.hold();
         try {
             InterruptedException interrupt = awaitQuiet();
-            if (interrupt != null || context.isCancelled()) {
+            if (interrupt != null || isCancelled()) {
                 if (!termination.acceptPartialAnswer(interrupt)) {
                     throw report(interrupt, method);
                 }
@@ -440,7 +440,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
     }
 
     private RuntimeException report(@Nullable InterruptedException interrupt, String method) {
-        reportedCause = context.ownCause();
+        reportedCause = termination.cause();
         thrown = termination.exception(method, interrupt);
         return Exceptions.<RuntimeException>sneakyThrow(thrown);
     }

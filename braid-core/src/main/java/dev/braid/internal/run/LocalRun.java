@@ -122,7 +122,7 @@ public final class LocalRun<A extends @Nullable Object> {
         // The per-key limit wraps the window: a deferred task keeps its place in the window, so the first missing result always has room.
         this.source = plan.elements().limit(tasks, plan.limits().windowSize());
         this.unstarted = UnstartedTasks.of(plan.elements());
-        this.progress = new RunProgress(plan, source, roster);
+        this.progress = new RunProgress(plan, tasks, source, roster);
         this.context = new RunContext(parent, plan.run().enclosingDeadline(parent), progress, form, observation, this::cancelTasks);
         this.termination = new RunTermination(context, progress, fanIn);
         var runner = new TaskRunner<T, R>(
@@ -164,8 +164,8 @@ public final class LocalRun<A extends @Nullable Object> {
     // Starting
 
     /**
-     * Prepares a run that its owner finishes only some time after the tasks have finished. The run leaves the list of live runs as soon as
-     * they have.
+     * Prepares a run that its owner finishes only some time after the tasks have finished. As soon as they have, the run leaves the list of
+     * live runs, and no deadline or cancellation can change its outcome.
      *
      * @param action called by the last thread at that point; must not block
      */
@@ -311,6 +311,13 @@ public final class LocalRun<A extends @Nullable Object> {
     /** Joins and concludes the run. Returns false if another call has concluded it. */
     public boolean finish() {
         join();
+        try {
+            if (!concluded) {
+                termination.checkAllTasksReported();
+            }
+        } catch (Throwable thrown) {
+            termination.fail(thrown);
+        }
         return conclude();
     }
 
@@ -498,13 +505,20 @@ public final class LocalRun<A extends @Nullable Object> {
         @Override
         public void onClosed() {
             Runnable action = afterTasks;
-            if (action != null) {
+            if (action == null) {
+                results.onClosed();
+                return;
+            }
+            try {
+                if (progress.areAllTasksReported()) {
+                    context.complete();
+                }
                 LiveRuns.remove(context.live());
+            } catch (Throwable thrown) {
+                termination.fail(thrown); // before the owner is woken
             }
             results.onClosed();
-            if (action != null) {
-                action.run();
-            }
+            action.run();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.braid.internal.run;
 
+import dev.braid.internal.crew.ElementSource;
 import dev.braid.internal.crew.KeyedSource;
 import dev.braid.internal.crew.KeyedSource.KeyedTask;
 import dev.braid.internal.crew.Roster;
@@ -21,13 +22,23 @@ public final class RunProgress {
     private final Source source;
     private final Roster roster;
 
+    /** Whether the tasks are the elements of an input, as opposed to forks. */
+    private final boolean hasElements;
+
     /** When the run started, by the host's clock; written before the first task starts. */
     private long startedAt;
 
-    RunProgress(RunPlan plan, Source source, Roster roster) {
+    /**
+     * Creates a view of a run.
+     *
+     * @param tasks the tasks of the run
+     * @param source the same tasks, under the run's per-key limit, if any
+     */
+    RunProgress(RunPlan plan, Source tasks, Source source, Roster roster) {
         this.plan = plan;
         this.source = source;
         this.roster = roster;
+        this.hasElements = tasks instanceof ElementSource;
     }
 
     RunPlan plan() {
@@ -62,6 +73,19 @@ public final class RunProgress {
         TaskCounts sum = new TaskCounts();
         workers().forEach(worker -> worker.addTo(sum));
         return sum;
+    }
+
+    /**
+     * Returns whether the source has no more tasks, and the fan-in has received the outcome of each one. Called when no task is running.
+     * The forks that a scope drops are left out, because each of them shows that it was cancelled.
+     */
+    boolean areAllTasksReported() {
+        long reported = 0;
+        for (Worker worker = roster.newest(); worker != null; worker = worker.next()) {
+            reported += ((TaskWorker) worker).reportedTasks();
+        }
+        OptionalLong size = source.size();
+        return size.isPresent() && reported == (hasElements ? size.getAsLong() : source.claimed());
     }
 
     /** Returns how many tasks are running. */

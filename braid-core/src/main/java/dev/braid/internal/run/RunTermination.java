@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * <p>One CAS decides why a run ends early. It sets the cause of the run's context: a task's failure, the deadline, the caller's interrupt,
  * the parent's cancellation, or a complete result. Only the thread whose CAS succeeds cancels the tasks, so no consequence of the
  * cancellation can be mistaken for its cause.
+ *
+ * <p>A missing cause does not prove success, because setting one takes memory and stack, if only to load a class. So a failure that cannot
+ * cancel the context is still kept, and a run without a cause has a result only once {@link #checkAllTasksReported} has counted its tasks.
  */
 public final class RunTermination implements FanIn.Control {
 
@@ -51,8 +54,8 @@ public final class RunTermination implements FanIn.Control {
     @GuardedBy("this")
     private @Nullable CleanupFailures cleanupFailures;
 
-    /** The failure that cancelled the run; written by the thread that won, read after the join. */
-    private @Nullable Throwable failure;
+    /** The failure that stopped the run; written by the thread that won, or by one that was unable to cancel the context. */
+    private volatile @Nullable Throwable failure;
 
     // Used by the caller's thread only: whether the failure shows the call site, and whether an exception shows the later failures.
     private boolean showsCallSite;
@@ -87,23 +90,38 @@ public final class RunTermination implements FanIn.Control {
      */
     @Override
     public void fail(Throwable thrown) {
+        try {
+            cancelOrKeep(thrown);
+        } catch (Throwable noMemoryOrStack) {
+            Throwable cause = context.ownCause();
+            if (failure == null && (cause == null || cause == thrown)) {
+                failure = thrown;
+                stopTasks();
+            }
+        }
+    }
+
+    /** Stops the tasks as far as that is possible without cancelling their context. */
+    private void stopTasks() {
+        try {
+            context.cancelled();
+        } catch (Throwable noMemoryOrStack) {
+            // The remaining tasks run to completion, and the caller then receives the failure.
+        }
+    }
+
+    private void cancelOrKeep(Throwable thrown) {
         if (thrown instanceof OutOfMemoryError full && FullHeap.isMemoryShort()) {
             context.dropPartialResult(full);
         }
         if (!plan.failures().partialOnDeadline()) {
             fanIn.discard();
         }
-        if (context.cancel(thrown)) {
+        if (context.cancel(thrown) && failure == null) {
             failure = thrown;
             fanIn.discard();
-            return;
-        }
-        try {
-            if (!keepIfError(thrown)) {
-                laterFailures.add(thrown);
-            }
-        } catch (OutOfMemoryError full) {
-            // The caller still receives the cause of the cancellation.
+        } else if (!keepIfError(thrown)) {
+            laterFailures.add(thrown);
         }
     }
 
@@ -214,14 +232,28 @@ public final class RunTermination implements FanIn.Control {
 
     // After the join
 
-    /** Returns the failure that cancelled the run, or null. */
+    /** Fails a run that has no cause although the outcome of one of its tasks has not reached the fan-in. */
+    void checkAllTasksReported() {
+        if (cause() == null && !progress.areAllTasksReported()) {
+            fail(new IllegalStateException(plan.label() + " stopped after " + progress.counts().done()
+                    + " tasks without recording why, probably for lack of memory or stack; its result would be incomplete"));
+        }
+    }
+
+    /** Returns the failure that stopped the run, or null. */
     public @Nullable Throwable failure() {
         return failure;
     }
 
-    /** Returns whether the fan-in has a result: the run was not cancelled, or was cancelled only because its result was complete. */
+    /** Returns why the run stopped early, or null. Unlike the cause of its context, this includes a failure that could not cancel it. */
+    public @Nullable Throwable cause() {
+        Throwable failed = failure;
+        return failed == null ? context.ownCause() : failed;
+    }
+
+    /** Returns whether the fan-in has a result: the run did not stop early, or was cancelled only because its result was complete. */
     boolean hasAnswer() {
-        return context.ownCause() == null || isSatisfied();
+        return cause() == null || isSatisfied();
     }
 
     private boolean isSatisfied() {
@@ -239,11 +271,11 @@ public final class RunTermination implements FanIn.Control {
                 size.isPresent() ? OptionalLong.of(size.getAsLong() - counts.ended()) : size,
                 Duration.ofNanos(context.host().nanoTime() - progress.startedAt()),
                 end(),
-                Optional.ofNullable(context.ownCause()));
+                Optional.ofNullable(cause()));
     }
 
     private Observer.End end() {
-        Throwable cause = context.ownCause();
+        Throwable cause = cause();
         if (cause == null) {
             return Observer.End.COMPLETED;
         }
@@ -345,7 +377,7 @@ public final class RunTermination implements FanIn.Control {
 
     /** Returns whether the caller gets partial results: the deadline cancelled the run, and the plan allows them. */
     public boolean acceptPartialAnswer(@Nullable InterruptedException interrupt) {
-        if (!plan.failures().partialOnDeadline() || !context.isCancelledByDeadline()) {
+        if (!plan.failures().partialOnDeadline() || !context.isCancelledByDeadline() || failure != null) {
             return false;
         }
         if (interrupt != null) {

@@ -25,6 +25,9 @@ public final class TaskCounts {
     private long failed;
     private long cancelled;
 
+    /** How many of the failed and cancelled tasks the fan-in has accepted. Read only after the join. */
+    private long reportedWithoutResult;
+
     void addSuccess() {
         SUCCEEDED.setOpaque(this, succeeded + 1);
     }
@@ -37,11 +40,21 @@ public final class TaskCounts {
         CANCELLED.setOpaque(this, cancelled + 1);
     }
 
+    void addReportedWithoutResult() {
+        reportedWithoutResult++;
+    }
+
+    /** Returns how many outcomes the fan-in has accepted. A success is counted only once it has. */
+    long reported() {
+        return succeeded + reportedWithoutResult;
+    }
+
     /** Adds the counts of another worker. */
     void add(TaskCounts other) {
         succeeded += (long) SUCCEEDED.getOpaque(other);
         failed += (long) FAILED.getOpaque(other);
         cancelled += (long) CANCELLED.getOpaque(other);
+        reportedWithoutResult += other.reportedWithoutResult;
     }
 
     long succeeded() {

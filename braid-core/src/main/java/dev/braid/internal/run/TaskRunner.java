@@ -209,6 +209,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         ContextNode call = task instanceof ForkedTask fork ? fork.callContext(context) : context;
         termination.adoptNotes(failure, call); // before the fan-in, which may hand the exception to another thread
         fanIn.onFailed(task, index, failure);
+        worker.counts().addReportedWithoutResult();
         termination.nameTask(failure, call, index, element);
         worker.releaseHeld(); // any cancellation that the failure causes has started, so no other task starts with these permits
         listener.taskAborted(worker, index, new Outcome.Failure<>(failure, worker.attempts()));
@@ -222,6 +223,9 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         }
         Object element = Wrapper.unwrap(task);
         fanIn.onCancelled(task, index, cause, thrown);
+        if (task instanceof ForkedTask) { // a fork may be cancelled on its own, whereas a cancelled element leaves a gap in the result
+            worker.counts().addReportedWithoutResult();
+        }
         termination.nameCancelledTask(thrown, index, element);
         worker.releaseHeld();
         listener.taskAborted(worker, index, new Outcome.Cancelled<>(cause, Optional.of(thrown), worker.attempts()));

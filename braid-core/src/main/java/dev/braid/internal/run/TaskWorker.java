@@ -288,6 +288,11 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
         }
     }
 
+    /** Returns how many outcomes of this worker's tasks the fan-in has accepted. Called after the join. */
+    long reportedTasks() {
+        return (hasSucceeded ? 1 : 0) + (counts == null ? 0 : counts.reported());
+    }
+
     /** Adds this worker's counts to {@code sum}. */
     void addTo(TaskCounts sum) {
         if (hasSucceeded) {

@@ -74,6 +74,6 @@ public final class ResultSpliterator<R extends @Nullable Object> implements Spli
 
     @Override
     public int characteristics() {
-        return 0;
+        return ORDERED;
     }
 }
