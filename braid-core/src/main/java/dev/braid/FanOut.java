@@ -3,6 +3,7 @@ package dev.braid;
 import dev.braid.engine.Engine;
 import dev.braid.engine.RemoteFanOut;
 import dev.braid.internal.executor.FanOutExecutor;
+import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.Policy;
 import dev.braid.internal.remote.RemoteAccess;
 import dev.braid.internal.run.LiveRuns;
@@ -564,14 +565,17 @@ public sealed interface FanOut extends CallForms permits Policy {
      * <li>after {@link Parts#cancelOptional()}: the results that neither the block nor a part has retrieved,
      * <li>the result of the slower attempt of a {@linkplain #withHedge hedge},
      * <li>each result that is {@linkplain Retry#onResult retried}, before the delay, so the next attempt must return another object,
-     * <li>the results of a pipeline's parallel stages that {@code drop}, {@code distinct}, {@code sample} or {@code debounce} leaves out,
-     *     and those that neither a function nor the sink has received when the pipeline finishes,
+     * <li>the results of a {@linkplain dev.braid.pipeline.Pipeline pipeline's} parallel stage that no function or sink will receive,
      * <li>the result of an {@linkplain #executor() executor}'s task whose future was cancelled, and those that {@code invokeAny} or an
      *     interrupted {@code invokeAll} does not return.
      * </ul>
      * An object that several tasks return counts as one result, and is not discarded if the call returns it. Streams and collectors receive
      * results one at a time, however, so an object they have already received is still discarded if another task returns it again and that
      * result is never delivered.
+     *
+     * <p>Results are compared by identity, because two equal connections both need closing. The exception is IDs, which are strings, boxed
+     * numbers, {@code BigInteger}s, {@code BigDecimal}s and UUIDs. An ID is not discarded if it equals one that its hedge, {@code race},
+     * {@code firstSuccess}, {@code quorum} or {@code invokeAny} returns, or that a pipeline's {@code distinct} has kept.
      *
      * <p>The action runs in a {@linkplain Context#shielded() shield}, on the calling thread or a task's thread, and may be called
      * concurrently. It does not necessarily see the values that this policy {@linkplain #withPropagator propagates} to tasks. Any exception
@@ -604,8 +608,11 @@ public sealed interface FanOut extends CallForms permits Policy {
      */
     <T> FanOut handlingUnstarted(Class<T> type, TaskConsumer<? super T, ?> action);
 
-    /** Returns a policy that closes {@linkplain #handlingDiscarded discarded} results if they are {@link AutoCloseable}. */
+    /**
+     * Returns a policy that closes {@linkplain #handlingDiscarded discarded} results if they are {@link AutoCloseable}. In a pipeline, it
+     * also covers the parallel stages that have no handler, and the results that {@code count()} has counted.
+     */
     default FanOut closingDiscarded() {
-        return handlingDiscarded(AutoCloseable.class, AutoCloseable::close);
+        return handlingDiscarded(AutoCloseable.class, DiscardHandler.CLOSE);
     }
 }

@@ -68,6 +68,23 @@ import java.util.stream.Stream;
  * Upstream of branches, this holds if all branches handle failed elements, or a stage after the branches does. A branch that is read during
  * the run by a function, such as the one passed to {@link #using}, is treated as not handling them.
  *
+ * <p><b>Discarded results.</b> The result of a parallel stage is either received by user code, or {@linkplain FanOut#handlingDiscarded
+ * discarded} once, as soon as no stage can deliver it: when a stage skips it, or when the stage or buffer that holds it is closed. Source
+ * elements and the results of sequential stages are never discarded.
+ *
+ * <ul>
+ * <li>A function has received a result if it returns another object for it, rejects it or throws. It has not if it passes the same object
+ *     on, or only computes a key, a weight, an order or a {@code partition}. The functions of {@code flatMap}, collectors, sinks and
+ *     listeners, including a {@link FanOut#handlingUnstarted} action, always receive their arguments. Receiving a batch or an outcome means
+ *     receiving the results in it, and a result that one branch or sliding window has delivered is not discarded from another.
+ * <li>A result goes to the first handler that has an action for its type: the handler of the stage that produced it, the handler of
+ *     {@link #under}, or the handler of a stage outside the {@code flatMap}, {@code groupBy} or {@code using} that it is nested in. Such an
+ *     outer stage never gets strings, numbers or UUIDs, which may be another table's IDs. Finally, {@link FanOut#closingDiscarded()} on any
+ *     stage covers the other stages of its pipeline, and those nested in it.
+ * <li>A result that is passed on keeps its first handler. The JDK caches small boxed numbers, so Braid cannot tell whether a function that
+ *     returns 7 for 7 has passed it on. It assumes so, unless that function's stage has a different handler of its own.
+ * </ul>
+ *
  * <p><b>Elements</b> are never null. Writes made by a stage while it processes an element are visible to the next stage.
  *
  * @param <T> the type of the elements
@@ -307,8 +324,9 @@ public final class Pipeline<T> extends Stages<T> {
 
     /**
      * Returns this pipeline with {@code policy} applied to the run as a whole. The policy supplies the run's name, task names, deadline and
-     * timeout, grace period, observers, interrupt behavior, and the values to propagate to its threads. Parallel stages propagate the
-     * values specified by their own policies. Settings for concurrency, attempts, task failures and unstarted tasks have no effect.
+     * timeout, grace period, observers, interrupt behavior, the values to propagate to its threads, and the discard handler for parallel
+     * stages that have none. Parallel stages propagate the values specified by their own policies. Settings for concurrency, attempts, task
+     * failures and unstarted tasks have no effect.
      *
      * <p>{@link FanOut#withoutInterrupts} and {@link FanOut#withCleanUpTime} also cover the stages upstream of a parallel stage, even
      * though they run on that stage's threads. The function of a parallel stage follows the stage's own policy.

@@ -20,13 +20,11 @@ import dev.braid.pipeline.internal.sink.Reduction;
 import dev.braid.pipeline.internal.sink.StreamReader;
 import dev.braid.pipeline.internal.sink.WritingSinks;
 import java.io.OutputStream;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collector;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,11 +68,6 @@ public abstract sealed class Sinks<T> permits Stages {
         return PipelineRun.call(policy(), watcher(), "Pipeline." + form, last(), loop);
     }
 
-    private <A extends @Nullable Object> A runForElements(String form, SimpleLoop<A> loop, Function<A, Collection<?>> elements)
-            throws InterruptedException {
-        return PipelineRun.callForElements(policy(), watcher(), "Pipeline." + form, last(), (pull, _) -> loop.run(pull), elements);
-    }
-
     /** Calls {@code consumer} with each element, sequentially. */
     public final void forEach(TaskConsumer<? super T, ? extends Exception> consumer) throws InterruptedException {
         var each = UserFunctions.untypedConsumer(Objects.requireNonNull(consumer, "consumer"));
@@ -83,7 +76,7 @@ public abstract sealed class Sinks<T> permits Stages {
 
     /** Returns all elements in an unmodifiable list. */
     public final List<T> toList() throws InterruptedException {
-        return runForElements("toList", FoldingSinks::<T>toList, list -> list);
+        return run("toList", FoldingSinks::<T>toList);
     }
 
     /** Accumulates all elements with {@code collector} and returns the result. The collector is used by a single thread. */
@@ -126,14 +119,17 @@ public abstract sealed class Sinks<T> permits Stages {
         return PipelineRun.call(policy(), watcher(), "Pipeline.reduce", reduction.taskStage(last(), policy), (pull, _) -> reduction.reduce(pull));
     }
 
-    /** Returns the number of elements. */
+    /**
+     * Returns the number of elements. {@link FanOut#closingDiscarded()} closes each result once it has been counted, but counted results
+     * are never passed to a {@link FanOut#handlingDiscarded} action, which might undo them.
+     */
     public final long count() throws InterruptedException {
-        return runForElements("count", FoldingSinks::count, _ -> List.of());
+        return run("count", FoldingSinks::count);
     }
 
     /** Returns the first element, if any, without requesting more. */
     public final Optional<T> first() throws InterruptedException {
-        return runForElements("first", FoldingSinks::<T>first, first -> first.stream().toList());
+        return run("first", FoldingSinks::<T>first);
     }
 
     /** Returns whether any element matches {@code predicate}. Stops at the first match. A failure that precedes the match is thrown. */
@@ -184,7 +180,7 @@ public abstract sealed class Sinks<T> permits Stages {
     }
 
     /**
-     * Returns the elements as a lazy stream. The first read starts the pipeline, in the context in which this method was called. The
+     * Returns the elements as a lazy, ordered stream. The first read starts the pipeline, in the context in which this method was called. The
      * pipeline runs at most 256 elements ahead of the reader, unless a trailing {@link Pipeline#buffer(int) buffer} sets a different
      * capacity. Once the stream has been fully consumed, the run has finished, even if the stream has not been closed.
      *

@@ -32,6 +32,7 @@ import dev.braid.pipeline.internal.stage.MergeSortedPull;
 import dev.braid.pipeline.internal.stage.NamedStage;
 import dev.braid.pipeline.internal.stage.ParallelPull;
 import dev.braid.pipeline.internal.stage.SamplePull;
+import dev.braid.pipeline.internal.stage.ScanPull;
 import dev.braid.pipeline.internal.stage.SheddingBufferPull;
 import dev.braid.pipeline.internal.stage.SlidingPull;
 import dev.braid.pipeline.internal.stage.StageFunction;
@@ -130,15 +131,21 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      */
     public final <A> Pipeline<A> scan(A first, Combiner.Of2<? super A, ? super T, ? extends A, ? extends Exception> function) {
         Objects.requireNonNull(first, "first");
-        return then(Steps.scan(last(), first, Objects.requireNonNull(function, "function")));
+        return then(ScanPull.of(last(), first, Objects.requireNonNull(function, "function")));
     }
 
-    /** Drops elements that equal an earlier one. Keeps all distinct elements in memory. */
+    /**
+     * Drops elements that equal an earlier one. Keeps all distinct elements in memory. A dropped result is {@linkplain
+     * FanOut#handlingDiscarded discarded}, unless it is the same object as the kept one, or an equal ID.
+     */
     public final Pipeline<T> distinct() {
-        return distinct(element -> element);
+        return then(FilterPull.distinct(last(), null));
     }
 
-    /** Drops elements whose key equals an earlier element's key. Keeps all distinct keys in memory. */
+    /**
+     * Drops elements whose key equals an earlier element's key. Keeps all distinct keys in memory, and also the IDs that it passes on if
+     * they have a {@linkplain FanOut#handlingDiscarded discard handler}, so that equal ones are not discarded.
+     */
     public final Pipeline<T> distinct(TaskFunction<? super T, ?, ? extends Exception> key) {
         return then(FilterPull.distinct(last(), Objects.requireNonNull(key, "key")));
     }
@@ -148,7 +155,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * first of consecutive equal elements. Keeps at most {@code last} elements in memory.
      */
     public final Pipeline<T> distinctWithin(int last) {
-        return distinctWithin(last, element -> element);
+        return then(FilterPull.distinctWithin(last(), last, null));
     }
 
     /**
@@ -564,7 +571,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      */
     public final Pipeline<T> dropFailed(TaskConsumer<? super Throwable, ? extends Exception> onFailure) {
         var report = UserFunctions.untypedConsumer(Objects.requireNonNull(onFailure, "onFailure"));
-        return then(Steps.dropFailed(last(), (_, failure) -> report.accept(failure)));
+        return then(Steps.dropFailures(last(), report));
     }
 
     /**

@@ -126,8 +126,8 @@ class ArchitectureTest {
                 "Scheduler.checkProgress", "Scheduler.run", "SubscriberInbox.onNext", "SystemHost.tryExecute",
                 "TimedPark.park", "TimerQueue.sortNewEntries", "UninterruptibleWait.await");
         List<String> release = List.of(
-                "KeyedSource.resolveKey", "PipelineCloser.closeWithRetry", "Segment.tryRunOnEnd", "ShieldedBlock.run",
-                "UndeliveredResults.add", "WaitQueue.trySelect");
+                "KeyedSource.resolveKey", "PipelineCloser.closeWithRetry", "ResultOwner.track", "Segment.tryRunOnEnd",
+                "ShieldedBlock.run", "UndeliveredResults.add", "WaitQueue.trySelect");
         List<String> reports = List.of(
                 "Failures.suppress", "PipelineSubscription.toSignalledFailure", "RunTermination.addThrownByCancelled",
                 "RunTermination.withFailures", "WorkerLoop.nameAfterTask");

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.QueueFullException;
 import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.fanin.RacingFanIn;
+import dev.braid.internal.plan.ResultIds;
 import dev.braid.internal.run.TaskWorker;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,8 +112,8 @@ public final class HedgeFanIn extends RacingFanIn<@Nullable Object, @Nullable Ob
         return value;
     }
 
-    /** Returns the result of the slower attempt if it also succeeded and returned a different object; otherwise null. */
+    /** Returns the result of the slower attempt if it also succeeded and returned a different result; otherwise null. */
     synchronized @Nullable Object slowerResult() {
-        return slowerValue == value ? null : slowerValue;
+        return ResultIds.areSame(slowerValue, value) ? null : slowerValue;
     }
 }

@@ -50,6 +50,9 @@ public final class IteratorSource implements ElementSource {
     /** Returns whether the next tasks may be pulled as a group; null if none ever are. */
     private final @Nullable BooleanSupplier inGroups;
 
+    /** Returns whether {@link #tasks} is known to have no more, so that the run can finish although its window is full. */
+    private final BooleanSupplier isAtEnd;
+
     private final boolean consumes;
 
     /** The room for results, or null; written before the first claim. */
@@ -95,7 +98,7 @@ public final class IteratorSource implements ElementSource {
                 pulled++;
                 return task;
             }
-        }, null, true);
+        }, null, () -> false, true);
     }
 
     /**
@@ -104,14 +107,16 @@ public final class IteratorSource implements ElementSource {
      *
      * @param inGroups returns whether the next tasks may be pulled before others have started, so that more of them are dropped when the
      *     run stops early; null if they never may. Only for CPU-bound tasks
+     * @param isAtEnd returns true only if {@code tasks} would return null; called by the thread that would call it
      */
-    public IteratorSource(Supplier<?> tasks, @Nullable BooleanSupplier inGroups) {
-        this(tasks, inGroups, false);
+    public IteratorSource(Supplier<?> tasks, @Nullable BooleanSupplier inGroups, BooleanSupplier isAtEnd) {
+        this(tasks, inGroups, isAtEnd, false);
     }
 
-    private IteratorSource(Supplier<?> tasks, @Nullable BooleanSupplier inGroups, boolean consumes) {
+    private IteratorSource(Supplier<?> tasks, @Nullable BooleanSupplier inGroups, BooleanSupplier isAtEnd, boolean consumes) {
         this.tasks = tasks;
         this.inGroups = inGroups;
+        this.isAtEnd = isAtEnd;
         this.consumes = consumes;
     }
 
@@ -153,7 +158,7 @@ public final class IteratorSource implements ElementSource {
                 return Claim.TASK;
             }
             long most = room == null ? maxTasks : Math.min(maxTasks, room.roomAfter(claimed));
-            return most > 0 ? pull(worker, (int) most) : Claim.NOT_NOW;
+            return most > 0 || isAtEnd.getAsBoolean() ? pull(worker, (int) most) : Claim.NOT_NOW;
         } finally {
             inside = false;
         }

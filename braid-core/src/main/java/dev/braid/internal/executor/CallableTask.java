@@ -2,6 +2,7 @@ package dev.braid.internal.executor;
 
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Failures;
+import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.run.TaskWorker;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -49,8 +50,13 @@ final class CallableTask extends SubmittedTask implements Callable<@Nullable Obj
     @Override
     void succeed(@Nullable Object value) {
         if (!future.succeed(value)) {
-            policy.discard(value);
+            discardHandler().discard(value);
         }
+    }
+
+    @Override
+    DiscardHandler discardHandler() {
+        return future.discardHandler(super.discardHandler());
     }
 
     void failUnlessDone(Throwable thrown) {

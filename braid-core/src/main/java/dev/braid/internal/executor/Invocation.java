@@ -1,6 +1,8 @@
 package dev.braid.internal.executor;
 
 import dev.braid.internal.host.Interrupts;
+import dev.braid.internal.plan.DiscardHandler;
+import dev.braid.internal.plan.ResultIds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -37,6 +39,9 @@ final class Invocation<V extends @Nullable Object> {
     /** How many tasks the executor has got. */
     private int begun;
 
+    /** The result that {@code invokeAny} returns; written by the caller before it cancels the other tasks, and read by those. */
+    private volatile @Nullable V returned;
+
     Invocation(FanOutExecutor executor, TaskPolicy policy, Collection<? extends Callable<V>> tasks, long nanos) {
         this.executor = executor;
         this.policy = policy;
@@ -62,6 +67,11 @@ final class Invocation<V extends @Nullable Object> {
         }
 
         @Override
+        DiscardHandler discardHandler(DiscardHandler ofPolicy) {
+            return exceptReturned(ofPolicy);
+        }
+
+        @Override
         protected void done() {
             super.done();
             ended.add(this);
@@ -81,7 +91,7 @@ final class Invocation<V extends @Nullable Object> {
 
     /** Returns the futures when all are done, if need be by a cancel when the time is up. */
     List<Future<V>> all() throws InterruptedException {
-        boolean returned = false;
+        boolean complete = false;
         try {
             while (begun < futures.size()) {
                 beginNext();
@@ -92,10 +102,10 @@ final class Invocation<V extends @Nullable Object> {
                     break;
                 }
             }
-            returned = true;
+            complete = true;
             return futures;
         } finally {
-            if (!returned) {
+            if (!complete) {
                 giveUp(null);
             }
         }
@@ -122,6 +132,7 @@ final class Invocation<V extends @Nullable Object> {
                 try {
                     V result = next.get();
                     winner = next;
+                    returned = result;
                     return result;
                 } catch (ExecutionException e) {
                     failure = e;
@@ -139,8 +150,12 @@ final class Invocation<V extends @Nullable Object> {
     private void giveUp(@Nullable Future<V> except) {
         for (Future<V> future : futures) {
             if (future != except && !future.cancel(true) && future.state() == Future.State.SUCCESS) {
-                policy.discard(future.resultNow());
+                exceptReturned(policy.discardHandler()).discard(future.resultNow());
             }
         }
+    }
+
+    private DiscardHandler exceptReturned(DiscardHandler handler) {
+        return handler.except(result -> ResultIds.areSame(result, returned));
     }
 }

@@ -5,6 +5,7 @@ import dev.braid.internal.context.ContextPropagators;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.limit.PermitDemand;
 import dev.braid.internal.limit.PermitPool;
+import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.run.CancellableTask;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.ForkedTask;
@@ -120,6 +121,11 @@ abstract class SubmittedTask extends SubmissionQueue.Submission implements Forke
     }
 
     abstract @Nullable Object call(TaskWorker runner) throws Exception;
+
+    /** Returns the handler for the results of this task that nobody receives. */
+    DiscardHandler discardHandler() {
+        return policy.discardHandler();
+    }
 
     /** Handles an exception from the task or its policy, while the task's context is still current. By default, rethrows it. */
     @Nullable Object recover(Throwable thrown) throws Exception {

@@ -2,6 +2,7 @@ package dev.braid.internal.executor;
 
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.host.Interrupts;
+import dev.braid.internal.plan.DiscardHandler;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -52,6 +53,11 @@ class TaskFuture<V extends @Nullable Object> extends FutureTask<V> {
     final boolean succeed(V value) {
         set(value);
         return !isCancelled();
+    }
+
+    /** Returns the handler for the results of this future's task that nobody receives, given the policy's handler. */
+    DiscardHandler discardHandler(DiscardHandler ofPolicy) {
+        return ofPolicy;
     }
 
     final void fail(Throwable thrown) {

@@ -7,6 +7,7 @@ import dev.braid.internal.crew.ListSource;
 import dev.braid.internal.fanin.ListFanIn;
 import dev.braid.internal.flight.Flight;
 import dev.braid.internal.form.Forms;
+import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ElementOptions;
 import dev.braid.internal.plan.RunOptions;
 import dev.braid.internal.plan.RunPlan;
@@ -96,7 +97,7 @@ final class TaskPolicy {
         RunPlan plan = task instanceof CommandTask ? taskPlan.with(taskPlan.attempts().sequential()) : taskPlan;
         boolean shielded = worker.shield(); // cancellation reaches the run through its context; an interrupt would only hide the cause
         try {
-            return run(plan, worker.context(), task, function);
+            return run(plan.with(task.discardHandler()), worker.context(), task, function);
         } finally {
             if (shielded) {
                 worker.unshield();
@@ -121,8 +122,7 @@ final class TaskPolicy {
         }
     }
 
-    /** Discards a result that its future does not accept. */
-    void discard(@Nullable Object result) {
-        policy.discardHandler().discard(result);
+    DiscardHandler discardHandler() {
+        return policy.discardHandler();
     }
 }

@@ -199,7 +199,7 @@ public final class Forms {
         try {
             List<R> answer = Forms.<T, V, List<R>>run(withLookahead(plan, tasks), form, tasks, function, fanIn, results, reader);
             if (results != UndeliveredResults.NONE) {
-                answer.forEach(result -> results.deliver(mapper.toValue(result)));
+                results.<R>deliverAll(answer, mapper::toValue);
             }
             return answer;
         } finally {

@@ -7,6 +7,7 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +21,17 @@ public final class DiscardHandler {
     public static final DiscardHandler NONE = new DiscardHandler("discarded results", List.of());
     static final DiscardHandler NONE_FOR_TASKS = new DiscardHandler("unstarted tasks", List.of());
 
+    /** The action of {@link dev.braid.FanOut#closingDiscarded()}. Unlike a user's action, it cannot undo anything. */
+    public static final TaskConsumer<AutoCloseable, Exception> CLOSE = AutoCloseable::close;
+
+    public static final DiscardHandler CLOSING = NONE.with(AutoCloseable.class, CLOSE);
+
     /** Describes the handled objects in messages. */
     private final String objects;
 
     private final List<Rule> rules;
 
-    private record Rule(Class<?> type, TaskConsumer<Object, ?> action) {}
+    private record Rule(Class<?> type, Predicate<Object> applies, TaskConsumer<Object, ?> action) {}
 
     private DiscardHandler(String objects, List<Rule> rules) {
         this.objects = objects;
@@ -37,7 +43,7 @@ public final class DiscardHandler {
         Objects.requireNonNull(type, "type");
         Objects.requireNonNull(action, "action");
         List<Rule> all = new ArrayList<>(rules);
-        all.add(new Rule(type, (TaskConsumer<Object, ?>) action));
+        all.add(new Rule(type, _ -> true, (TaskConsumer<Object, ?>) action));
         return new DiscardHandler(objects, List.copyOf(all));
     }
 
@@ -46,15 +52,37 @@ public final class DiscardHandler {
         if (other == this || other == NONE) {
             return this;
         }
+        if (this == NONE) {
+            return other;
+        }
         List<Rule> all = new ArrayList<>(rules);
         all.addAll(other.rules);
         return new DiscardHandler(objects, List.copyOf(all));
     }
 
+    /** Returns a handler that has no action for the results that {@code exempt} accepts. */
+    public DiscardHandler except(Predicate<Object> exempt) {
+        if (this == NONE) {
+            return this;
+        }
+        return new DiscardHandler(
+                objects, rules.stream().map(rule -> new Rule(rule.type, rule.applies.and(exempt.negate()), rule.action)).toList());
+    }
+
+    /** Returns whether the policy has {@link dev.braid.FanOut#closingDiscarded()}. */
+    public boolean closes() {
+        return this != NONE && rules.stream().anyMatch(rule -> rule.action.equals(CLOSE));
+    }
+
+    /** Returns whether both handlers would do the same with this result. */
+    public boolean hasSameAction(DiscardHandler other, Object value) {
+        return action(value) == other.action(value);
+    }
+
     /** Returns the action for a result; null if there is none. */
     private @Nullable TaskConsumer<Object, ?> action(@Nullable Object value) {
         for (Rule rule : rules) {
-            if (rule.type.isInstance(value)) {
+            if (value != null && rule.type.isInstance(value) && rule.applies.test(value)) {
                 return rule.action;
             }
         }

@@ -7,6 +7,7 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.HoldingContext;
 import dev.braid.internal.context.RunningTask;
 import dev.braid.internal.context.ThreadContext;
+import dev.braid.internal.crew.KeyedSource.KeyedTask;
 import dev.braid.internal.crew.Worker;
 import dev.braid.internal.crew.WorkerLoop;
 import dev.braid.internal.crew.WorkerSnapshot;
@@ -16,6 +17,7 @@ import dev.braid.internal.host.FullHeap;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.TimeSlice;
 import dev.braid.internal.observe.TaskObservation;
+import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.Interruption;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.plan.TaskNames;
@@ -314,9 +316,12 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
 
     // For per-attempt policies, on the worker's own thread
 
-    /** Discards a result of the task's function that does not become the result of the task. */
+    /** Discards a result of the task's function that does not become the result of the task, unless it has another owner. */
     public void discard(@Nullable Object result) {
-        plan().discardHandler().discard(result);
+        DiscardHandler handler = plan().discardHandler();
+        if (handler.handles(result) && !(KeyedTask.unwrap(task()) instanceof OwnedTask owned && owned.wrapped() == result)) {
+            handler.discard(result);
+        }
     }
 
     /** Makes {@code inner}, a child of the current context, the current one. Must be followed by {@link #leave}. */

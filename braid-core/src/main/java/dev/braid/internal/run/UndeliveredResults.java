@@ -4,20 +4,23 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.Outcome;
 import dev.braid.TaskFunction;
 import dev.braid.internal.plan.DiscardHandler;
-import java.util.Collection;
+import dev.braid.internal.plan.ResultIds;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collector;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The results of one run that its caller has not received, for a policy that {@linkplain dev.braid.FanOut#handlingDiscarded handles}
  * discarded results. Each form does three things with it: it {@linkplain #track tracks} the function of its tasks, {@linkplain #deliver
- * delivers} what the caller gets, and {@linkplain #discardRest discards the rest} after the join. A pipeline has one for all its parallel
- * stages, and delivers what a function or the sink receives.
+ * delivers} what the caller gets, and {@linkplain #discardRest discards the rest} after the join.
+ *
+ * <p>Results are looked up by identity. That is not enough for a pipeline, in which the same ID may be a source element and a result of
+ * several stages, so pipelines track each result together with its element instead.
  */
 public final class UndeliveredResults {
 
@@ -34,18 +37,14 @@ public final class UndeliveredResults {
     private final DiscardHandler handler;
 
     /**
-     * The reference count of each in-flight result, by identity: tasks may return the same object, and a pipeline passes an element to
-     * several branches. The result is discarded when the last reference is dropped.
+     * The reference count of each in-flight result, by identity, because tasks may return the same object. The result is
+     * discarded when the last reference is dropped.
      */
     @GuardedBy("this")
     private IdentityHashMap<Object, Integer> undelivered = new IdentityHashMap<>();
 
     @GuardedBy("this")
     private Set<Object> discarded = Collections.emptySet();
-
-    /** The lists that a pipeline has built from results, and that nobody has received. */
-    @GuardedBy("this")
-    private final Set<Object> lists = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private UndeliveredResults(DiscardHandler handler) {
         this.handler = handler;
@@ -95,28 +94,7 @@ public final class UndeliveredResults {
         }
         synchronized (this) {
             undelivered.remove(value);
-            if (value instanceof List<?> list && lists.remove(list)) {
-                deliverAll(list);
-            }
             return !discarded.contains(value) && (!(value instanceof Outcome.Success<?>(var inner, _)) || deliver(inner));
-        }
-    }
-
-    /** Registers a list of results, so that delivering the list delivers its elements. */
-    public void addList(List<?> list) {
-        if (this != NONE) {
-            synchronized (this) {
-                lists.add(list);
-            }
-        }
-    }
-
-    /** Adds {@code times} references to a result that is passed on more than once. */
-    public void repeat(Object result, int times) {
-        if (this != NONE) {
-            synchronized (this) {
-                undelivered.computeIfPresent(result, (_, count) -> count + times);
-            }
         }
     }
 
@@ -138,10 +116,17 @@ public final class UndeliveredResults {
         handler.discard(value);
     }
 
-    /** Marks these results, or the values of these outcomes, as delivered. */
-    public void deliverAll(Collection<?> results) {
-        if (this != NONE) {
-            results.forEach(this::deliver);
+    /** Marks the results in a call's answer as delivered, along with any IDs that equal them, which the losers of a race may return. */
+    public <R extends @Nullable Object> void deliverAll(List<R> answer, Function<? super R, ? extends @Nullable Object> toValue) {
+        if (this == NONE) {
+            return;
+        }
+        synchronized (this) {
+            answer.forEach(result -> deliver(toValue.apply(result)));
+            if (!undelivered.isEmpty()) {
+                Set<?> ids = answer.stream().map(toValue).filter(ResultIds::isId).collect(Collectors.toSet());
+                undelivered.keySet().removeIf(other -> ResultIds.isId(other) && ids.contains(other));
+            }
         }
     }
 

@@ -45,6 +45,9 @@ final class UnstartedTasks {
             synchronized (this) {
                 tasks.add(unstarted);
             }
+            if (task instanceof OwnedTask owned) {
+                owned.onHandedOver();
+            }
         }
     }
 

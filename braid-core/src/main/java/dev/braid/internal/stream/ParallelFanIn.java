@@ -20,7 +20,8 @@ final class ParallelFanIn extends BufferingFanIn<Object> {
     }
 
     @Override
-    public void onSucceeded(Object task, long index, Object value) {
+    public void onSucceeded(Object task, long index, Object result) {
+        Object value = stage.results().onSucceeded(task, result);
         var withTask = stage.withTask();
         if (arrival != null) {
             put(index, arrival.mapSuccess(value, control().attempts()));
@@ -39,12 +40,13 @@ final class ParallelFanIn extends BufferingFanIn<Object> {
         var withTask = stage.withTask();
         if (arrival != null) {
             put(index, arrival.mapFailure(task, failure, control().attempts()));
-        } else if (withTask != null && control().tolerates(failure)) {
-            put(index, withTask.apply(task, new Outcome.Failure<>(failure, control().attempts())));
-        } else if (withTask != null) {
+        } else if (!control().tolerates(failure)) {
             control().fail(failure);
+        } else if (withTask != null) {
+            put(index, withTask.apply(task, new Outcome.Failure<>(failure, control().attempts())));
         } else {
-            super.onFailed(task, index, failure);
+            stage.results().onOmitted(task);
+            onTolerated(index);
         }
     }
 

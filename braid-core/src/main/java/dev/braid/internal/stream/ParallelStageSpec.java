@@ -2,6 +2,7 @@ package dev.braid.internal.stream;
 
 import dev.braid.Outcome;
 import dev.braid.TaskFunction;
+import dev.braid.internal.plan.DiscardHandler;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param idle called when no task is running at the moment
  * @param ended called by any thread when no task runs, none will, and nothing is being pulled
  * @param isTask returns whether an element is a task for the policy, or passes through unchanged
+ * @param results tracks the stage's inputs and results for the discard handlers
  */
 public record ParallelStageSpec(
         long pipeline,
@@ -36,13 +38,30 @@ public record ParallelStageSpec(
         @Nullable BiFunction<Object, Outcome<Object>, Object> withTask,
         Runnable idle,
         Runnable ended,
-        Predicate<Object> isTask) {
+        Predicate<Object> isTask,
+        ResultTracking results) {
 
     /** Gives the elements from upstream. */
     public interface Upstream extends Supplier<@Nullable Object> {
 
         /** Returns whether all elements so far can be read again, so that some may be pulled before others have begun. */
         boolean isRepeatable();
+
+        /** Returns whether it is known, without pulling, that no more elements follow. */
+        boolean isExhausted();
+    }
+
+    /** Keeps track of who owns the elements that enter and leave the stage. */
+    public interface ResultTracking {
+
+        /** Called once, before the first task. Returns the handler for the stage's discarded results. */
+        DiscardHandler start();
+
+        /** Returns the element that stands for the result of a task. */
+        Object onSucceeded(Object task, Object result);
+
+        /** Called when a failure that the policy tolerates leaves a task without an element. */
+        void onOmitted(Object task);
     }
 
     /** Creates the elements that the reader takes for ended tasks. */

@@ -25,6 +25,7 @@ import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.UndeliveredResults;
+import dev.braid.internal.run.Wrapper;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -39,11 +40,12 @@ public final class PipelineRuns {
     private PipelineRuns() {}
 
     /**
-     * Returns the plan of a whole pipeline, which runs as a single task. Limits, attempts and tolerance apply only to its parallel stages.
+     * Returns the plan of a whole pipeline, which runs as a single task. Limits, attempts, tolerance and the discard handler apply only
+     * to its parallel stages.
      */
     public static RunPlan planOf(FanOut pipelinePolicy) {
         RunPlan policy = Policy.planOf(pipelinePolicy);
-        return RunPlan.basedOn(policy).orNamed("pipeline").with(policy.run());
+        return RunPlan.basedOn(policy).orNamed("pipeline").with(policy.run()).with(DiscardHandler.NONE);
     }
 
     /** Captures the calling thread's values that the plan propagates to its tasks. */
@@ -55,14 +57,23 @@ public final class PipelineRuns {
      * Wraps the stages upstream of a parallel stage, which run on that stage's threads. They still belong to the pipeline: they see its
      * propagated values and are interrupted only if and when its plan allows.
      */
-    public static <R extends @Nullable Object> Callable<R> wrapUpstream(
-            RunPlan pipeline, RunPlan stage, ContextSnapshot captured, Callable<R> upstream) {
+    public static Callable<Object> wrapUpstream(RunPlan pipeline, RunPlan stage, ContextSnapshot captured, Callable<Object> upstream) {
         ContextSnapshot snapshot = captured.betweenTasks(pipeline);
-        Callable<R> propagating = snapshot.isEmpty() ? upstream : () -> snapshot.<R, Exception>call(upstream::call);
+        Callable<Object> propagating = snapshot.isEmpty() ? upstream : () -> pullWith(snapshot, upstream);
         if (pipeline.threads().interruption() == stage.threads().interruption() && pipeline.taskNames().function() == null) {
             return propagating; // the stage's plan has the same effect, and switching plans for each element is measurably slower
         }
-        return () -> TaskWorker.<R>callUpstream(pipeline, propagating);
+        return () -> TaskWorker.callUpstream(pipeline, propagating);
+    }
+
+    /** Hides the element from the snapshot, which would discard it as a result of this stage if a propagator failed afterward. */
+    private static Object pullWith(ContextSnapshot snapshot, Callable<Object> upstream) throws Exception {
+        Object[] element = new Object[1];
+        snapshot.<@Nullable Object, Exception>call(() -> {
+            element[0] = upstream.call();
+            return null;
+        });
+        return element[0];
     }
 
     /**
@@ -144,23 +155,23 @@ public final class PipelineRuns {
      * Creates the run of a parallel stage.
      *
      * @param policy the stage's own policy
-     * @param inFlight tracks the stage's results until they are delivered
      */
-    public static ParallelRun parallel(RunPlan policy, ParallelStageSpec stage, UndeliveredResults inFlight) {
-        RunPlan plan = planOfStage(policy, stage, inFlight.handler());
+    public static ParallelRun parallel(RunPlan policy, ParallelStageSpec stage) {
+        RunPlan plan = planOfStage(policy, stage);
         ContextSnapshot captured = capture(policy);
         StageTimer timer = plan.hasObservers() ? new StageTimer(stage.pipeline(), CurrentContext.node().host()) : null;
         Supplier<@Nullable Object> tasks = timer == null ? stage.tasks() : () -> timer.pull(stage.tasks());
-        var source = new IteratorSource(tasks, plan.threads().computing() ? stage.tasks()::isRepeatable : null);
+        var source = new IteratorSource(tasks, plan.threads().computing() ? stage.tasks()::isRepeatable : null, stage.tasks()::isExhausted);
         Source limited = stage.limit().limit(source);
         var fanIn = new ParallelFanIn(plan.newWindow(), stage);
         Function<ContextNode, LocalRun<?>> factory = parent -> {
-            var function = ofTasks(stage, Forms.<Object, Object>layered(stage.function(), plan, captured, parent, inFlight));
+            RunPlan handled = plan.with(stage.results().start());
+            var function = ofTasks(stage, Forms.<Object, Object>layered(stage.function(), plan, captured, parent, UndeliveredResults.NONE));
             RunObservation observation = plan.observation(source.size(), captured.observerSnapshot());
             if (observation != null && timer != null) {
                 observation.setStageWaits(timer);
             }
-            return LocalRun.<Object, Object, @Nullable Object>observedAs(plan, "", parent, limited, function, fanIn, observation)
+            return LocalRun.<Object, Object, @Nullable Object>observedAs(handled, "", parent, limited, function, fanIn, observation)
                     .whenTasksEnd(stage.ended());
         };
         return new ParallelRun(plan.label(), factory, fanIn, source, timer);
@@ -171,7 +182,7 @@ public final class PipelineRuns {
         return RunObservation.nextId();
     }
 
-    private static RunPlan planOfStage(RunPlan policy, ParallelStageSpec stage, DiscardHandler ofPipeline) {
+    private static RunPlan planOfStage(RunPlan policy, ParallelStageSpec stage) {
         Function<Object, ? extends @Nullable Object> key = stage.key();
         ElementOptions elements =
                 key == null ? policy.elements() : policy.elements().withLimitPerKey(new KeyLimit.PerKey(key, 1));
@@ -180,9 +191,8 @@ public final class PipelineRuns {
                 .with(policy.run())
                 .with(policy.limits())
                 .with(new FailureOptions(policy.failures().tolerance(), false))
-                .with(elements.foundBy(element -> stage.isTask().test(element) ? element : null))
-                .with(policy.attempts())
-                .with(ofPipeline);
+                .with(elements.foundBy(element -> stage.isTask().test(element) ? Wrapper.unwrap(element) : null))
+                .with(policy.attempts());
     }
 
     /** Returns a function that applies {@code function} to tasks. Other elements pass through unchanged and bypass the policy. */

@@ -62,7 +62,7 @@ class IteratorSourceTest {
         source[0] = new IteratorSource(() -> {
             source[0].close();
             return "too late";
-        }, null);
+        }, null, () -> false);
 
         assertThat(claim(source[0])).isEqualTo(Claim.NONE);
         assertThat(source[0].claimed()).isZero();

@@ -47,6 +47,7 @@ public final class DeferredSignal {
             deferred = null;
             closing.addSecondary(thrown);
         }
+        closing.release(deferred);
     }
 
     /** Returns the signal, or throws the exception, that was held back. */

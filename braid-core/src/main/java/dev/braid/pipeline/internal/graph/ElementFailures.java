@@ -60,6 +60,7 @@ public final class ElementFailures {
         if (!StageFailures.isCancelled()) { // after cancellation, the element is not the cause
             nameElement(thrown, received);
         }
+        Ownership.release(received);
         throw StageFailures.sneakyThrow(thrown);
     }
 
@@ -69,7 +70,7 @@ public final class ElementFailures {
             if (signal != Signal.END && !isOrWraps(thrown, signal.failure())) {
                 FailureNote.addTo(thrown, CurrentContext.node(), () -> describe("", signal.element()));
             }
-        } else if (!(received instanceof Outcome.Failure<?> failed && isOrWraps(thrown, failed.exception()))) {
+        } else if (!(Ownership.valueOf(received) instanceof Outcome.Failure<?> failed && isOrWraps(thrown, failed.exception()))) {
             long index = upstream.emitted() - 1;
             FailureNote.addTo(thrown, CurrentContext.node(), () -> describe(index < 0 ? "" : " " + index, received));
         }
@@ -81,7 +82,7 @@ public final class ElementFailures {
 
     /** Returns a note such as {@code map: element 129 (https://shop.example/129) failed}, or null if nothing is known about the element. */
     private FailureNote.@Nullable Text describe(String index, @Nullable Object element) {
-        String text = element == null ? "" : TaskWorker.requireCurrent().elementNames().brief(element);
+        String text = element == null ? "" : TaskWorker.requireCurrent().elementNames().brief(Ownership.valueOf(element));
         return index.isEmpty() && text.isEmpty() ? null : FailureNote.Text.failed(stage + ": element" + index, text);
     }
 }

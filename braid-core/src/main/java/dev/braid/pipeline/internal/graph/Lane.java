@@ -48,6 +48,7 @@ public final class Lane {
     private final int blockSize;
     private final Waker reader;
     private final Gate writer;
+    private final HeldElements held = new HeldElements();
 
     /** The segment that writes; null if the writer is outside of the pipeline. */
     private final @Nullable Segment writerSegment;
@@ -117,9 +118,11 @@ public final class Lane {
 
     // Called by the writer
 
-    /** Puts an element, after waiting for room. Returns false, and puts nothing, if the reader wants no more. */
+    /** Puts an element, after waiting for room. Returns false, and releases the element, if the reader wants no more. */
     public boolean put(Object element) throws InterruptedException {
+        held.add(element); // first, because the wait may throw
         if (closed || (!hasRoom() && !awaitRoom())) {
+            Ownership.release(element);
             return false;
         }
         write(element);
@@ -269,6 +272,7 @@ public final class Lane {
         long taken = (long) HEAD.get(this) + 1;
         HEAD.setVolatile(this, taken); // a full fence between making room and the check for a waiting writer
         writer.wake();
+        held.remove(element);
         return element;
     }
 
@@ -281,6 +285,12 @@ public final class Lane {
     public void close() {
         closed = true;
         writer.wake();
+    }
+
+    /** Closes the lane and releases its elements. Called when the reader has stopped, or if there is none. */
+    public void close(PipelineCloser closing) {
+        close();
+        held.close(closing);
     }
 
     // Called by any thread

@@ -321,11 +321,12 @@ public final class LaneMerger {
         return active.isEmpty() && last != null ? List.of(last) : active;
     }
 
-    /** Cancels and joins the tasks. */
+    /** Cancels and joins the tasks, and releases the elements in their lanes. */
     public void close(PipelineCloser closing) {
         GroupRun running = run;
         if (running != null) {
             closing.addSecondary(running.close());
+            inputs.forEach(input -> input.lane.close(closing));
         }
     }
 

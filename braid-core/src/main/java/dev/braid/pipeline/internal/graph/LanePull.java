@@ -59,7 +59,7 @@ public final class LanePull extends Pull {
 
     @Override
     public void close(PipelineCloser closing) {
-        lane.close();
+        lane.close(closing);
         segment.removeOnEnd(close);
     }
 

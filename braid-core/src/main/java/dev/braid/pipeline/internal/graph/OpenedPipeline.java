@@ -2,7 +2,6 @@ package dev.braid.pipeline.internal.graph;
 
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
-import dev.braid.internal.run.UndeliveredResults;
 import org.jspecify.annotations.Nullable;
 
 /** A pipeline opened for a run that outlives the calling method, as with a stream or a publisher. */
@@ -38,9 +37,9 @@ public final class OpenedPipeline {
         return run.contextSnapshot();
     }
 
-    /** Returns the in-flight results of parallel stages. The reader marks them as delivered and finally discards the rest. */
-    public UndeliveredResults results() {
-        return run.results();
+    /** Discards the results of parallel stages that nobody has received. Called when all stages have been closed. */
+    public void discardRest() {
+        run.results().discardRest();
     }
 
     /** Returns the segment of the thread that pulls from the last stage. */
@@ -66,6 +65,6 @@ public final class OpenedPipeline {
 
     /** Closes the stages that the run has left open. Called after the run, or if it never started. */
     public PipelineCloser close() {
-        return PipelineCloser.close(last);
+        return PipelineCloser.closeLast(last);
     }
 }

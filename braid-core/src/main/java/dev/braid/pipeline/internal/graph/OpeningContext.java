@@ -1,5 +1,7 @@
 package dev.braid.pipeline.internal.graph;
 
+import dev.braid.pipeline.internal.result.DiscardScope;
+import dev.braid.pipeline.internal.result.KeptResults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +26,8 @@ public final class OpeningContext {
     /** The stages opened for one element's inner pipeline; null while opening the top-level pipeline, whose run tracks its stages. */
     private final @Nullable List<Pull> inner;
 
+    private final DiscardScope discards;
+
     /** The opened branches of one splitter, linked to the enclosing splitters. */
     private record Split(SplitterStage splitter, Branches branches, @Nullable Split outer) {}
 
@@ -33,18 +37,20 @@ public final class OpeningContext {
             Segment segment,
             @Nullable Split split,
             @Nullable UnreadBranches unread,
-            @Nullable List<Pull> inner) {
+            @Nullable List<Pull> inner,
+            DiscardScope discards) {
         this.run = run;
         this.failuresHandled = failuresHandled;
         this.segment = segment;
         this.split = split;
         this.unread = unread;
         this.inner = inner;
+        this.discards = discards;
     }
 
     /** Returns the context for the last stage of a run. */
     static OpeningContext of(PipelineRun run) {
-        return new OpeningContext(run, false, new Segment(run.deadlocks()), null, null, null);
+        return new OpeningContext(run, false, new Segment(run.deadlocks()), null, null, null, run.discards());
     }
 
     /** Opens a stage and all stages upstream. */
@@ -55,11 +61,6 @@ public final class OpeningContext {
     /** Like {@link #open(Stage)}, but sets the capacity of the stage's output buffers, if it has any. */
     public Pull open(Stage stage, int capacity) {
         return register(stage, stage.unnamed().open(this, capacity));
-    }
-
-    /** Like {@link #open(Stage)}, but for a stage whose elements the caller passes to a function that may transform them. */
-    public Pull openForFunction(Stage stage) {
-        return DeliveringPull.of(open(stage), run.results());
     }
 
     /** Opens several stages and all stages upstream. */
@@ -97,7 +98,7 @@ public final class OpeningContext {
     private Pull openInner(Stage stage, BiFunction<OpeningContext, Stage, Pull> open) {
         List<Pull> opened = new ArrayList<>();
         try {
-            return open.apply(new OpeningContext(run, failuresHandled, segment, split, unread, opened), stage);
+            return open.apply(new OpeningContext(run, failuresHandled, segment, split, unread, opened, discards.nested()), stage);
         } catch (Throwable thrown) {
             PipelineCloser.closeUnopened(stage, opened, thrown);
             throw thrown;
@@ -113,12 +114,12 @@ public final class OpeningContext {
 
     /** Returns the context for the inputs of a stage that handles failed elements. */
     public OpeningContext handlingFailures() {
-        return new OpeningContext(run, true, segment, split, unread, inner);
+        return new OpeningContext(run, true, segment, split, unread, inner, discards);
     }
 
     /** Returns the context for stages that the threads of another segment pull. */
     public OpeningContext withSegment(Segment other) {
-        return new OpeningContext(run, failuresHandled, other, split, unread, inner);
+        return new OpeningContext(run, failuresHandled, other, split, unread, inner, discards);
     }
 
     /** Creates a segment for stages that will be pulled by threads which this segment's thread starts. */
@@ -131,6 +132,16 @@ public final class OpeningContext {
         return segment;
     }
 
+    /** Returns the discard handlers that are in effect for the opened stage. */
+    public DiscardScope discards() {
+        return discards;
+    }
+
+    /** Returns the context for the input of a {@code distinct} stage, which remembers its results in {@code kept}. */
+    public OpeningContext withKeptResults(KeptResults kept) {
+        return new OpeningContext(run, failuresHandled, segment, split, unread, inner, discards.upstreamOf(kept));
+    }
+
     public PipelineRun run() {
         return run;
     }
@@ -138,12 +149,12 @@ public final class OpeningContext {
     /** Returns the context for the stages that the user has built from the branches of {@code splitter}. */
     public OpeningContext withBranches(SplitterStage splitter, Branches branches) {
         run.deadlocks().enable();
-        return new OpeningContext(run, failuresHandled, segment, new Split(splitter, branches, split), unread, inner);
+        return new OpeningContext(run, failuresHandled, segment, new Split(splitter, branches, split), unread, inner, discards);
     }
 
     /** Returns the context for stages whose functions may read branches during the run. {@code closer} closes any that stay unread. */
     public OpeningContext withUnreadBranches(UnreadBranches.Closer closer) {
-        return new OpeningContext(run, failuresHandled, segment, split, new UnreadBranches(closer, unread), inner);
+        return new OpeningContext(run, failuresHandled, segment, split, new UnreadBranches(closer, unread), inner, discards);
     }
 
     /** Returns the branches that functions may read during the run, as set by {@link #withUnreadBranches}. */

@@ -22,8 +22,19 @@ public final class PipelineCloser {
     /** Failures of work whose results nobody has read. Reported only as suppressed exceptions of another. */
     private final List<Throwable> secondary = new ArrayList<>();
 
-    /** Closes {@code pull} and all upstream, and returns the collected exceptions. */
+    /** The tracked elements that the stages held. They are released afterward, so that no slow handler delays a cancellation. */
+    private final List<TrackedElement> leftOver = new ArrayList<>();
+
+    /** Closes {@code pull} and all upstream, releases the elements that they held, and returns the collected exceptions. */
     public static PipelineCloser close(Pull pull) {
+        return closeWithRetry(pull, (closed, closing) -> closing.closeAndRelease(closed));
+    }
+
+    /**
+     * As {@link #close}, for the last stage of a pipeline. The results that its stages held are discarded after the run, so the time that
+     * the handlers take does not count toward the deadline.
+     */
+    static PipelineCloser closeLast(Pull pull) {
         return closeWithRetry(pull, Pull::close);
     }
 
@@ -53,6 +64,23 @@ public final class PipelineCloser {
                 }
                 Thread.yield();
             }
+        }
+    }
+
+    /** Closes {@code pull} and all upstream, and releases the elements that they held before it returns. */
+    public void closeAndRelease(Pull pull) {
+        int before = leftOver.size();
+        pull.close(this);
+        for (int i = before; i < leftOver.size(); i++) {
+            leftOver.get(i).release();
+        }
+    }
+
+    /** Adds an element or a failed one that a stage holds and will never return, to be {@linkplain Ownership#release released}. */
+    public void release(@Nullable Object element) {
+        TrackedElement tracked = Ownership.trackedIn(element);
+        if (tracked != null) {
+            leftOver.add(tracked);
         }
     }
 

@@ -1,22 +1,20 @@
 package dev.braid.pipeline.internal.graph;
 
 import dev.braid.FanOut;
-import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.Policy;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
-import dev.braid.internal.run.UndeliveredResults;
 import dev.braid.internal.stream.GroupRun;
 import dev.braid.internal.stream.PipelineRuns;
+import dev.braid.pipeline.internal.result.DiscardScope;
+import dev.braid.pipeline.internal.result.ResultTracker;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a pipeline, from the sink's call to its return. */
@@ -26,7 +24,8 @@ public final class PipelineRun {
     private final ContextSnapshot contextSnapshot;
     private final long id = PipelineRuns.nextId();
     private final GraphPrinter printer;
-    private final UndeliveredResults results;
+    private final ResultTracker results = new ResultTracker();
+    private final DiscardScope discards;
     private final DeadlockDetector deadlocks = new DeadlockDetector();
 
     /** All stages opened so far, to be closed if one of them cannot be opened. */
@@ -40,17 +39,8 @@ public final class PipelineRun {
     private PipelineRun(FanOut policy, Stage last) {
         this.plan = PipelineRuns.planOf(policy);
         this.printer = new GraphPrinter(last);
-        this.results = UndeliveredResults.of(discardHandler());
+        this.discards = DiscardScope.of(results, Policy.planOf(policy).discardHandler());
         this.contextSnapshot = PipelineRuns.capture(plan);
-    }
-
-    /** Combines the discard handlers of the pipeline and its parallel stages, since an element may pass through several stages. */
-    private DiscardHandler discardHandler() {
-        DiscardHandler all = plan.discardHandler();
-        for (GraphPrinter.NumberedStage node : printer.nodes()) {
-            all = all.and(Policy.planOf(node.stage().unnamed().policy()).discardHandler());
-        }
-        return all;
     }
 
     /** Returns the ID that identifies this run to observers. */
@@ -80,32 +70,19 @@ public final class PipelineRun {
      */
     public static <A extends @Nullable Object> A call(
             FanOut policy, Consumer<PipelineRun> watcher, String form, Stage last, Loop<A> loop) throws InterruptedException {
-        PipelineRun run = new PipelineRun(policy, last);
-        return run.call(watcher, form, last, (pull, segment) -> loop.run(DeliveringPull.of(pull, run.results), segment), _ -> List.of());
+        return new PipelineRun(policy, last).call(watcher, form, last, loop);
     }
 
-    /**
-     * Like {@link #call}, but for a sink that delivers elements only through its return value.
-     *
-     * @param elements returns the elements in the result
-     */
-    public static <A extends @Nullable Object> A callForElements(
-            FanOut policy, Consumer<PipelineRun> watcher, String form, Stage last, Loop<A> loop, Function<A, Collection<?>> elements)
-            throws InterruptedException {
-        return new PipelineRun(policy, last).call(watcher, form, last, loop, elements);
-    }
-
-    private <A extends @Nullable Object> A call(
-            Consumer<PipelineRun> watcher, String form, Stage last, Loop<A> loop, Function<A, Collection<?>> elements)
+    private <A extends @Nullable Object> A call(Consumer<PipelineRun> watcher, String form, Stage last, Loop<A> loop)
             throws InterruptedException {
         OpeningContext opening = OpeningContext.of(this);
         Pull pull = open(opening, last, OpeningContext::open, watcher);
         try {
             A answer = PipelineRuns.call(plan, contextSnapshot, form, () -> runAndClose(pull, opening.segment(), loop));
-            results.deliverAll(elements.apply(answer));
+            results.deliverReturned();
             return answer;
         } catch (Throwable thrown) {
-            PipelineCloser.close(pull).attachTo(thrown); // the task may have been cancelled before it started
+            PipelineCloser.closeLast(pull).attachTo(thrown); // the task may have been cancelled before it started
             throw thrown;
         } finally {
             deadlocks.end();
@@ -139,10 +116,10 @@ public final class PipelineRun {
         try {
             answer = loop.run(pull, segment);
         } catch (Throwable thrown) {
-            PipelineCloser.close(pull).attachTo(thrown);
+            PipelineCloser.closeLast(pull).attachTo(thrown);
             throw thrown;
         }
-        PipelineCloser.close(pull).throwFailure();
+        PipelineCloser.closeLast(pull).throwFailure();
         return answer;
     }
 
@@ -171,9 +148,13 @@ public final class PipelineRun {
         return contextSnapshot;
     }
 
-    /** Returns the in-flight results of parallel stages. */
-    public UndeliveredResults results() {
+    ResultTracker results() {
         return results;
+    }
+
+    /** Returns the discard handlers of the top-level pipeline. */
+    DiscardScope discards() {
+        return discards;
     }
 
     DeadlockDetector deadlocks() {
@@ -193,7 +174,7 @@ public final class PipelineRun {
      * Returns a block that runs {@code block} under the pipeline's policy on the threads of a parallel stage. Called by the task that
      * starts that stage.
      */
-    <R extends @Nullable Object> Callable<R> wrapUpstream(RunPlan stage, Callable<R> block) {
+    Callable<Object> wrapUpstream(RunPlan stage, Callable<Object> block) {
         return PipelineRuns.wrapUpstream(plan, stage, contextSnapshot, block);
     }
 

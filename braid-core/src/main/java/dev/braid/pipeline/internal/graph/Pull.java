@@ -31,6 +31,11 @@ public abstract class Pull implements StageCounters {
         for (Object next = next(); next != Signal.END && to.push(next); next = next()) {}
     }
 
+    /** Returns true only if {@link #next()} would return the end without calling user code. Called by the thread that pulls. */
+    public boolean isExhausted() {
+        return false;
+    }
+
     /** Releases all that this stage and those upstream hold. Called when no thread pulls any more, or ever will. Idempotent. */
     public abstract void close(PipelineCloser closing);
 

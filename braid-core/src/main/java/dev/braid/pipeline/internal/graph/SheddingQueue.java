@@ -15,6 +15,7 @@ public final class SheddingQueue {
     private final Shed shed;
     private final Gate reader;
     private final Gate writer = new Gate();
+    private final HeldElements held = new HeldElements();
 
     // Guarded by this.
     private final Deque<Object> elements = new ArrayDeque<>();
@@ -43,6 +44,7 @@ public final class SheddingQueue {
      * @return the element that was dropped, which may be {@code element} itself; null if there was room
      */
     public @Nullable Object put(Object element, Segment segment) throws InterruptedException {
+        held.add(element);
         while (true) {
             if (tryPut(element)) {
                 reader.wake();
@@ -92,7 +94,13 @@ public final class SheddingQueue {
             element = elements.poll();
         }
         writer.wake();
+        held.remove(element);
         return element;
+    }
+
+    /** Releases the elements. Called when the reader and the writer have stopped. */
+    public void close(PipelineCloser closing) {
+        held.close(closing);
     }
 
     /** Returns how many elements the queue holds. */

@@ -1,6 +1,5 @@
 package dev.braid.pipeline.internal.graph;
 
-import dev.braid.FanOut;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,11 +30,6 @@ public interface Stage {
 
     /** Returns the name printed in diagrams and messages; empty for a stage that is not shown. */
     String label();
-
-    /** Returns the policy of the tasks that this stage runs for elements. */
-    default FanOut policy() {
-        return FanOut.unlimited();
-    }
 
     default boolean has(Trait trait) {
         return false;

@@ -1,6 +1,5 @@
 package dev.braid.pipeline.internal.graph;
 
-import dev.braid.FanOut;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -27,7 +26,6 @@ public final class StageDescription implements Stage {
     private final Opener opener;
 
     // Optional properties, which few stages need. Each is set by a with… method, before the description is shared.
-    private FanOut policy = FanOut.unlimited();
     private @Nullable Opener outcomesOpener;
     private @Nullable Consumer<PipelineCloser> discardAction;
     private @Nullable Stage alsoOpened;
@@ -52,9 +50,8 @@ public final class StageDescription implements Stage {
         return new StageDescription(label, inputs, opener, traits);
     }
 
-    /** Makes this a parallel stage, which runs tasks under {@code policy} and can return their outcomes. */
-    public StageDescription withTasks(FanOut policy, Opener outcomesOpener) {
-        this.policy = policy;
+    /** Makes this a parallel stage, which can return the outcomes of its tasks. */
+    public StageDescription withOutcomes(Opener outcomesOpener) {
         this.outcomesOpener = outcomesOpener;
         return this;
     }
@@ -114,11 +111,6 @@ public final class StageDescription implements Stage {
     @Override
     public String label() {
         return label;
-    }
-
-    @Override
-    public FanOut policy() {
-        return policy;
     }
 
     @Override

@@ -15,15 +15,22 @@ public final class UpstreamSource implements ParallelStageSpec.Upstream {
 
     private final PipelineRun run;
     private final RunPlan stagePlan;
+    private final Pull upstream;
     private Callable<Object> pull;
 
     /** The upstream failure. Written by the last thread that pulled, read after the nested run. */
     private @Nullable Throwable failure;
 
-    public UpstreamSource(PipelineRun run, RunPlan stagePlan, Pull pull) {
+    /** Creates a source that adds each element to {@code held} as it pulls it. */
+    public UpstreamSource(PipelineRun run, RunPlan stagePlan, Pull upstream, HeldElements held) {
         this.run = run;
         this.stagePlan = stagePlan;
-        this.pull = pull::next;
+        this.upstream = upstream;
+        this.pull = () -> {
+            Object next = upstream.next();
+            held.add(next);
+            return next;
+        };
     }
 
     /** Propagates the pipeline's context to upstream stages on the nested run's threads. Called before those threads start. */
@@ -34,6 +41,11 @@ public final class UpstreamSource implements ParallelStageSpec.Upstream {
     @Override
     public boolean isRepeatable() {
         return run.isRepeatable();
+    }
+
+    @Override
+    public boolean isExhausted() {
+        return upstream.isExhausted();
     }
 
     /** Returns the next element or failed element; null after the last, and must not be called again then. */

@@ -12,8 +12,8 @@
  *     tasks that fill lanes and reads them. Threads wait for one another at a {@link dev.braid.pipeline.internal.graph.Gate}.
  * <li>A {@link dev.braid.pipeline.internal.graph.SplitterStage} splits a stream into branches. Where they meet again, segments may wait for
  *     one another forever; the {@code DeadlockDetector} detects this and fails the run.
- * <li>If a policy handles discarded results, a {@code DeliveryTrackingPull} and a {@code DeliveringPull} track which results reach a
- *     function or a sink. The run discards the others.
+ * <li>Results that have a discard handler travel as {@code TrackedElement}s. Every stage and sink reports what it does with its elements to
+ *     {@link dev.braid.pipeline.internal.graph.Ownership}, so that each result is either received or discarded.
  * <li>At the end a {@link dev.braid.pipeline.internal.graph.PipelineCloser} closes all stages and collects what they throw.
  * </ol>
  *

@@ -1,6 +1,7 @@
 package dev.braid.pipeline.internal.sink;
 
 import dev.braid.channel.Sender;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Pull;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,8 @@ public final class ChannelSink {
     public static @Nullable Object drain(Pull pull, Sender<?> out) throws Exception {
         Sender<Object> any = (Sender<Object>) out;
         pull.pushTo(element -> {
-            any.send(element);
+            any.send(Ownership.valueOf(element));
+            Ownership.receive(element); // only now, because a send that throws has sent nothing
             return true;
         });
         return null;

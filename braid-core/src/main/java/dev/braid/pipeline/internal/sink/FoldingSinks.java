@@ -5,6 +5,7 @@ import dev.braid.TaskConsumer;
 import dev.braid.internal.stream.PipelineRuns;
 import dev.braid.pipeline.internal.graph.Downstream;
 import dev.braid.pipeline.internal.graph.ElementFailures;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.UserFunctions;
@@ -34,7 +35,7 @@ public final class FoldingSinks {
         ElementFailures failures = ElementFailures.ofSink("forEach", pull);
         pull.pushTo(element -> {
             try {
-                consumer.accept(element);
+                consumer.accept(Ownership.receive(element));
                 return true;
             } catch (Throwable t) {
                 throw failures.rethrow(t, element);
@@ -47,7 +48,7 @@ public final class FoldingSinks {
     @SuppressWarnings("unchecked")
     public static <T> List<T> toList(Pull pull) throws Exception {
         try (var all = PipelineRuns.<List<Object>>hold(new ArrayList<>())) {
-            pull.pushTo(element -> all.get().add(element));
+            pull.pushTo(element -> all.get().add(Ownership.keepForCaller(element)));
             return (List<T>) Collections.unmodifiableList(all.get());
         }
     }
@@ -60,7 +61,7 @@ public final class FoldingSinks {
             ElementFailures failures = ElementFailures.ofSink("collect", pull);
             pull.pushTo(element -> {
                 try {
-                    accumulator.accept(container.get(), element);
+                    accumulator.accept(container.get(), Ownership.receive(element));
                     return true;
                 } catch (Throwable t) {
                     throw failures.rethrow(t, element);
@@ -74,7 +75,7 @@ public final class FoldingSinks {
     @SuppressWarnings("unchecked")
     public static <T> Optional<T> first(Pull pull) throws Exception {
         Object next = pull.next();
-        return next == Signal.END ? Optional.empty() : Optional.of((T) next);
+        return next == Signal.END ? Optional.empty() : Optional.of((T) Ownership.keepForCaller(next));
     }
 
     /** Combines all elements from left to right; empty if there are none. */
@@ -95,7 +96,7 @@ public final class FoldingSinks {
             @Override
             public boolean push(Object element) throws Exception {
                 try {
-                    state = UserFunctions.requireElement(of.apply(state, element), form);
+                    state = UserFunctions.requireElement(of.apply(Ownership.receive(state), Ownership.receive(element)), form);
                     return true;
                 } catch (Throwable t) {
                     throw failures.rethrow(t, element);
@@ -103,7 +104,7 @@ public final class FoldingSinks {
             }
         };
         pull.pushTo(accumulator);
-        return (A) accumulator.state;
+        return (A) Ownership.keepForCaller(accumulator.state); // the only element of a reduction
     }
 
     /** Returns the number of elements. */
@@ -113,6 +114,7 @@ public final class FoldingSinks {
 
             @Override
             public boolean push(Object element) {
+                Ownership.count(element);
                 count++;
                 return true;
             }
@@ -127,7 +129,7 @@ public final class FoldingSinks {
         boolean accepted;
         for (Object next = pull.next(); next != Signal.END; next = pull.next()) {
             try {
-                accepted = predicate.accepts(next);
+                accepted = predicate.accepts(Ownership.receive(next));
             } catch (Throwable t) {
                 throw failures.rethrow(t, next);
             }

@@ -11,11 +11,13 @@ import dev.braid.pipeline.internal.graph.BufferStage;
 import dev.braid.pipeline.internal.graph.Gate;
 import dev.braid.pipeline.internal.graph.Lane;
 import dev.braid.pipeline.internal.graph.OpenedPipeline;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.PipelineDescription;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Segment;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the elements of a pipeline into a lane, for a reader outside the run. */
@@ -61,7 +63,7 @@ final class Outlet {
         if (next == null) {
             return ended ? ResultSource.END : null;
         }
-        return opened.results().deliver(next) ? next : ResultSource.END; // END if another thread has closed the pipeline
+        return Objects.requireNonNullElse(Ownership.tryReceive(next), ResultSource.END); // END if another thread has closed the pipeline
     }
 
     /** Returns whether {@link #poll} would return an element or the end. */
@@ -129,7 +131,7 @@ final class Outlet {
         } catch (Exception e) {
             throw Exceptions.unchecked(e);
         } finally {
-            opened.results().discardRest();
+            opened.discardRest();
         }
     }
 }

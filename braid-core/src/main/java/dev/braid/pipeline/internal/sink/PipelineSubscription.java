@@ -10,6 +10,7 @@ import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.stream.PipelineRuns;
 import dev.braid.pipeline.internal.graph.Gate;
 import dev.braid.pipeline.internal.graph.OpenedPipeline;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.StageFailures;
@@ -174,8 +175,7 @@ public final class PipelineSubscription implements Flow.Subscription {
                 break;
             }
             demand.getAndUpdate(now -> now == Long.MAX_VALUE ? now : now - 1);
-            opened.results().deliver(next);
-            signal(() -> subscriber.onNext(next));
+            signal(() -> subscriber.onNext(Ownership.receive(next)));
         }
         return null;
     }
@@ -211,7 +211,7 @@ public final class PipelineSubscription implements Flow.Subscription {
 
     /** Sends the terminal signal after the pipeline has finished and been closed. */
     private void end(@Nullable Throwable thrown) throws Exception {
-        opened.results().discardRest();
+        opened.discardRest();
         Phase before = phase.getAndUpdate(now -> now.ended ? now : OVER);
         if (before.violation != null) {
             lastSignal.send(before.violation);

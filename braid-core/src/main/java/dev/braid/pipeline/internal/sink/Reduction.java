@@ -10,6 +10,7 @@ import dev.braid.internal.run.Wrapper;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
 import dev.braid.pipeline.internal.graph.Gate;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
@@ -84,12 +85,12 @@ public final class Reduction {
         /** Returns the values, which observers see as the task's input. */
         @Override
         public Object wrapped() {
-            return values;
+            return values.stream().map(Ownership::valueOf).toList();
         }
 
         @Override
         public String toString() {
-            return values.toString();
+            return wrapped().toString();
         }
     }
 
@@ -142,7 +143,7 @@ public final class Reduction {
         List<Object> values = task.values;
         Object state = values.getFirst();
         for (int i = 1; i < values.size(); i++) {
-            state = UserFunctions.requireElement(function.apply(state, values.get(i)), "reduce");
+            state = UserFunctions.requireElement(function.apply(Ownership.receive(state), Ownership.receive(values.get(i))), "reduce");
         }
         task.size.adapt(values.size(), host.nanoTime() - start);
         return state;
@@ -253,7 +254,7 @@ public final class Reduction {
         synchronized (this) {
             all = head.after.waiting;
         }
-        return all == null ? Optional.empty() : Optional.of((T) all.getFirst());
+        return all == null ? Optional.empty() : Optional.of((T) Ownership.keepForCaller(all.getFirst()));
     }
 
     /**
@@ -264,6 +265,7 @@ public final class Reduction {
         if (task.size == resultTaskSize) {
             throw StageFailures.sneakyThrow(failure);
         }
+        task.values.forEach(Ownership::release);
         complete(task.span, List.of());
     }
 

@@ -4,6 +4,7 @@ import dev.braid.TaskFunction;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
 import dev.braid.pipeline.internal.graph.ElementFailures;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Segment;
 import dev.braid.pipeline.internal.graph.UserFunctions;
@@ -33,7 +34,7 @@ public final class WritingSinks {
             pull.pushTo(element -> {
                 byte[] bytes;
                 try {
-                    bytes = (byte[]) UserFunctions.requireElement(encoder.apply(element), "writeTo");
+                    bytes = (byte[]) UserFunctions.requireElement(encoder.apply(Ownership.receive(element)), "writeTo");
                 } catch (Throwable t) {
                     throw failures.rethrow(t, element);
                 }

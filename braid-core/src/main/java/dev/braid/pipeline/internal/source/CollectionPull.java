@@ -41,6 +41,11 @@ public final class CollectionPull extends SourcePull {
     }
 
     @Override
+    public boolean isExhausted() {
+        return index == elements.length;
+    }
+
+    @Override
     public void pushTo(Downstream to) throws Exception {
         boolean wanted = true;
         while (wanted && index < elements.length) {

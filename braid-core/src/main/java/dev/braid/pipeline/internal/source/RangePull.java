@@ -31,6 +31,11 @@ public final class RangePull extends SourcePull {
     }
 
     @Override
+    public boolean isExhausted() {
+        return position >= end;
+    }
+
+    @Override
     public void pushTo(Downstream to) throws Exception {
         boolean wanted = true;
         while (wanted && position < end) {

@@ -64,7 +64,7 @@ public final class ResourcePull extends Pull {
     public void close(PipelineCloser closing) {
         reader.close();
         if (elements != null) {
-            elements.close(closing);
+            closing.closeAndRelease(elements); // a discard handler may need the resource
         }
         Object opened = resource;
         if (opened != null) {

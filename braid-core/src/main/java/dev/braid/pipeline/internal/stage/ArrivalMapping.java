@@ -2,6 +2,7 @@ package dev.braid.pipeline.internal.stage;
 
 import dev.braid.Outcome;
 import dev.braid.internal.stream.ParallelStageSpec;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Signal;
 
 /** Turns the results and failures of a parallel stage's tasks into elements, where a stage downstream handles failed elements. */
@@ -25,12 +26,13 @@ enum ArrivalMapping implements ParallelStageSpec.Arrival {
         @Override
         public Object mapSuccess(Object result, int attempts) {
             return result instanceof Signal signal
-                    ? new Outcome.Failure<>(signal.failure(), 1)
-                    : new Outcome.Success<>(result, attempts);
+                    ? mapFailure(signal, signal.failure(), 1)
+                    : Ownership.moveInto(new Outcome.Success<>(Ownership.valueOf(result), attempts), result);
         }
 
         @Override
         public Object mapFailure(Object task, Throwable failure, int attempts) {
+            Ownership.release(task);
             return new Outcome.Failure<>(failure, attempts);
         }
     }

@@ -2,8 +2,10 @@ package dev.braid.pipeline.internal.stage;
 
 import dev.braid.pipeline.internal.graph.DeferredSignal;
 import dev.braid.pipeline.internal.graph.ElementFailures;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Signal;
+import dev.braid.pipeline.internal.graph.TrackedElement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,6 +22,9 @@ final class BatchBuffer {
     private final ElementFailures failures;
     private final DeferredSignal deferred = new DeferredSignal();
     private List<Object> elements = new ArrayList<>();
+
+    /** Whether any of the {@link #elements} is tracked. */
+    private boolean hasTracked;
 
     /** The element that was pulled last, until a list takes it: one that is too heavy for the current list waits here for the next. */
     private @Nullable Object pulled;
@@ -54,6 +59,7 @@ final class BatchBuffer {
                 break;
             }
             elements.add(next);
+            hasTracked |= next instanceof TrackedElement;
             pulled = null;
             room -= weight;
         }
@@ -73,15 +79,19 @@ final class BatchBuffer {
             return next;
         }
         try {
-            weight = size.weigh(next);
+            weight = size.weigh(Ownership.valueOf(next));
             return next;
         } catch (Throwable t) {
             return failures.toSignal(t, next);
         }
     }
 
-    private List<Object> release() {
-        List<Object> batch = Collections.unmodifiableList(elements);
+    private Object release() {
+        Object batch = hasTracked ? Ownership.shareInList(elements) : Collections.unmodifiableList(elements);
+        if (hasTracked) {
+            elements.forEach(Ownership::release);
+            hasTracked = false;
+        }
         elements = new ArrayList<>();
         return batch;
     }
@@ -91,8 +101,10 @@ final class BatchBuffer {
         return elements.size() + (pulled == null ? 0 : 1);
     }
 
-    /** Hands over an exception that will not be thrown any more. */
+    /** Hands over the elements, and an exception that will not be thrown any more. */
     void close(PipelineCloser closing) {
+        elements.forEach(closing::release);
+        closing.release(pulled);
         deferred.close(closing);
     }
 }

@@ -18,7 +18,7 @@ public final class BatchPull extends FusedPull {
     }
 
     public static Stage of(Stage input, BatchSize size) {
-        return FusedStage.makingLists(size.label(), input, (upstream, handled) ->
+        return new FusedStage(size.label(), input, (upstream, handled) ->
                 new BatchPull(upstream, new BatchBuffer(size, new ElementFailures(size.method(), upstream, handled))));
     }
 

@@ -3,6 +3,7 @@ package dev.braid.pipeline.internal.stage;
 import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
@@ -48,7 +49,7 @@ public final class CollectPull<A extends @Nullable Object> extends FusedPull {
                 return next;
             }
             try {
-                accumulator.accept(filling.value(), next);
+                accumulator.accept(filling.value(), Ownership.receive(next));
             } catch (Throwable t) {
                 return failures.toSignal(t, next);
             }

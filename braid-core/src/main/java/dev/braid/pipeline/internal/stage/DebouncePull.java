@@ -1,9 +1,9 @@
 package dev.braid.pipeline.internal.stage;
 
-import dev.braid.internal.run.UndeliveredResults;
 import dev.braid.pipeline.internal.graph.ArgumentChecks;
 import dev.braid.pipeline.internal.graph.DeferredSignal;
 import dev.braid.pipeline.internal.graph.OpeningContext;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.PrefetchingPull;
 import dev.braid.pipeline.internal.graph.Stage;
@@ -15,12 +15,13 @@ import org.jspecify.annotations.Nullable;
 public final class DebouncePull extends PrefetchingPull {
 
     private final long quietNanos;
-    private final UndeliveredResults results;
     private final DeferredSignal deferred = new DeferredSignal();
+
+    /** The element that is returned unless another one follows it in time. */
+    private @Nullable Object candidate;
 
     private DebouncePull(OpeningContext opening, Stage input, long quietNanos) {
         super(opening, "debounce", input);
-        this.results = opening.run().results();
         this.quietNanos = quietNanos;
     }
 
@@ -38,10 +39,12 @@ public final class DebouncePull extends PrefetchingPull {
         if (last == null) {
             return deferred.release();
         }
+        candidate = last;
         for (Object next = takeSoon(); next != null; next = takeSoon()) {
-            results.discard(last);
-            last = next;
+            Ownership.release(last);
+            candidate = last = next;
         }
+        candidate = null;
         return emit(last);
     }
 
@@ -52,6 +55,7 @@ public final class DebouncePull extends PrefetchingPull {
 
     @Override
     public void close(PipelineCloser closing) {
+        closing.release(candidate);
         deferred.close(closing);
         super.close(closing);
     }

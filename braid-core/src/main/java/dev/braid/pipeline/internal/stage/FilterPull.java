@@ -7,17 +7,20 @@ import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
 import dev.braid.pipeline.internal.graph.FusedStage.PullFactory;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
 import dev.braid.pipeline.internal.graph.UserFunctions;
-import java.util.HashSet;
-import java.util.function.Predicate;
+import dev.braid.pipeline.internal.result.KeptResults;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Passes some elements and drops the others: {@code filter}, {@code drop}, {@code dropWhile}, {@code distinct} and {@code distinctWithin}.
+ * A predicate has received the elements that it rejects. The others are discarded.
  */
 public final class FilterPull extends FusedPull {
 
@@ -30,7 +33,7 @@ public final class FilterPull extends FusedPull {
         this.failures = failures;
     }
 
-    /** Decides whether an element passes. May keep state, so each run has its own. */
+    /** Decides whether an element, which may be tracked, passes. May keep state, so each run has its own. */
     @FunctionalInterface
     private interface Test {
 
@@ -44,7 +47,8 @@ public final class FilterPull extends FusedPull {
     /** Passes the elements that {@code predicate} accepts. */
     public static Stage filter(Stage input, TaskFunction<?, Boolean, ?> predicate) {
         var untyped = UserFunctions.untyped(predicate);
-        return new FusedStage("filter", input, factory("filter", () -> element -> UserFunctions.test(untyped, element, "filter")));
+        Test test = element -> UserFunctions.test(untyped, Ownership.lend(element), "filter");
+        return new FusedStage("filter", input, factory("filter", () -> test));
     }
 
     /** Passes all but the first {@code count} elements. */
@@ -52,7 +56,7 @@ public final class FilterPull extends FusedPull {
         if (count < 0) {
             throw new IllegalArgumentException("Pipeline.drop(" + count + "): the number of elements must be at least 0");
         }
-        return FusedStage.leavingOut("drop " + count, input, factory("drop", () -> new Test() {
+        return new FusedStage("drop " + count, input, factory("drop", () -> new Test() {
 
             private long remaining = count;
 
@@ -76,34 +80,33 @@ public final class FilterPull extends FusedPull {
 
             @Override
             public boolean accepts(Object element) throws Exception {
-                passing = passing || !UserFunctions.test(untyped, element, "dropWhile");
+                passing = passing || !UserFunctions.test(untyped, Ownership.lend(element), "dropWhile");
                 return passing;
             }
         }));
     }
 
-    /** Passes the elements whose key has not occurred before. Keeps all keys in memory. */
-    public static Stage distinct(Stage input, TaskFunction<?, ?, ?> key) {
-        return distinct("distinct", "distinct", input, key, () -> new HashSet<Object>()::add);
-    }
-
-    /** Passes the elements whose key none of the {@code last} elements before it has. Keeps only the keys of these. */
-    public static Stage distinctWithin(Stage input, int last, TaskFunction<?, ?, ?> key) {
-        ArgumentChecks.atLeastOne(last, "distinctWithin", "the number of elements");
-        return distinct("distinctWithin", "distinct within " + last, input, key, () -> new RecentKeys(last)::add);
-    }
-
     /**
-     * Passes elements with new keys.
+     * Passes the elements whose key has not occurred before. Keeps all keys in memory.
      *
-     * @param memory creates the memory of one run: returns whether a key is new, and remembers it
+     * @param key null if each element is its own key
      */
-    private static Stage distinct(String name, String label, Stage input, TaskFunction<?, ?, ?> key, Supplier<Predicate<Object>> memory) {
-        var untyped = UserFunctions.untyped(key);
-        return FusedStage.leavingOut(label, input, factory(name, () -> {
-            Predicate<Object> isNew = memory.get();
-            return element -> isNew.test(UserFunctions.requireKey(untyped.apply(element)));
-        }));
+    public static Stage distinct(Stage input, @Nullable TaskFunction<?, ?, ?> key) {
+        return distinct("distinct", "distinct", input, kept -> DistinctKeys.all(key, kept));
+    }
+
+    /** As {@link #distinct}, but compares each key with those of the {@code last} elements before it, and keeps only these in memory. */
+    public static Stage distinctWithin(Stage input, int last, @Nullable TaskFunction<?, ?, ?> key) {
+        ArgumentChecks.atLeastOne(last, "distinctWithin", "the number of elements");
+        return distinct("distinctWithin", "distinct within " + last, input, kept -> DistinctKeys.recent(last, key, kept));
+    }
+
+    private static Stage distinct(String name, String label, Stage input, Function<KeptResults, DistinctKeys> memory) {
+        return StageDescription.of(label, input, (opening, _) -> {
+            KeptResults kept = opening.discards().newKeptResults();
+            Pull upstream = opening.withKeptResults(kept).open(input);
+            return new FilterPull(upstream, memory.apply(kept)::add, new ElementFailures(name, upstream, opening.areFailuresHandled()));
+        });
     }
 
     @Override
@@ -113,6 +116,11 @@ public final class FilterPull extends FusedPull {
             passed = applyTest(upstream.next());
         } while (passed == null);
         return passed;
+    }
+
+    @Override
+    public boolean isExhausted() {
+        return upstream.isExhausted();
     }
 
     @Override
@@ -128,9 +136,13 @@ public final class FilterPull extends FusedPull {
             return next;
         }
         try {
-            return test.accepts(next) ? emit(next) : null;
+            if (test.accepts(next)) {
+                return emit(Ownership.passOn(next));
+            }
         } catch (Throwable t) {
             return failures.toSignal(t, next);
         }
+        Ownership.release(next);
+        return null;
     }
 }

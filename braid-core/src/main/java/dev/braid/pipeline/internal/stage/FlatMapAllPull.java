@@ -4,6 +4,7 @@ import dev.braid.TaskFunction;
 import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
+import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
@@ -17,6 +18,7 @@ public final class FlatMapAllPull extends FusedPull {
 
     private final TaskFunction<Object, Object, Exception> function;
     private final ElementFailures failures;
+    private final ExpandedElement expanded = new ExpandedElement();
     private Iterator<?> inner = Collections.emptyIterator();
 
     /** The element of which {@link #inner} was made; the end if there is none. */
@@ -38,13 +40,15 @@ public final class FlatMapAllPull extends FusedPull {
         while (true) {
             try {
                 if (inner.hasNext()) {
-                    return emit(UserFunctions.requireResult(
-                            inner.next(), "flatMapAll: the collection contains null; null elements are not allowed"));
+                    return emit(expanded.toElement(UserFunctions.requireResult(
+                            inner.next(), "flatMapAll: the collection contains null; null elements are not allowed")));
                 }
             } catch (Throwable t) {
                 inner = Collections.emptyIterator();
+                expanded.fail();
                 return failures.toSignal(t, outer);
             }
+            expanded.end();
             outer = Signal.END; // so that the element can be collected while the next one is made
             Object next = upstream.next();
             if (next instanceof Signal) {
@@ -53,12 +57,19 @@ public final class FlatMapAllPull extends FusedPull {
             outer = next;
             try {
                 inner = ((Collection<?>) UserFunctions.requireResult(
-                                function.apply(next),
+                                function.apply(expanded.begin(next)),
                                 "flatMapAll: the function returned null; return an empty collection for no elements"))
                         .iterator();
             } catch (Throwable t) {
+                expanded.fail();
                 return failures.toSignal(t, next);
             }
         }
+    }
+
+    @Override
+    public void close(PipelineCloser closing) {
+        closing.release(outer);
+        super.close(closing);
     }
 }

@@ -5,6 +5,7 @@ import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.LateReader;
 import dev.braid.pipeline.internal.graph.OpeningContext;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
@@ -38,7 +39,7 @@ public final class FlatMapPull extends FusedPull {
 
     public static Stage of(Stage input, TaskFunction<Object, Stage, Exception> function) {
         return StageDescription.of(
-                "flatMap", input, (opening, _) -> new FlatMapPull(opening.openForFunction(input), opening, function), Trait.READS_LATER);
+                "flatMap", input, (opening, _) -> new FlatMapPull(opening.open(input), opening, function), Trait.READS_LATER);
     }
 
     @Override
@@ -54,11 +55,11 @@ public final class FlatMapPull extends FusedPull {
                     }
                     return next;
                 }
-                outer = next;
+                outer = Ownership.receive(next);
                 try {
-                    inner = opening.openInner(function.apply(next));
+                    inner = opening.openInner(function.apply(outer));
                 } catch (Throwable t) {
-                    return failures.toSignal(t, next);
+                    return failures.toSignal(t, outer);
                 }
                 continue;
             }

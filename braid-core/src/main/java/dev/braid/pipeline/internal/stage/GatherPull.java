@@ -24,6 +24,7 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
     private final Queue<Object> results = new ArrayDeque<>();
 
     private final DeferredSignal deferred = new DeferredSignal();
+    private final ExpandedElement expanded = new ExpandedElement();
 
     private @Nullable State<A> state;
     private boolean wantsMore = true;
@@ -67,10 +68,12 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
             if (next == Signal.END) {
                 finish();
             } else {
-                wantsMore = gatherer.integrator().integrate(state(), next, this);
+                wantsMore = gatherer.integrator().integrate(state(), expanded.begin(next), this);
+                expanded.end();
             }
             return null;
         } catch (Throwable t) {
+            expanded.fail();
             return failures.toSignal(t, next);
         }
     }
@@ -91,7 +94,8 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
     @Override
     public boolean push(Object result) {
         return !isClosed
-                && results.add(UserFunctions.requireResult(result, "gather: the gatherer emitted null; null elements are not allowed"));
+                && results.add(expanded.toElement(
+                        UserFunctions.requireResult(result, "gather: the gatherer emitted null; null elements are not allowed")));
     }
 
     @Override
@@ -103,6 +107,7 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
     @Override
     public void close(PipelineCloser closing) {
         isClosed = true;
+        results.forEach(closing::release);
         deferred.close(closing);
         if (state != null && !isFinished) {
             closing.run(() -> {

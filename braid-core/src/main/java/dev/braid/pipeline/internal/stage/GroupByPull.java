@@ -6,12 +6,14 @@ import dev.braid.pipeline.internal.graph.ArgumentChecks;
 import dev.braid.pipeline.internal.graph.BranchStage;
 import dev.braid.pipeline.internal.graph.BufferStage;
 import dev.braid.pipeline.internal.graph.ElementFailures;
+import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.Gate;
 import dev.braid.pipeline.internal.graph.Lane;
 import dev.braid.pipeline.internal.graph.LaneMerger;
 import dev.braid.pipeline.internal.graph.LanePull;
 import dev.braid.pipeline.internal.graph.LateReader;
 import dev.braid.pipeline.internal.graph.OpeningContext;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Segment;
@@ -218,6 +220,28 @@ public final class GroupByPull extends Pull {
         }
     }
 
+    /** The pipeline of a group. Closing it also closes the group's lane, which a function may not have started to read. */
+    private static final class GroupPull extends FusedPull {
+
+        private final Lane lane;
+
+        GroupPull(Pull last, Lane lane) {
+            super(last);
+            this.lane = lane;
+        }
+
+        @Override
+        public Object next() throws Exception {
+            return upstream.next();
+        }
+
+        @Override
+        public void close(PipelineCloser closing) {
+            super.close(closing);
+            lane.close(closing);
+        }
+    }
+
     private void dispatch(LaneMerger.Output output) throws Exception {
         SequencedMap<Object, Group> openGroups = new LinkedHashMap<>(16, 0.75f, true); // the least recently used first
         try {
@@ -244,7 +268,7 @@ public final class GroupByPull extends Pull {
         }
         Group group;
         try {
-            Object key = UserFunctions.requireKey(grouping.key.apply(element));
+            Object key = UserFunctions.requireKey(grouping.key.apply(Ownership.valueOf(element)));
             group = openGroups.get(key);
             if (group == null) {
                 Group last = endingGroups.get(key);
@@ -293,7 +317,7 @@ public final class GroupByPull extends Pull {
             inner = inner.withUnreadBranches(group);
             group.lane.setLaterReaders(inner.unreadBranches());
         }
-        Pull pull = inner.openInnerForLane(last);
+        Pull pull = new GroupPull(inner.openInnerForLane(last), group.lane);
         try {
             Group replaced = openGroups.put(key, group);
             if (replaced != null) { // the keys' equals is inconsistent: get() did not find this group

@@ -2,6 +2,7 @@ package dev.braid.pipeline.internal.stage;
 
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
@@ -36,7 +37,12 @@ public final class MapErrorPull extends FusedPull {
         if (next == Signal.END) {
             return next;
         }
-        return next instanceof Signal failed ? Signal.failed(mapFailure(failed.failure()), failed.element()) : emit(next);
+        try {
+            return next instanceof Signal failed ? Signal.failed(mapFailure(failed.failure()), failed.element()) : emit(next);
+        } catch (Throwable t) {
+            Ownership.release(next);
+            throw t;
+        }
     }
 
     private Throwable mapFailure(Throwable failure) {

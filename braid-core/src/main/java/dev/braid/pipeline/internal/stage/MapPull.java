@@ -5,6 +5,7 @@ import dev.braid.pipeline.internal.graph.Downstream;
 import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
@@ -33,6 +34,11 @@ public final class MapPull extends FusedPull {
     }
 
     @Override
+    public boolean isExhausted() {
+        return upstream.isExhausted();
+    }
+
+    @Override
     public void pushTo(Downstream to) throws Exception {
         upstream.pushTo(next -> to.push(map(next)));
     }
@@ -42,7 +48,7 @@ public final class MapPull extends FusedPull {
             return next;
         }
         try {
-            return emit(UserFunctions.requireElement(function.apply(next), "map"));
+            return emit(Ownership.passOn(next, UserFunctions.requireElement(function.apply(Ownership.lend(next)), "map")));
         } catch (Throwable t) {
             return failures.toSignal(t, next);
         }

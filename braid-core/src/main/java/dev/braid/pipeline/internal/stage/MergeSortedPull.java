@@ -1,8 +1,8 @@
 package dev.braid.pipeline.internal.stage;
 
-import dev.braid.internal.run.UndeliveredResults;
 import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.OpeningContext;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
@@ -19,7 +19,6 @@ import java.util.List;
 public final class MergeSortedPull extends Pull {
 
     private final List<SortedInput> inputs = new ArrayList<>();
-    private final UndeliveredResults results;
 
     /** The inputs whose next element is not known. */
     private final Deque<SortedInput> unread;
@@ -40,8 +39,9 @@ public final class MergeSortedPull extends Pull {
             inputs.add(new SortedInput(inputs.size(), pull, new ElementFailures("mergeSorted", pull, opening.areFailuresHandled())));
         }
         this.unread = new ArrayDeque<>(inputs);
-        this.results = opening.run().results();
-        this.lastFirst = Comparator.comparing(Head::element, order).thenComparingInt(head -> head.input.number).reversed();
+        this.lastFirst = Comparator.comparing((Head head) -> Ownership.valueOf(head.element), order)
+                .thenComparingInt(head -> head.input.number)
+                .reversed();
     }
 
     @SuppressWarnings("unchecked") // the compiler has checked the types where the comparator was passed to the public API
@@ -63,7 +63,6 @@ public final class MergeSortedPull extends Pull {
                 try {
                     insert(new Head(next, input));
                 } catch (Throwable t) {
-                    results.deliver(next);
                     return input.failures.toSignal(t, next);
                 }
                 unread.remove();
@@ -84,6 +83,7 @@ public final class MergeSortedPull extends Pull {
 
     @Override
     public void close(PipelineCloser closing) {
+        heads.forEach(head -> closing.release(head.element));
         inputs.forEach(input -> input.pull.close(closing));
     }
 

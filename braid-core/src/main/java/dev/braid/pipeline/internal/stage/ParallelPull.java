@@ -3,12 +3,13 @@ package dev.braid.pipeline.internal.stage;
 import dev.braid.Outcome;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.Policy;
-import dev.braid.internal.run.UndeliveredResults;
 import dev.braid.internal.stream.ParallelRun;
 import dev.braid.internal.stream.ParallelStageSpec;
 import dev.braid.internal.stream.PipelineRuns;
 import dev.braid.internal.stream.ResultSource;
+import dev.braid.pipeline.internal.graph.HeldElements;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
@@ -19,6 +20,7 @@ import dev.braid.pipeline.internal.graph.StageDescription;
 import dev.braid.pipeline.internal.graph.UpstreamSource;
 import dev.braid.pipeline.internal.graph.UserFunctions;
 import dev.braid.pipeline.internal.graph.Wait;
+import dev.braid.pipeline.internal.result.DiscardScope;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,10 @@ public final class ParallelPull extends Pull {
     private final UpstreamSource tasks;
     private final Runnable afterTasks;
     private final ParallelRun run;
+
+    /** The elements that the stage has pulled and has not finished with, and the results in its window. */
+    private final HeldElements held = new HeldElements();
+
     private final Segment inputSegment;
     private final Segment segment;
     private final Wait wait;
@@ -46,37 +52,34 @@ public final class ParallelPull extends Pull {
         afterWaiting = segment::leaveWait;
         inputSegment.setIdleWait(Wait.forElement(() -> !run().isBlockedOnReader(), List.of(segment))); // while the run's window is full
         wait = Wait.forElement(() -> run().isWorking() || run().isReady(), List.of(inputSegment));
-        UndeliveredResults results = stage.order == Order.NONE ? UndeliveredResults.NONE : opening.run().results();
+        DiscardScope discards = opening.discards();
+        DiscardHandler own = Policy.planOf(stage.function.policy()).discardHandler();
+        discards.addStage(own);
+        var results = new StageResults(() -> stage.order == Order.NONE ? discards.noOwner() : discards.ownerFor(own), held);
         String name = stage.order.label;
         StageFunction.Prepared prepared = stage.function.preparation().prepare();
         afterTasks = prepared.closing();
-        tasks = new UpstreamSource(opening.run(), prepared.plan(), upstream);
+        tasks = new UpstreamSource(opening.run(), prepared.plan(), upstream, held);
         ParallelStageSpec spec = new ParallelStageSpec(
                 opening.run().id(),
                 name,
                 tasks,
                 prepared.limit(),
-                element -> apply(stage.order, prepared.function(), element, results),
+                element -> StageResults.apply(prepared.function(), element, name),
                 stage.order == Order.INPUT,
                 stage.key == null ? null : element -> key(stage.key, element),
                 arrival,
                 stage.order == Order.NONE ? EndedTask::new : null,
                 inputSegment::onIdle,
                 inputSegment::end,
-                element -> !(element instanceof Signal));
+                element -> !(element instanceof Signal),
+                results);
         try {
-            run = PipelineRuns.parallel(prepared.plan(), spec, results);
+            run = PipelineRuns.parallel(prepared.plan(), spec);
         } catch (Throwable thrown) {
             afterTasks.run();
             throw thrown;
         }
-    }
-
-    private static Object apply(
-            Order order, TaskFunction<Object, Object, Exception> function, Object element, UndeliveredResults results)
-            throws Exception {
-        results.deliver(element);
-        return UserFunctions.requireElement(function.apply(element), order.label);
     }
 
     /** The order of the results. */
@@ -116,7 +119,7 @@ public final class ParallelPull extends Pull {
         StageDescription.Opener results =
                 (opening, _) -> new ParallelPull(opening, stage, opening.areFailuresHandled() ? ArrivalMapping.SIGNALS : null);
         return StageDescription.of(order.label + " " + Policy.planOf(function.policy()).describe(), input, results)
-                .withTasks(function.policy(), (opening, _) -> new ParallelPull(opening, stage, ArrivalMapping.OUTCOMES));
+                .withOutcomes((opening, _) -> new ParallelPull(opening, stage, ArrivalMapping.OUTCOMES));
     }
 
     private record Parallelism(Stage input, Order order, @Nullable TaskFunction<Object, Object, Exception> key, StageFunction function) {}
@@ -139,6 +142,7 @@ public final class ParallelPull extends Pull {
         }
         Object next = run.take(beforeWaiting, afterWaiting);
         if (next != ResultSource.END) {
+            held.remove(next);
             return forward(next);
         }
         run.finish();
@@ -158,6 +162,7 @@ public final class ParallelPull extends Pull {
     @Override
     public void close(PipelineCloser closing) {
         closing.addSecondary(run.close());
+        held.close(closing);
         afterTasks.run();
         closing.addSecondary(tasks.failures());
         upstream.close(closing);

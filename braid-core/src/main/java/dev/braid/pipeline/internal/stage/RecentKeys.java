@@ -2,19 +2,22 @@ package dev.braid.pipeline.internal.stage;
 
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
+import java.util.function.Consumer;
 
 /** The keys of the last elements, for a given number of these. */
 final class RecentKeys {
 
     private final int most;
+    private final Consumer<Object> onForgotten;
 
     /** The number of the last element with each key; the key that has not come for longest is the first. */
     private final SequencedMap<Object, Long> lastNumbers = new LinkedHashMap<>(16, 0.75f, true);
 
     private long number;
 
-    RecentKeys(int most) {
+    RecentKeys(int most, Consumer<Object> onForgotten) {
         this.most = most;
+        this.onForgotten = onForgotten;
     }
 
     /** Adds the key of the next element, and returns whether none of the elements before it has the key. */
@@ -22,7 +25,7 @@ final class RecentKeys {
         number++;
         boolean isNew = lastNumbers.put(key, number) == null;
         if (lastNumbers.firstEntry().getValue() <= number - most) { // at most one: it was the last before the element just added
-            lastNumbers.pollFirstEntry();
+            onForgotten.accept(lastNumbers.pollFirstEntry().getKey());
         }
         return isNew;
     }

@@ -1,7 +1,9 @@
 package dev.braid.pipeline.internal.stage;
 
 import dev.braid.TaskFunction;
-import dev.braid.internal.run.UndeliveredResults;
+import dev.braid.internal.plan.DiscardHandler;
+import dev.braid.internal.plan.ResultIds;
+import dev.braid.internal.run.Wrapper;
 import dev.braid.pipeline.internal.graph.BranchStage;
 import dev.braid.pipeline.internal.graph.Branches;
 import dev.braid.pipeline.internal.graph.ElementFailures;
@@ -9,6 +11,7 @@ import dev.braid.pipeline.internal.graph.Gate;
 import dev.braid.pipeline.internal.graph.Lane;
 import dev.braid.pipeline.internal.graph.LanePull;
 import dev.braid.pipeline.internal.graph.OpeningContext;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Segment;
@@ -16,8 +19,10 @@ import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageFailures;
 import dev.braid.pipeline.internal.graph.StageTask;
+import dev.braid.pipeline.internal.graph.TrackedElement;
 import dev.braid.pipeline.internal.graph.UnreadBranches;
 import dev.braid.pipeline.internal.graph.UserFunctions;
+import dev.braid.pipeline.internal.result.DiscardScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -70,17 +75,7 @@ final class RoutingBranches implements Branches {
 
     /** Routes every element to each branch. */
     static JoinPull.BranchesFactory toAll() {
-        return (opening, edges) -> {
-            UndeliveredResults results = opening.run().results();
-            return new RoutingBranches(opening, "broadcast", edges, new Routing(edges.size(), (element, _, lanes) -> {
-                results.repeat(element, lanes.size() - 1);
-                for (Lane lane : lanes) {
-                    if (!lane.put(element)) {
-                        results.discard(element);
-                    }
-                }
-            }));
-        };
+        return (opening, edges) -> new RoutingBranches(opening, "broadcast", edges, new Routing(edges.size(), new Broadcast(opening)));
     }
 
     /** Routes elements that {@code predicate} accepts, and failed ones, to the first branch, and the rest to the second. */
@@ -90,7 +85,7 @@ final class RoutingBranches implements Branches {
             boolean accepted = true;
             if (!(element instanceof Signal)) {
                 try {
-                    accepted = UserFunctions.test(predicate, element, "partition");
+                    accepted = UserFunctions.test(predicate, Ownership.valueOf(element), "partition");
                 } catch (Throwable t) {
                     routed = failures.toSignal(t, element);
                 }
@@ -113,11 +108,50 @@ final class RoutingBranches implements Branches {
         void put(Object element, ElementFailures failures, List<Lane> lanes) throws Exception;
     }
 
+    /** Puts a copy of each element into every lane. */
+    private static final class Broadcast implements Router {
+
+        private final DiscardScope discards;
+
+        /** Null until the first element, because it is not known until all stages have been opened. */
+        private @Nullable DiscardHandler handlers;
+
+        Broadcast(OpeningContext opening) {
+            this.discards = opening.discards();
+        }
+
+        @Override
+        public void put(Object element, ElementFailures failures, List<Lane> lanes) throws InterruptedException {
+            Object original = trackIfHandled(element);
+            try {
+                for (Lane lane : lanes) {
+                    lane.put(Ownership.share(original));
+                }
+            } finally {
+                Ownership.release(original);
+            }
+        }
+
+        /** Tracks an object that may become the result of a parallel stage in one branch, because another branch may receive it. */
+        private Object trackIfHandled(Object element) {
+            if (handlers == null) {
+                handlers = discards.allHandlers().except(ResultIds::isId);
+            }
+            return handlers == DiscardHandler.NONE || element instanceof Wrapper || !handlers.handles(element)
+                    ? element
+                    : new TrackedElement(element, discards.tracker().track(element, null));
+        }
+    }
+
     private boolean feed() throws Exception {
         Pull from = Objects.requireNonNull(input);
         ElementFailures failures = new ElementFailures(label, from, handled);
         try {
-            for (Object next = from.next(); next != Signal.END && isWanted(); next = from.next()) {
+            for (Object next = from.next(); next != Signal.END; next = from.next()) {
+                if (!isWanted()) {
+                    Ownership.release(next);
+                    break;
+                }
                 routing.router.put(next, failures, lanes);
                 routed++;
                 if (stopped) {
@@ -198,6 +232,7 @@ final class RoutingBranches implements Branches {
     @Override
     public void close(PipelineCloser closing) {
         task.close(closing);
+        lanes.forEach(lane -> lane.close(closing)); // a function may not have started to read its branch
         if (input != null) {
             input.close(closing);
         }

@@ -2,10 +2,10 @@ package dev.braid.pipeline.internal.stage;
 
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.host.Host;
-import dev.braid.internal.run.UndeliveredResults;
 import dev.braid.pipeline.internal.graph.ArgumentChecks;
 import dev.braid.pipeline.internal.graph.Gate;
 import dev.braid.pipeline.internal.graph.OpeningContext;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Segment;
@@ -29,7 +29,6 @@ public final class SamplePull extends Pull {
     private final long period;
     private final Gate gate = new Gate();
     private final SheddingQueue latest = new SheddingQueue(1, Shed.OLDEST, gate);
-    private final UndeliveredResults results;
     private final StageTask task;
     private boolean started;
 
@@ -41,7 +40,6 @@ public final class SamplePull extends Pull {
         this.input = opening.withSegment(inputSegment).open(upstream);
         this.segment = opening.segment();
         this.period = periodNanos;
-        this.results = opening.run().results();
         this.task = new StageTask(opening, inputSegment, "sample", this::feed, gate::wake);
     }
 
@@ -52,10 +50,7 @@ public final class SamplePull extends Pull {
 
     private boolean feed() throws Exception {
         for (Object next = input.next(); next != Signal.END; next = input.next()) {
-            Object dropped = latest.put(next, inputSegment);
-            if (dropped != null) {
-                results.discard(dropped);
-            }
+            Ownership.release(latest.put(next, inputSegment));
         }
         return true;
     }
@@ -90,6 +85,7 @@ public final class SamplePull extends Pull {
     @Override
     public void close(PipelineCloser closing) {
         task.close(closing);
+        latest.close(closing);
         input.close(closing);
     }
 }

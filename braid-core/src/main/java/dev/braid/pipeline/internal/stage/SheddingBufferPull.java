@@ -1,10 +1,10 @@
 package dev.braid.pipeline.internal.stage;
 
 import dev.braid.TaskConsumer;
-import dev.braid.internal.run.UndeliveredResults;
 import dev.braid.pipeline.internal.graph.ArgumentChecks;
 import dev.braid.pipeline.internal.graph.Gate;
 import dev.braid.pipeline.internal.graph.OpeningContext;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Segment;
@@ -30,7 +30,6 @@ public final class SheddingBufferPull extends Pull {
     private final Gate gate = new Gate();
     private final SheddingQueue queue;
     private final TaskConsumer<Object, Exception> onDropped;
-    private final UndeliveredResults results;
     private final StageTask task;
 
     private SheddingBufferPull(OpeningContext opening, Stage upstream, int capacity, Shed shed, TaskConsumer<Object, Exception> onDropped) {
@@ -39,7 +38,6 @@ public final class SheddingBufferPull extends Pull {
         this.segment = opening.segment();
         this.queue = new SheddingQueue(capacity, shed, gate);
         this.onDropped = onDropped;
-        this.results = opening.run().results();
         this.task = new StageTask(opening, inputSegment, "buffer", this::feed, gate::wake);
     }
 
@@ -54,8 +52,7 @@ public final class SheddingBufferPull extends Pull {
             Object dropped = queue.put(next, inputSegment);
             if (dropped != null) {
                 countDropped();
-                results.deliver(dropped);
-                onDropped.accept(dropped);
+                onDropped.accept(Ownership.receive(dropped));
             }
         }
         return true;
@@ -82,6 +79,7 @@ public final class SheddingBufferPull extends Pull {
     @Override
     public void close(PipelineCloser closing) {
         task.close(closing);
+        queue.close(closing);
         input.close(closing);
     }
 

@@ -3,9 +3,12 @@ package dev.braid.pipeline.internal.stage;
 import dev.braid.pipeline.internal.graph.ArgumentChecks;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
+import dev.braid.pipeline.internal.graph.Ownership;
+import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.TrackedElement;
 import java.util.ArrayDeque;
 import java.util.List;
 
@@ -15,6 +18,9 @@ public final class SlidingPull extends FusedPull {
     private final int size;
     private final ArrayDeque<Object> last = new ArrayDeque<>();
 
+    /** Whether any element so far was tracked. */
+    private boolean hasTracked;
+
     private SlidingPull(Pull upstream, int size) {
         super(upstream);
         this.size = size;
@@ -22,7 +28,7 @@ public final class SlidingPull extends FusedPull {
 
     public static Stage of(Stage input, int size) {
         ArgumentChecks.atLeastOne(size, "sliding", "the window size");
-        return FusedStage.makingLists("sliding " + size, input, (upstream, _) -> new SlidingPull(upstream, size));
+        return new FusedStage("sliding " + size, input, (upstream, _) -> new SlidingPull(upstream, size));
     }
 
     @Override
@@ -33,13 +39,20 @@ public final class SlidingPull extends FusedPull {
                 return next;
             }
             last.add(next);
+            hasTracked |= next instanceof TrackedElement;
             if (last.size() > size) {
-                last.remove();
+                Ownership.release(last.remove());
             }
             if (last.size() == size) {
-                return emit(List.copyOf(last));
+                return emit(hasTracked ? Ownership.shareInList(last) : List.copyOf(last));
             }
         }
+    }
+
+    @Override
+    public void close(PipelineCloser closing) {
+        last.forEach(closing::release);
+        super.close(closing);
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StepPull extends FusedPull {
 
-    /** What a stage does with one element. May keep state, so each run has its own. */
+    /** What a stage does with one element. */
     @FunctionalInterface
     interface ElementStep<T> {
 
@@ -43,6 +43,11 @@ final class StepPull extends FusedPull {
                 return passed;
             }
         }
+    }
+
+    @Override
+    public boolean isExhausted() {
+        return upstream.isExhausted();
     }
 
     @Override

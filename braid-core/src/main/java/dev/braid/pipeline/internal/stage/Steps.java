@@ -1,12 +1,12 @@
 package dev.braid.pipeline.internal.stage;
 
-import dev.braid.Combiner.Of2;
 import dev.braid.Outcome;
 import dev.braid.TaskConsumer;
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.FusedStage;
 import dev.braid.pipeline.internal.graph.OpeningContext;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
@@ -14,7 +14,6 @@ import dev.braid.pipeline.internal.graph.StageDescription;
 import dev.braid.pipeline.internal.graph.UserFunctions;
 import dev.braid.pipeline.internal.stage.StepPull.ElementStep;
 import java.util.Objects;
-import java.util.function.Supplier;
 
 /** The stages that are a single {@linkplain StepPull step}. */
 public final class Steps {
@@ -30,43 +29,46 @@ public final class Steps {
     /** Calls a consumer with each element before passing it on. */
     public static Stage peek(Stage input, TaskConsumer<?, ?> consumer) {
         var untyped = UserFunctions.untypedConsumer(consumer);
-        return forElements("peek", input, () -> element -> {
-            untyped.accept(element);
-            return element;
-        });
-    }
-
-    /** Returns a new state for each element. If the function throws, the state is unchanged. */
-    public static Stage scan(Stage input, Object first, Of2<?, ?, ?, ?> function) {
-        @SuppressWarnings("unchecked")
-        var untyped = (Of2<Object, Object, Object, Exception>) function;
-        return forElements("scan", input, () -> new ElementStep<>() {
-
-            private Object state = first;
-
-            @Override
-            public Object apply(Object element) throws Exception {
-                state = UserFunctions.requireElement(untyped.apply(state, element), "scan");
-                return state;
-            }
+        return forElements("peek", input, element -> {
+            untyped.accept(Ownership.lend(element));
+            return Ownership.passOn(element);
         });
     }
 
     /** Ends the stream at the first element that a predicate rejects, and drops that element. */
     public static Stage takeWhile(Stage input, TaskFunction<?, Boolean, ?> predicate) {
         var untyped = UserFunctions.untyped(predicate);
-        return forElements("takeWhile", input, () -> element -> UserFunctions.test(untyped, element, "takeWhile") ? element : Signal.END);
+        return forElements("takeWhile", input, element -> {
+            if (UserFunctions.test(untyped, Ownership.lend(element), "takeWhile")) {
+                return Ownership.passOn(element);
+            }
+            Ownership.release(element);
+            return Signal.END;
+        });
     }
 
     /** Replaces each failed element with the result of applying a function to its failure. */
     public static Stage recover(Stage input, TaskFunction<Object, Object, Exception> function) {
-        return forFailures("recover", input, failed -> UserFunctions.requireElement(function.apply(failed.failure()), "recover"));
+        return forFailures("recover", input, failed -> {
+            Object fallback = UserFunctions.requireElement(function.apply(failed.failure()), "recover");
+            Ownership.release(failed);
+            return fallback;
+        });
     }
 
-    /** Drops failed elements and reports them. */
+    /** Drops failed elements and reports their failures. */
+    public static Stage dropFailures(Stage input, TaskConsumer<Object, Exception> onFailure) {
+        return forFailures("dropFailed", input, failed -> {
+            onFailure.accept(failed.failure());
+            Ownership.release(failed);
+            return null;
+        });
+    }
+
+    /** Drops failed elements, and passes them to a listener together with their failures. */
     public static Stage dropFailed(Stage input, DropListener onDropped) {
         return forFailures("dropFailed", input, failed -> {
-            onDropped.accept(Objects.requireNonNullElse(failed.element(), failed.failure()), failed.failure());
+            onDropped.accept(Ownership.receive(Objects.requireNonNullElse(failed.element(), failed.failure())), failed.failure());
             return null;
         });
     }
@@ -83,15 +85,15 @@ public final class Steps {
             return new StepPull(
                     upstream,
                     new ElementFailures("outcomes", upstream, false),
-                    element -> new Outcome.Success<>(element, 1),
-                    failed -> new Outcome.Failure<>(failed.failure(), 1));
+                    element -> ArrivalMapping.OUTCOMES.mapSuccess(element, 1),
+                    failed -> ArrivalMapping.OUTCOMES.mapFailure(failed, failed.failure(), 1));
         });
     }
 
     /** Describes a stage that applies a step to regular elements and passes failed elements through. */
-    private static Stage forElements(String name, Stage input, Supplier<ElementStep<Object>> stepOfRun) {
+    private static Stage forElements(String name, Stage input, ElementStep<Object> step) {
         return new FusedStage(name, input, (upstream, handled) ->
-                new StepPull(upstream, new ElementFailures(name, upstream, handled), stepOfRun.get(), failed -> failed));
+                new StepPull(upstream, new ElementFailures(name, upstream, handled), step, failed -> failed));
     }
 
     /** Describes a stage that applies a step to failed elements and passes all others through. */

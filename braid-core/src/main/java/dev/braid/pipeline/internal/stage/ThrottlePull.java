@@ -6,6 +6,7 @@ import dev.braid.internal.host.Host;
 import dev.braid.pipeline.internal.graph.ArgumentChecks;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.OpeningContext;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Segment;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
@@ -48,8 +49,13 @@ public final class ThrottlePull extends FusedPull {
         Host host = CurrentContext.host();
         long waitNanos = passTimes.size() == maxElements ? passTimes.remove() + periodNanos - host.nanoTime() : 0;
         if (waitNanos > 0) {
-            segment.beforeWaiting();
-            Context.sleep(Duration.ofNanos(waitNanos));
+            try {
+                segment.beforeWaiting();
+                Context.sleep(Duration.ofNanos(waitNanos));
+            } catch (Throwable t) {
+                Ownership.release(next);
+                throw t;
+            }
         }
         passTimes.add(host.nanoTime());
         return emit(next);

@@ -2,7 +2,6 @@ package dev.braid.pipeline.internal.stage;
 
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.host.Host;
-import dev.braid.internal.run.UndeliveredResults;
 import dev.braid.pipeline.internal.graph.ArgumentChecks;
 import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.OpeningContext;
@@ -11,20 +10,17 @@ import dev.braid.pipeline.internal.graph.PrefetchingPull;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageDescription;
 import java.time.Duration;
-import java.util.List;
 
 /** Collects elements into lists. A list is complete when it is full, or when a given time has passed since its first element. */
 public final class TimedBatchPull extends PrefetchingPull {
 
     private final long maxNanos;
     private final BatchBuffer batch;
-    private final UndeliveredResults results;
 
     private TimedBatchPull(OpeningContext opening, Stage input, BatchSize size, long maxNanos) {
         super(opening, "batch", input);
         this.batch = new BatchBuffer(
                 size, new ElementFailures(size.method(), ElementFailures.UNCOUNTED, opening.areFailuresHandled()));
-        this.results = opening.run().results();
         this.maxNanos = maxNanos;
     }
 
@@ -38,11 +34,7 @@ public final class TimedBatchPull extends PrefetchingPull {
         batch.pullFirst(this::take);
         Host host = CurrentContext.host();
         long due = host.nanoTime() + maxNanos;
-        Object next = batch.next(() -> take(due - host.nanoTime()));
-        if (next instanceof List<?> list) {
-            results.addList(list);
-        }
-        return forward(next);
+        return forward(batch.next(() -> take(due - host.nanoTime())));
     }
 
     @Override

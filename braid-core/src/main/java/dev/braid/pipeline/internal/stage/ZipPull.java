@@ -2,9 +2,9 @@ package dev.braid.pipeline.internal.stage;
 
 import dev.braid.Combiner.Of2;
 import dev.braid.internal.context.Failures;
-import dev.braid.internal.run.UndeliveredResults;
 import dev.braid.pipeline.internal.graph.ElementFailures;
 import dev.braid.pipeline.internal.graph.OpeningContext;
+import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
@@ -19,7 +19,6 @@ public final class ZipPull extends Pull {
     private final Pull left;
     private final Pull right;
     private final ElementFailures failures;
-    private final UndeliveredResults results;
 
     /** Whether the right input has ended. */
     private boolean rightEnded;
@@ -29,7 +28,6 @@ public final class ZipPull extends Pull {
         this.left = opening.open(first);
         this.right = opening.open(second);
         this.failures = new ElementFailures("zip", left, opening.areFailuresHandled());
-        this.results = opening.run().results();
         this.function = function;
     }
 
@@ -45,26 +43,47 @@ public final class ZipPull extends Pull {
         if (first == Signal.END) {
             return first;
         }
-        Object second = right.next();
+        Object second;
+        try {
+            second = right.next();
+        } catch (Throwable t) {
+            Ownership.release(first);
+            throw t;
+        }
         rightEnded = second == Signal.END;
         if (first instanceof Signal failed) { // even if the right input has ended: no failure may be lost
             if (Signal.isFailed(second)) {
                 Failures.suppress(failed.failure(), List.of(((Signal) second).failure()));
             }
-            results.discard(second);
+            Ownership.release(second);
             return first;
         }
         if (second instanceof Signal) {
-            results.discard(first);
+            Ownership.release(first);
             return second;
         }
-        results.deliver(first);
-        results.deliver(second);
+        Object result;
         try {
-            return emit(UserFunctions.requireElement(function.apply(first, second), "zip"));
+            result = UserFunctions.requireElement(function.apply(Ownership.lend(first), Ownership.lend(second)), "zip");
         } catch (Throwable t) {
+            Ownership.release(second);
             return failures.toSignal(t, first);
         }
+        return emit(toElement(first, second, result));
+    }
+
+    /** Returns the element for the function's result. The function has received the inputs, except one that it clearly passes on. */
+    private static Object toElement(Object first, Object second, Object result) {
+        if (Ownership.areCopies(first, second) && result == Ownership.valueOf(first)) {
+            Ownership.release(Ownership.passOn(second));
+            return Ownership.passOn(first);
+        }
+        if (Ownership.valueOf(first) == Ownership.valueOf(second)) { // such as ID 7 and index 7
+            Ownership.release(first);
+            Ownership.release(second);
+            return result;
+        }
+        return Ownership.passOn(first, Ownership.passOn(second, result));
     }
 
     @Override

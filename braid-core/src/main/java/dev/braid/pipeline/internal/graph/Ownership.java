@@ -1,0 +1,148 @@
+package dev.braid.pipeline.internal.graph;
+
+import dev.braid.pipeline.internal.result.PendingResult;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What stages and sinks do with an element, so that each result of a parallel stage is either received by user code or discarded once.
+ *
+ * <p>A result that has a discard handler travels inside a {@link TrackedElement}, which user code must never see. Looking results up by
+ * identity instead would not work, because the same ID may be a source element and a result of several stages. Other elements travel
+ * unwrapped, and each method here costs them only a type check. A stage that pulls an element must do one of these things with it:
+ *
+ * <ul>
+ * <li>return it, either as it is or as the input of a {@linkplain Signal#failed failed element},
+ * <li>{@linkplain #lend lend} it to a function, and then {@linkplain #passOn(Object, Object) pass on} what the function returns,
+ * <li>let user code {@linkplain #receive receive} it,
+ * <li>{@linkplain #release release} it. A stage does that for the elements that it still holds when it is
+ *     {@linkplain PipelineCloser#release closed}.
+ * </ul>
+ */
+public final class Ownership {
+
+    private Ownership() {}
+
+    /** Returns the user's object for a function that only inspects it, such as a key function. */
+    public static Object valueOf(Object element) {
+        return element instanceof TrackedElement tracked ? tracked.wrapped() : element;
+    }
+
+    /** Returns the user's object for a function, which has received it unless it is {@linkplain #passOn(Object) passed on} afterward. */
+    public static Object lend(Object element) {
+        if (element instanceof TrackedElement tracked) {
+            tracked.lend();
+            return tracked.wrapped();
+        }
+        return element;
+    }
+
+    /** Returns the element for what a function has returned after it was lent {@code element}. */
+    public static Object passOn(Object element, Object returned) {
+        if (element instanceof TrackedElement tracked) {
+            if (returned == tracked.wrapped()) {
+                tracked.takeBack();
+                return tracked;
+            }
+            tracked.release();
+        }
+        return returned;
+    }
+
+    /** Returns an element that continues unchanged, after a function may have been lent it. */
+    public static Object passOn(Object element) {
+        if (element instanceof TrackedElement tracked) {
+            tracked.takeBack();
+        }
+        return element;
+    }
+
+    /** Returns the user's object for code that keeps it. */
+    public static Object receive(Object element) {
+        if (element instanceof TrackedElement tracked) {
+            tracked.onHandedOver();
+            return tracked.wrapped();
+        }
+        return element;
+    }
+
+    /** As {@link #receive}, for a reader outside the run. Returns null if another thread has closed the run and discarded the element. */
+    public static @Nullable Object tryReceive(Object element) {
+        return element instanceof TrackedElement tracked && !tracked.lend() ? null : receive(element);
+    }
+
+    /** Returns the user's object for the sink's answer. It is still discarded if the sink throws. */
+    public static Object keepForCaller(Object element) {
+        if (element instanceof TrackedElement tracked) {
+            tracked.tracker().markReturned(tracked.results());
+            return tracked.wrapped();
+        }
+        return element;
+    }
+
+    /** Releases an element that {@code count()} has counted: its results may be closed, but are not undone. */
+    public static void count(Object element) {
+        if (element instanceof TrackedElement tracked) {
+            tracked.tracker().markCounted(tracked.results());
+            tracked.release();
+        }
+    }
+
+    /** Gives up an element or a failed one. Its results are discarded, unless user code has received them or may still do so. */
+    public static void release(@Nullable Object element) {
+        TrackedElement tracked = trackedIn(element);
+        if (tracked != null) {
+            tracked.release();
+        }
+    }
+
+    /** Returns a copy of an element or a failed one, which is passed on or released independently of the original. */
+    public static Object share(Object element) {
+        TrackedElement tracked = trackedIn(element);
+        if (tracked == null) {
+            return element;
+        }
+        return element instanceof Signal failed ? Signal.failed(failed.failure(), tracked.share()) : tracked.share();
+    }
+
+    /** Returns the element that replaces {@code element}, given a container of its {@linkplain #valueOf value}. */
+    public static Object moveInto(Object container, Object element) {
+        if (!(element instanceof TrackedElement tracked)) {
+            return container;
+        }
+        TrackedElement moved = TrackedElement.containing(container, tracked.results());
+        HeldElements holder = tracked.holder();
+        if (holder != null) {
+            holder.add(moved);
+        }
+        tracked.release();
+        return moved;
+    }
+
+    /** Returns an element that is an unmodifiable list of the values of {@code elements}. The caller still has to release these. */
+    public static Object shareInList(Collection<Object> elements) {
+        List<Object> values = new ArrayList<>(elements.size());
+        List<PendingResult> results = new ArrayList<>();
+        for (Object element : elements) {
+            values.add(valueOf(element));
+            if (element instanceof TrackedElement tracked) {
+                results.addAll(tracked.results());
+            }
+        }
+        List<Object> list = Collections.unmodifiableList(values);
+        return results.isEmpty() ? list : TrackedElement.containing(list, results);
+    }
+
+    /** Returns whether two elements are copies of one. */
+    public static boolean areCopies(Object one, Object other) {
+        return one instanceof TrackedElement first && other instanceof TrackedElement second && first.results().equals(second.results());
+    }
+
+    /** Returns the element if it is tracked, or else the tracked input of a failed element; otherwise null. */
+    static @Nullable TrackedElement trackedIn(@Nullable Object element) {
+        return (element instanceof Signal failed ? failed.element() : element) instanceof TrackedElement tracked ? tracked : null;
+    }
+}

@@ -1,0 +1,133 @@
+package dev.braid.pipeline.internal.graph;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.braid.internal.host.IntrusiveList;
+import dev.braid.internal.run.OwnedTask;
+import dev.braid.pipeline.internal.result.PendingResult;
+import dev.braid.pipeline.internal.result.ResultTracker;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stands in the stream for an element that is, or contains, results with a discard handler. It holds one reference to each of them.
+ * Stages use it through {@link Ownership}.
+ */
+public final class TrackedElement extends IntrusiveList.Node<TrackedElement> implements OwnedTask {
+
+    private final Object value;
+
+    /** Never empty. */
+    private final List<PendingResult> results;
+
+    /** Whether the value is a list or an outcome of the results, rather than the only result itself. */
+    private final boolean isContainer;
+
+    /** How many calls of user code have been given the value and have not returned it. Retries and hedges make several calls. */
+    @GuardedBy("this")
+    private int loans;
+
+    @GuardedBy("this")
+    private boolean released;
+
+    /** The buffer that it was put into last, if any; written by the thread that puts it there. */
+    private volatile @Nullable HeldElements holder;
+
+    /** Creates an element for one result, and takes over the caller's reference to it. */
+    public TrackedElement(Object value, PendingResult result) {
+        this(value, List.of(result), false);
+    }
+
+    private TrackedElement(Object value, List<PendingResult> results, boolean isContainer) {
+        this.value = value;
+        this.results = results;
+        this.isContainer = isContainer;
+    }
+
+    /** Returns an element for a list or an outcome of {@code results}, with its own references to them. */
+    static TrackedElement containing(Object container, List<PendingResult> results) {
+        return new TrackedElement(container, results, true).withReferences();
+    }
+
+    /** Returns the user's object. */
+    @Override
+    public Object wrapped() {
+        return value;
+    }
+
+    public List<PendingResult> results() {
+        return results;
+    }
+
+    public boolean isContainer() {
+        return isContainer;
+    }
+
+    /** Returns a copy with its own references. */
+    TrackedElement share() {
+        return new TrackedElement(value, results, isContainer).withReferences();
+    }
+
+    private TrackedElement withReferences() {
+        tracker().share(results);
+        return this;
+    }
+
+    /** Records that user code is given the value. Returns false if the results have already been discarded. */
+    synchronized boolean lend() {
+        if (loans == 0 && !tracker().lend(results)) {
+            return false;
+        }
+        loans++;
+        return true;
+    }
+
+    /** Records that one attempt of a task has returned the value. The task may still be retried or cancelled. */
+    public synchronized void endLoan() {
+        if (loans == 1) {
+            takeBack();
+        } else if (loans > 1) {
+            loans--;
+        }
+    }
+
+    /** Records that user code has passed the value on, even if earlier attempts threw. */
+    synchronized void takeBack() {
+        if (loans > 0) {
+            loans = 0;
+            tracker().takeBack(results);
+        }
+    }
+
+    /** Releases its references, which may call discard handlers. Idempotent. */
+    void release() {
+        synchronized (this) {
+            if (released) {
+                return;
+            }
+            released = true;
+        }
+        HeldElements known = holder;
+        if (known != null) {
+            known.remove(this);
+        }
+        tracker().release(results);
+    }
+
+    @Override
+    public void onHandedOver() {
+        lend();
+        release();
+    }
+
+    @Nullable HeldElements holder() {
+        return holder;
+    }
+
+    void setHolder(@Nullable HeldElements holder) {
+        this.holder = holder;
+    }
+
+    ResultTracker tracker() {
+        return results.getFirst().tracker();
+    }
+}

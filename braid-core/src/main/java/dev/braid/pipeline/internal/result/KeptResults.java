@@ -1,0 +1,80 @@
+package dev.braid.pipeline.internal.result;
+
+import dev.braid.internal.plan.ResultIds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The results that one {@code distinct} stage has kept. Discarding a duplicate would undo the kept result too, so duplicates are not
+ * discarded, whether the stage drops them or the pipeline stops before they reach it.
+ *
+ * <p>It remembers IDs, and objects that are their own keys, which the stage keeps in memory anyway. Any other object may have gone back
+ * to a pool by the time that a task returns it again.
+ */
+public final class KeptResults {
+
+    private final ResultTracker tracker;
+
+    /** The memory of the next {@code distinct} downstream, if any. */
+    private final @Nullable KeptResults downstream;
+
+    /** Written by the stage's thread, and read by any thread that discards a result. */
+    private final Map<Object, PendingResult> kept = new ConcurrentHashMap<>();
+
+    KeptResults(ResultTracker tracker, @Nullable KeptResults downstream) {
+        this.tracker = tracker;
+        this.downstream = downstream;
+    }
+
+    /** Remembers the results of an element that the stage keeps under {@code key}. Returns the entries, for {@link #forget}. */
+    public List<Object> add(List<PendingResult> results, Object key) {
+        List<Object> entries = new ArrayList<>(results.size());
+        for (PendingResult result : results) {
+            Object value = tracker.valueOf(result);
+            if (value == key || ResultIds.isId(value)) {
+                entries.add(entryOf(value));
+                kept.put(entries.getLast(), result);
+            }
+        }
+        return entries;
+    }
+
+    public void forget(List<Object> entries) {
+        entries.forEach(kept::remove);
+    }
+
+    /**
+     * Keeps the duplicates among the results of a dropped element from ever being discarded.
+     *
+     * @param keptId an ID that the stage is known to have kept, even if not as a result; null if there is none
+     */
+    public void protectDuplicates(List<PendingResult> results, @Nullable Object keptId) {
+        for (PendingResult result : results) {
+            Object value = tracker.valueOf(result);
+            PendingResult first = kept.get(entryOf(value));
+            if (first == null ? value == keptId : !tracker.areSame(first, result)) {
+                tracker.lend(List.of(result));
+            }
+        }
+    }
+
+    /** Returns whether this stage or a later one has kept a duplicate of a result upstream, and the same handler would undo both. */
+    boolean protects(PendingResult result, Object value, ResultOwner owner) {
+        Object entry = entryOf(value);
+        for (KeptResults stage = this; stage != null; stage = stage.downstream) {
+            PendingResult first = stage.kept.get(entry);
+            ResultOwner ofFirst = first == null || tracker.areSame(first, result) ? null : tracker.ownerOf(first);
+            if (ofFirst != null && ofFirst.hasSameAction(owner, value)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Object entryOf(Object value) {
+        return ResultIds.isId(value) ? value : new ResultKey(value, null);
+    }
+}

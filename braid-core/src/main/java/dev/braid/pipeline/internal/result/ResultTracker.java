@@ -1,0 +1,183 @@
+package dev.braid.pipeline.internal.result;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.braid.internal.host.IntrusiveList;
+import dev.braid.internal.plan.ResultIds;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pending results of one pipeline run. Thread-safe. Handlers are called without the lock.
+ *
+ * <p>A result has one <em>reference</em> for each element that carries it: {@code broadcast} and {@code sliding} add more, and a batch
+ * takes over those of its elements. It has one <em>borrower</em> for each function that has been given it, until that function passes it
+ * on. A function that keeps or transforms the result stays a borrower forever, and so does a sink. When the last reference is released,
+ * the result is discarded unless it has a borrower. Results that still have references when the run finishes are treated in the same way.
+ * So a stage that fails to release an element only delays the discard, and nothing that user code holds is ever discarded.
+ *
+ * <p>If tasks return the same object, it is one result with several references. While it has a borrower, however, it counts as a new
+ * result, because the borrower may have returned it to a pool. If the borrower then passes it on, the two are merged.
+ */
+public final class ResultTracker {
+
+    /** In the order in which their tasks returned them. */
+    @GuardedBy("this")
+    private final IntrusiveList<PendingResult> pending = new IntrusiveList<>();
+
+    /** The latest pending result for each object. */
+    @GuardedBy("this")
+    private final Map<ResultKey, PendingResult> latest = new HashMap<>();
+
+    /** Whether the run has finished. The reader of a stream may still be taking an element, if another thread has closed the stream. */
+    @GuardedBy("this")
+    private boolean finished;
+
+    /**
+     * Returns the pending result for an object, with one new reference.
+     *
+     * @param owner null if the object is not a result, but a parallel stage may still return it
+     */
+    public synchronized PendingResult track(Object value, @Nullable ResultOwner owner) {
+        var key = new ResultKey(value, ResultIds.isId(value) ? owner : null);
+        PendingResult known = latest.get(key);
+        if (known != null && known.borrowers == 0) {
+            known.references++;
+            adopt(known, owner);
+            return known;
+        }
+        var result = new PendingResult(this, key, owner);
+        latest.put(key, result);
+        pending.add(result);
+        return result;
+    }
+
+    /** Sets the owner of a result, unless it has one. */
+    synchronized void adopt(PendingResult result, @Nullable ResultOwner owner) {
+        PendingResult current = result.current();
+        current.owner = current.owner == null ? owner : current.owner;
+    }
+
+    synchronized @Nullable ResultOwner ownerOf(PendingResult result) {
+        return result.current().owner;
+    }
+
+    /** Returns the object of a result to which the caller holds a reference. */
+    synchronized Object valueOf(PendingResult result) {
+        return Objects.requireNonNull(result.current().key).value();
+    }
+
+    synchronized boolean areSame(PendingResult one, PendingResult other) {
+        return one.current() == other.current();
+    }
+
+    /** Adds a reference to each result. */
+    public synchronized void share(List<PendingResult> results) {
+        for (PendingResult result : results) {
+            result.current().references++;
+        }
+    }
+
+    /** Adds a borrower to each result. Returns false, and adds none, if the results have been discarded because the run has finished. */
+    public synchronized boolean lend(List<PendingResult> results) {
+        for (int i = 0; i < results.size() && !finished; i++) {
+            results.get(i).current().borrowers++;
+        }
+        return !finished;
+    }
+
+    /** Removes a borrower from each result, because it has passed them on. */
+    public synchronized void takeBack(List<PendingResult> results) {
+        for (PendingResult each : results) {
+            PendingResult result = each.current();
+            PendingResult later = --result.borrowers == 0 ? latest.put(Objects.requireNonNull(result.key), result) : null;
+            if (later != null && later != result) {
+                merge(later, result);
+            }
+        }
+    }
+
+    @GuardedBy("this")
+    private void merge(PendingResult later, PendingResult result) {
+        result.references += later.references;
+        result.borrowers += later.borrowers;
+        result.returned |= later.returned;
+        result.counted |= later.counted;
+        adopt(result, later.owner);
+        later.mergedInto = result;
+        later.key = null;
+        pending.remove(later);
+    }
+
+    /** Records that the caller receives these results if the sink returns. Their references are kept until then. */
+    public synchronized void markReturned(List<PendingResult> results) {
+        for (PendingResult result : results) {
+            result.current().returned = true;
+        }
+    }
+
+    /** Records that {@code count()} has counted these results, so that they may be closed but not undone. */
+    public synchronized void markCounted(List<PendingResult> results) {
+        for (PendingResult result : results) {
+            result.current().counted = true;
+        }
+    }
+
+    /** Removes a reference from each result, and discards those that nobody has received or can receive. */
+    public void release(List<PendingResult> results) {
+        for (int i = 0; i < results.size(); i++) {
+            PendingResult result;
+            Object unreceived;
+            synchronized (this) {
+                result = results.get(i).current();
+                unreceived = --result.references == 0 ? remove(result) : null;
+            }
+            discard(result, unreceived);
+        }
+    }
+
+    /** Called when the sink is about to return its answer. */
+    public synchronized void deliverReturned() {
+        for (PendingResult result = pending.first(); result != null; result = pending.next(result)) {
+            result.borrowers += result.returned ? 1 : 0;
+        }
+    }
+
+    /** Discards all results that nobody has received. Called when no task is running; later calls do nothing. */
+    public void discardRest() {
+        while (true) {
+            PendingResult result;
+            Object unreceived;
+            synchronized (this) {
+                finished = true;
+                result = pending.first();
+                if (result == null) {
+                    return;
+                }
+                unreceived = remove(result);
+            }
+            discard(result, unreceived);
+        }
+    }
+
+    /** Stops tracking a result. Returns its object if that has to be discarded, and otherwise null. */
+    @GuardedBy("this")
+    private @Nullable Object remove(PendingResult result) {
+        ResultKey key = result.key;
+        if (key == null) {
+            return null;
+        }
+        result.key = null;
+        pending.remove(result);
+        latest.remove(key, result);
+        return result.borrowers == 0 ? key.value() : null;
+    }
+
+    private static void discard(PendingResult removed, @Nullable Object unreceived) {
+        if (unreceived != null && removed.owner != null) {
+            removed.owner.discard(removed, unreceived);
+        }
+    }
+}

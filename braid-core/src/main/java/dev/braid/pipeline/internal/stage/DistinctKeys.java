@@ -1,0 +1,76 @@
+package dev.braid.pipeline.internal.stage;
+
+import dev.braid.TaskFunction;
+import dev.braid.internal.plan.ResultIds;
+import dev.braid.pipeline.internal.graph.Ownership;
+import dev.braid.pipeline.internal.graph.TrackedElement;
+import dev.braid.pipeline.internal.graph.UserFunctions;
+import dev.braid.pipeline.internal.result.KeptResults;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The memory of a {@code distinct} or {@code distinctWithin} stage in one run: the keys that it has seen, and the results that it kept. */
+final class DistinctKeys {
+
+    /** Null if each element is its own key. */
+    private final @Nullable TaskFunction<Object, Object, Exception> keyFunction;
+
+    /** Remembers a key, and returns whether it is new. */
+    private final Predicate<Object> keys;
+
+    private final KeptResults kept;
+
+    /** The entries of {@link #kept} that are forgotten with each key; null if no key is ever forgotten. */
+    private final @Nullable Map<Object, List<Object>> entriesByKey;
+
+    private DistinctKeys(
+            @Nullable TaskFunction<?, ?, ?> key, Predicate<Object> keys, KeptResults kept, @Nullable Map<Object, List<Object>> entriesByKey) {
+        this.keyFunction = key == null ? null : UserFunctions.untyped(key);
+        this.keys = keys;
+        this.kept = kept;
+        this.entriesByKey = entriesByKey;
+    }
+
+    /** Returns a memory of all keys. */
+    static DistinctKeys all(@Nullable TaskFunction<?, ?, ?> key, KeptResults kept) {
+        return new DistinctKeys(key, new HashSet<Object>()::add, kept, null);
+    }
+
+    /** Returns a memory of the keys of the {@code last} elements. */
+    static DistinctKeys recent(int last, @Nullable TaskFunction<?, ?, ?> key, KeptResults kept) {
+        Map<Object, List<Object>> entriesByKey = new HashMap<>();
+        var keys = new RecentKeys(last, forgotten -> {
+            List<Object> entries = entriesByKey.isEmpty() ? null : entriesByKey.remove(forgotten);
+            if (entries != null) {
+                kept.forget(entries);
+            }
+        });
+        return new DistinctKeys(key, keys::add, kept, entriesByKey);
+    }
+
+    /** Returns whether the element has a new key, so that the stage keeps it. */
+    boolean add(Object element) throws Exception {
+        Object value = Ownership.valueOf(element);
+        Object key = keyFunction == null ? value : UserFunctions.requireKey(keyFunction.apply(value));
+        boolean isNew = keys.test(key);
+        if (element instanceof TrackedElement tracked) {
+            if (isNew) {
+                remember(tracked, key);
+            } else {
+                kept.protectDuplicates(tracked.results(), keyFunction == null && ResultIds.isId(value) ? value : null);
+            }
+        }
+        return isNew;
+    }
+
+    private void remember(TrackedElement element, Object key) {
+        List<Object> entries = kept.add(element.results(), key);
+        if (entriesByKey != null) {
+            entriesByKey.put(key, entries);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package dev.braid.pipeline.internal.stage;
+
+import dev.braid.Combiner.Of2;
+import dev.braid.pipeline.internal.graph.Downstream;
+import dev.braid.pipeline.internal.graph.ElementFailures;
+import dev.braid.pipeline.internal.graph.FusedPull;
+import dev.braid.pipeline.internal.graph.FusedStage;
+import dev.braid.pipeline.internal.graph.Ownership;
+import dev.braid.pipeline.internal.graph.PipelineCloser;
+import dev.braid.pipeline.internal.graph.Pull;
+import dev.braid.pipeline.internal.graph.Signal;
+import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.UserFunctions;
+
+/** Returns a new state for each element. If the function throws, the state is unchanged. */
+public final class ScanPull extends FusedPull {
+
+    private final Of2<Object, Object, Object, Exception> function;
+    private final ElementFailures failures;
+
+    /** If the function has passed a tracked element on, the stage keeps a copy, because the function may return it again. */
+    private Object state;
+
+    private ScanPull(Pull upstream, boolean handled, Object first, Of2<Object, Object, Object, Exception> function) {
+        super(upstream);
+        this.state = first;
+        this.function = function;
+        this.failures = new ElementFailures("scan", upstream, handled);
+    }
+
+    @SuppressWarnings("unchecked") // the compiler has checked the types where the function was passed to the public API
+    public static Stage of(Stage input, Object first, Of2<?, ?, ?, ?> function) {
+        var untyped = (Of2<Object, Object, Object, Exception>) function;
+        return new FusedStage("scan", input, (upstream, handled) -> new ScanPull(upstream, handled, first, untyped));
+    }
+
+    @Override
+    public Object next() throws Exception {
+        return scan(upstream.next());
+    }
+
+    @Override
+    public void pushTo(Downstream to) throws Exception {
+        upstream.pushTo(next -> to.push(scan(next)));
+    }
+
+    private Object scan(Object next) throws Exception {
+        if (next instanceof Signal) {
+            return next;
+        }
+        Object result;
+        try {
+            result = UserFunctions.requireElement(function.apply(Ownership.valueOf(state), Ownership.lend(next)), "scan");
+        } catch (Throwable t) {
+            return failures.toSignal(t, next);
+        }
+        if (result == Ownership.valueOf(next)) {
+            Ownership.release(state);
+            state = Ownership.passOn(next);
+        } else {
+            Ownership.release(next);
+            Ownership.lend(state);
+            state = Ownership.passOn(state, result);
+        }
+        return emit(Ownership.share(state));
+    }
+
+    @Override
+    public void close(PipelineCloser closing) {
+        closing.release(state);
+        super.close(closing);
+    }
+}

@@ -1,0 +1,162 @@
+package dev.braid.pipeline.ownership;
+
+import dev.braid.FanOut;
+import dev.braid.Outcome;
+import dev.braid.pipeline.Pipeline;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Records every result of one pipeline run: which stage produced it, whether user code received it, and which handler discarded it.
+ *
+ * <p>A result is a row in a numbered table. A stage that transforms results writes to the next table, and all tables use the same IDs.
+ */
+final class Ledger {
+
+    /** What a function emits for a result that it has received. */
+    static final String USED = "used";
+
+    private final Kind kind;
+    private final Map<Key, Row> rows = new LinkedHashMap<>();
+    private final List<String> faults = new ArrayList<>();
+    private final int[] sizes = new int[4];
+    private int calls;
+
+    /** What the results are, and where their handler is set. */
+    enum Kind {
+        OBJECTS,
+        LARGE_IDS,
+
+        /** IDs that the JDK caches, so equal ones are identical, even if one is a source element. */
+        SMALL_IDS,
+        HANDLED_BY_UNDER,
+        CLOSED_BY_ANOTHER_STAGE
+    }
+
+    private record Key(int table, long id) {}
+
+    private final class Row implements AutoCloseable {
+
+        private final Key key;
+        private final Object producer;
+        private boolean received;
+        private int discarded;
+
+        Row(Key key, Object producer) {
+            this.key = key;
+            this.producer = producer;
+        }
+
+        @Override
+        public void close() {
+            synchronized (Ledger.this) {
+                discarded++;
+            }
+        }
+
+        @Override
+        public String toString() {
+            return key + (received ? " was received and" : " was not received, and") + " discarded " + discarded + " times";
+        }
+    }
+
+    /** A parallel stage that inserts rows. */
+    final class Producer {
+
+        private final int table;
+
+        Producer(int table) {
+            this.table = table;
+        }
+
+        FanOut policy() {
+            FanOut policy = FanOut.limit(3);
+            return switch (kind) {
+                case OBJECTS -> policy.handlingDiscarded(Row.class, this::undo);
+                case LARGE_IDS, SMALL_IDS -> policy.handlingDiscarded(Long.class, this::undo);
+                case HANDLED_BY_UNDER, CLOSED_BY_ANOTHER_STAGE -> policy;
+            };
+        }
+
+        Object insert() {
+            synchronized (Ledger.this) {
+                var row = new Row(new Key(table, firstId() + ++sizes[table]), this);
+                rows.put(row.key, row);
+                return kind == Kind.LARGE_IDS || kind == Kind.SMALL_IDS ? (Object) row.key.id : row;
+            }
+        }
+
+        private void undo(Object result) {
+            synchronized (Ledger.this) {
+                Row row = result instanceof Long id ? rows.get(new Key(table, id)) : (Row) result;
+                if (row == null || row.producer != this) {
+                    faults.add("a handler of table " + table + " got another stage's result: " + result);
+                } else {
+                    row.close();
+                }
+            }
+        }
+    }
+
+    Ledger(Kind kind) {
+        this.kind = kind;
+    }
+
+    /** Returns the ID before the first row's, where sources start so that their elements equal IDs too. */
+    long firstId() {
+        return kind == Kind.SMALL_IDS ? 0 : 7000;
+    }
+
+    /** Sets the handlers that are not on the producing stages. */
+    Pipeline<Object> withOuterHandlers(Pipeline<Object> pipeline) {
+        return switch (kind) {
+            case OBJECTS, LARGE_IDS, SMALL_IDS -> pipeline;
+            case HANDLED_BY_UNDER -> pipeline.under(FanOut.unlimited().handlingDiscarded(Row.class, Row::close));
+            case CLOSED_BY_ANOTHER_STAGE -> pipeline.concat(Pipeline.empty().parallel(FanOut.limit(1).closingDiscarded(), none -> none));
+        };
+    }
+
+    /** Records that user code has kept or used up an element, and so the results in it. Returns {@link #USED}. */
+    synchronized Object receive(int table, Object element) {
+        switch (element) {
+            case Row row -> row.received = true;
+            case Long id -> receive(table, rows.get(new Key(table, id)) instanceof Row row ? row : "unknown ID " + id);
+            case List<?> list -> list.forEach(each -> receive(table, each));
+            case Outcome.Success<?>(var value, _) -> receive(table, value);
+            case Outcome.Failure<?> _ -> {}
+            default -> {
+                if (!element.equals(USED)) {
+                    faults.add("user code got " + element);
+                }
+            }
+        }
+        return USED;
+    }
+
+    /** Records that {@code count()} is about to count an element. Only {@code closingDiscarded()} may discard it afterward. */
+    void count(int table, Object element) {
+        if (kind != Kind.CLOSED_BY_ANOTHER_STAGE) {
+            receive(table, element);
+        }
+    }
+
+    /** Returns a number that grows with each call, for functions that treat some elements differently. */
+    synchronized int nextCall() {
+        return ++calls;
+    }
+
+    /** Checks that every result so far has had exactly one owner. */
+    synchronized void check(String when) {
+        rows.values().stream().filter(row -> row.discarded != (row.received ? 0 : 1)).forEach(row -> faults.add(when + ": " + row));
+    }
+
+    synchronized int size() {
+        return rows.size();
+    }
+
+    synchronized List<String> faults() {
+        return List.copyOf(faults);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.braid.pipeline.ownership;
+
+import dev.braid.Context;
+import dev.braid.TaskFunction;
+import dev.braid.pipeline.Pipeline;
+import java.time.Duration;
+import java.util.function.Function;
+
+/**
+ * A pipeline under construction.
+ *
+ * @param table the table in the ledger whose results it emits
+ */
+record Line(Ledger ledger, Pipeline<Object> pipeline, int table) {
+
+    /** The only exception that the functions in these pipelines throw. */
+    static final class Injected extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        Injected(String what) {
+            super(what, null, true, false);
+        }
+    }
+
+    Line with(Pipeline<?> other) {
+        return new Line(ledger, widen(other), table);
+    }
+
+    Line then(Function<Pipeline<Object>, Pipeline<?>> stages) {
+        return with(stages.apply(pipeline));
+    }
+
+    /** Adds a parallel stage that calls {@code before} with each element, and then inserts a row into the table {@code into}. */
+    Line inserting(int into, TaskFunction<Object, ?, Exception> before) {
+        Ledger.Producer producer = ledger.new Producer(into);
+        return new Line(
+                ledger,
+                pipeline.parallel(producer.policy(), element -> {
+                    before.apply(element);
+                    work();
+                    return producer.insert();
+                }),
+                into);
+    }
+
+    /** Returns a shorter pipeline, in which another stage inserts into the same table. */
+    Pipeline<Object> sibling() {
+        return with(Pipeline.range(0, 5)).inserting(table, element -> element).pipeline;
+    }
+
+    Object receive(Object element) {
+        return ledger.receive(table, element);
+    }
+
+    /** Returns whether this is one of the calls in which a function does something unusual. */
+    boolean sometimes() {
+        return ledger.nextCall() % 3 == 0;
+    }
+
+    /** Takes up to 4 ms. */
+    void work() throws InterruptedException {
+        Context.sleep(Duration.ofMillis(ledger.nextCall() * 7L % 5));
+    }
+
+    /** As {@link #work}, for a function that passes its input on even if it is cancelled. */
+    void workUninterruptibly() throws InterruptedException {
+        Context.shielded().run(this::work);
+    }
+
+    @SuppressWarnings("unchecked") // a pipeline only emits its elements
+    static Pipeline<Object> widen(Pipeline<?> pipeline) {
+        return (Pipeline<Object>) pipeline;
+    }
+}

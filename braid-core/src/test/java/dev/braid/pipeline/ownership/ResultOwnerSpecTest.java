@@ -1,0 +1,200 @@
+package dev.braid.pipeline.ownership;
+
+import static dev.braid.pipeline.ownership.Ledger.USED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.CancellableContext;
+import dev.braid.CancelledException;
+import dev.braid.Context;
+import dev.braid.Simulation;
+import dev.braid.pipeline.Pipeline;
+import dev.braid.pipeline.Sinks;
+import dev.braid.pipeline.Stages;
+import dev.braid.pipeline.ownership.Ledger.Kind;
+import dev.braid.pipeline.ownership.Line.Injected;
+import dev.braid.test.internal.Seeds;
+import java.io.StringWriter;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Random;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The result of a parallel stage is either received by user code, or discarded once, by its own handler, as soon as no stage can deliver
+ * it. Checked with a {@link Ledger} in virtual time. The seed chooses the schedule, and whatever a test does not enumerate.
+ */
+class ResultOwnerSpecTest {
+
+    private static final int ELEMENTS = 12;
+
+    enum Ending {
+        SUCCESS,
+        EARLY_STOP,
+        SOURCE_FAILS,
+        TASK_FAILS,
+        LATER_STAGE_FAILS,
+        CANCELLED
+    }
+
+    /** Where the producing stage and the stages under test are. */
+    enum Nesting {
+        NONE,
+        BOTH_IN_FLAT_MAP,
+        BOTH_IN_USING,
+        BOTH_IN_A_GROUP,
+        PRODUCER_IN_FLAT_MAP,
+        STAGES_IN_A_GROUP,
+        STAGES_IN_USING_IN_A_GROUP,
+        STAGES_IN_A_BRANCH,
+
+        /** The pipeline continues after the nested one has been closed, and all of its results must have an owner by then. */
+        BOTH_BEFORE_MORE_WORK
+    }
+
+    private record Scenario(List<StageShape> stages, Nesting nesting, SinkShape sink, Ending ending, Kind kind) {}
+
+    static List<StageShape> stages() {
+        return StageShape.all();
+    }
+
+    @Test
+    void the_shapes_cover_every_stage_and_sink() {
+        assertThat(StageShape.all().stream().map(StageShape::method)).containsAll(methodsOf(Stages.class));
+        assertThat(SinkShape.all().stream().map(SinkShape::method)).containsAll(methodsOf(Sinks.class));
+    }
+
+    @ParameterizedTest
+    @MethodSource("stages")
+    void each_result_has_one_owner_with_every_sink(StageShape stage) {
+        Random random = randomFor("sinks", stage);
+        for (SinkShape sink : SinkShape.all()) {
+            for (int i = 0; i < 2; i++) {
+                check(new Scenario(List.of(stage), Nesting.NONE, sink, anyOf(Ending.values(), random), anyOf(Kind.values(), random)), random);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("stages")
+    void each_result_has_one_owner_with_every_nesting_and_ending(StageShape stage) {
+        Random random = randomFor("nestings", stage);
+        for (Nesting nesting : Nesting.values()) {
+            for (Ending ending : Ending.values()) {
+                check(new Scenario(List.of(stage), nesting, anySink(random), ending, anyOf(Kind.values(), random)), random);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("stages")
+    void each_result_has_one_owner_with_every_second_stage(StageShape first) {
+        Random random = randomFor("pairs", first);
+        for (StageShape second : StageShape.all()) {
+            Nesting nesting = random.nextBoolean() ? Nesting.BOTH_BEFORE_MORE_WORK : anyOf(Nesting.values(), random);
+            Ending ending = anyOf(Ending.values(), random);
+            check(new Scenario(List.of(first, second), nesting, anySink(random), ending, anyOf(Kind.values(), random)), random);
+        }
+    }
+
+    private static void check(Scenario scenario, Random random) {
+        Simulation.inOrder(random.nextLong(), _ -> {
+            var ledger = new Ledger(scenario.kind);
+            CancellableContext context = Context.current().withCancel();
+            Line line = build(scenario, ledger, context).then(ledger::withOuterHandlers);
+            try {
+                context.run(() -> scenario.sink.call().run(line, line.pipeline()));
+            } catch (Injected | CancelledException expected) {
+                // as the ending demands
+            } catch (Exception unexpected) {
+                throw new AssertionError(scenario.toString(), unexpected);
+            }
+            ledger.check("after the run");
+
+            assertThat(ledger.size()).as("results of %s", scenario).isPositive();
+            assertThat(ledger.faults()).as("%s", scenario).isEmpty();
+        });
+    }
+
+    private static Line build(Scenario scenario, Ledger ledger, CancellableContext context) {
+        Line producer = producer(scenario.ending, ledger, context);
+        UnaryOperator<Line> stages = line -> {
+            for (StageShape stage : scenario.stages) {
+                line = stage.add().apply(line);
+            }
+            return withEnding(line, scenario.ending);
+        };
+        Line both = stages.apply(producer);
+        UnaryOperator<Pipeline<Object>> onPart = part -> stages.apply(producer.with(part)).pipeline();
+        Pipeline<Object> results = producer.pipeline();
+        return both.with(switch (scenario.nesting) {
+            case NONE -> both.pipeline();
+            case BOTH_IN_FLAT_MAP -> Pipeline.of(1, 2).flatMap(_ -> both.pipeline());
+            case BOTH_IN_USING -> Pipeline.using(StringWriter::new, _ -> both.pipeline());
+            case BOTH_IN_A_GROUP -> Pipeline.of(1, 2).groupBy(key -> key, 2, (_, group) -> group.drop(1).<Object>map(_ -> USED).concat(both.pipeline()));
+            case PRODUCER_IN_FLAT_MAP -> onPart.apply(Pipeline.of(1, 2).flatMap(_ -> results));
+            case STAGES_IN_A_GROUP -> results.groupBy(_ -> ledger.nextCall() % 3, 2, (_, group) -> onPart.apply(group));
+            case STAGES_IN_USING_IN_A_GROUP -> results.groupBy(
+                    _ -> ledger.nextCall() % 3, 1, (_, group) -> Pipeline.using(StringWriter::new, _ -> onPart.apply(group)));
+            case STAGES_IN_A_BRANCH -> results.<Object>broadcast(onPart::apply, other -> other.drop(Long.MAX_VALUE));
+            case BOTH_BEFORE_MORE_WORK -> Pipeline.of(1)
+                    .flatMap(_ -> both.pipeline())
+                    .map(both::receive)
+                    .dropFailed(_ -> {})
+                    .concat(Pipeline.of(USED).peek(_ -> checkUnlessCancelled(ledger)));
+        });
+    }
+
+    private static void checkUnlessCancelled(Ledger ledger) {
+        if (!Context.current().isCancelled()) {
+            ledger.check("while the run continues");
+        }
+    }
+
+    private static Line producer(Ending ending, Ledger ledger, CancellableContext context) {
+        long late = ledger.firstId() + ELEMENTS - 3;
+        Pipeline<Long> source = Pipeline.range(ledger.firstId(), ledger.firstId() + ELEMENTS);
+        Pipeline<?> failing = source.concat(Pipeline.unfold(0, _ -> {
+            throw new Injected("source");
+        }));
+        return new Line(ledger, Line.widen(ending == Ending.SOURCE_FAILS ? failing : source), 0).inserting(0, element -> {
+            if (element.equals(late) && ending == Ending.TASK_FAILS) {
+                throw new Injected("task");
+            }
+            return element.equals(late) && ending == Ending.CANCELLED && context.cancel();
+        });
+    }
+
+    private static Line withEnding(Line line, Ending ending) {
+        return switch (ending) {
+            case EARLY_STOP -> line.then(in -> in.take(2));
+            case LATER_STAGE_FAILS -> line.then(in -> in.peek(each -> {
+                if (line.sometimes()) {
+                    line.receive(each);
+                    throw new Injected("later stage");
+                }
+            }));
+            case SUCCESS, SOURCE_FAILS, TASK_FAILS, CANCELLED -> line;
+        };
+    }
+
+    private static Random randomFor(String test, StageShape stage) {
+        return new Random(Seeds.derive(test + " " + stage.name()));
+    }
+
+    private static <T> T anyOf(T[] values, Random random) {
+        return values[random.nextInt(values.length)];
+    }
+
+    private static SinkShape anySink(Random random) {
+        return anyOf(SinkShape.all().toArray(SinkShape[]::new), random);
+    }
+
+    private static List<String> methodsOf(Class<?> type) {
+        return Stream.of(type.getDeclaredMethods()).filter(method -> Modifier.isPublic(method.getModifiers())).map(Method::getName).toList();
+    }
+}

@@ -1,0 +1,131 @@
+package dev.braid.pipeline.ownership;
+
+import static dev.braid.pipeline.ownership.Ledger.USED;
+
+import dev.braid.Context;
+import dev.braid.FanOut;
+import dev.braid.Scope;
+import dev.braid.channel.Channel;
+import dev.braid.channel.ChannelClosedException;
+import dev.braid.pipeline.Pipeline;
+import dev.braid.pipeline.ownership.Line.Injected;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Flow;
+import java.util.stream.Collector;
+import java.util.stream.Stream;
+
+/**
+ * One way to use a sink. It tells the ledger about each result that its function or its caller receives.
+ *
+ * @param name starts with the name of the sink's method
+ */
+record SinkShape(String name, Call call) {
+
+    interface Call {
+        void run(Line line, Pipeline<Object> pipeline) throws Exception;
+    }
+
+    static final SinkShape FOR_EACH = new SinkShape("forEach", (line, in) -> in.forEach(line::receive));
+
+    static List<SinkShape> all() {
+        return List.of(
+                FOR_EACH,
+                new SinkShape("toList", (line, in) -> line.receive(in.toList())),
+                new SinkShape("first", (line, in) -> in.first().ifPresent(line::receive)),
+                new SinkShape("count", (line, in) -> in.peek(each -> line.ledger().count(line.table(), each)).count()),
+                new SinkShape("collect", (line, in) -> in.collect(Collector.<Object, Object>of(() -> USED, (_, each) -> line.receive(each), (a, _) -> a))),
+                new SinkShape("fold", (line, in) -> in.<Object>fold(USED, (_, each) -> line.receive(each))),
+                new SinkShape("reduce", (line, in) -> in.reduce((a, b) -> line.receive(List.of(a, b))).ifPresent(line::receive)),
+                new SinkShape("reduce in parallel", (line, in) -> reduce(line, in, FanOut.limit(2), false)),
+                new SinkShape("reduce in parallel, tolerating", (line, in) -> reduce(line, in, FanOut.limit(2).toleratingAll(), true)),
+                new SinkShape("any", (line, in) -> in.any(each -> line.receive(each).equals(USED) && line.sometimes())),
+                new SinkShape("all", (line, in) -> in.all(each -> line.receive(each).equals(USED))),
+                new SinkShape("writeTo", (line, in) -> in.writeTo(OutputStream.nullOutputStream(), each -> {
+                    line.receive(each);
+                    return new byte[1];
+                })),
+                new SinkShape("into a channel that is closed early", SinkShape::into),
+                new SinkShape("stream", (line, in) -> read(line, in.stream(), Long.MAX_VALUE)),
+                new SinkShape("stream that is closed early", (line, in) -> read(line, in.stream(), 2)),
+                new SinkShape("publisher", SinkShape::subscribe));
+    }
+
+    private static void reduce(Line line, Pipeline<Object> in, FanOut policy, boolean throwsSometimes) throws InterruptedException {
+        Optional<Object> result = in.reduce(policy, (a, b) -> {
+            line.receive(List.of(a, b));
+            line.work();
+            if (throwsSometimes && !a.equals(USED) && !b.equals(USED) && line.sometimes()) {
+                throw new Injected("cannot combine");
+            }
+            return USED;
+        });
+        result.ifPresent(line::receive);
+    }
+
+    private static void into(Line line, Pipeline<Object> in) throws Exception {
+        Channel<Object> channel = Channel.rendezvous();
+        FanOut.unlimited().withoutInterrupts().scopeRun((Scope<Exception> scope) -> {
+            scope.forkRun(() -> {
+                try {
+                    in.into(channel);
+                } catch (ChannelClosedException expected) {
+                    // by the receiver
+                }
+            });
+            try {
+                channel.receiveOrEmpty().ifPresent(line::receive);
+            } catch (ChannelClosedException expected) {
+                // by the pipeline, whose failure the scope throws
+            } finally {
+                channel.close();
+            }
+        });
+    }
+
+    private static void read(Line line, Stream<Object> results, long count) {
+        try (results) {
+            results.limit(count).forEach(line::receive);
+        }
+    }
+
+    /** Requests two elements, and cancels the subscription when the pipeline has had time to prefetch a third. */
+    private static void subscribe(Line line, Pipeline<Object> in) throws InterruptedException {
+        var subscribed = new ArrayList<Flow.Subscription>();
+        in.publisher().subscribe(new Flow.Subscriber<>() {
+            @Override
+            public void onSubscribe(Flow.Subscription subscription) {
+                subscribed.add(subscription);
+                subscription.request(2);
+            }
+
+            @Override
+            public void onNext(Object element) {
+                line.receive(element);
+            }
+
+            @Override
+            public void onError(Throwable failure) {}
+
+            @Override
+            public void onComplete() {}
+        });
+        Context.shielded().run(() -> {
+            Context.sleep(Duration.ofMinutes(1));
+            subscribed.forEach(Flow.Subscription::cancel);
+            Context.sleep(Duration.ofMinutes(1));
+        });
+    }
+
+    String method() {
+        return name.split(" ", 2)[0];
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}
