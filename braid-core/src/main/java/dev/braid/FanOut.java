@@ -574,8 +574,9 @@ public sealed interface FanOut extends CallForms permits Policy {
      * result is never delivered.
      *
      * <p>Results are compared by identity, because two equal connections both need closing. The exception is IDs, which are strings, boxed
-     * numbers, {@code BigInteger}s, {@code BigDecimal}s and UUIDs. An ID is not discarded if it equals one that its hedge, {@code race},
-     * {@code firstSuccess}, {@code quorum} or {@code invokeAny} returns, or that a pipeline's {@code distinct} has kept.
+     * numbers, {@code BigInteger}s, {@code BigDecimal}s and UUIDs. The loser of a hedge, {@code race}, {@code firstSuccess},
+     * {@code quorum} or {@code invokeAny} is not discarded if its ID equals a winner's. Neither is an ID that equals one that a pipeline's
+     * {@code distinct} has kept.
      *
      * <p>The action runs in a {@linkplain Context#shielded() shield}, on the calling thread or a task's thread, and may be called
      * concurrently. It does not necessarily see the values that this policy {@linkplain #withPropagator propagates} to tasks. Any exception
@@ -610,7 +611,7 @@ public sealed interface FanOut extends CallForms permits Policy {
 
     /**
      * Returns a policy that closes {@linkplain #handlingDiscarded discarded} results if they are {@link AutoCloseable}. In a pipeline, it
-     * also covers the parallel stages that have no handler, and the results that {@code count()} has counted.
+     * also closes the results of other parallel stages that no handler covers, and the results that {@code count()} has counted.
      */
     default FanOut closingDiscarded() {
         return handlingDiscarded(AutoCloseable.class, DiscardHandler.CLOSE);

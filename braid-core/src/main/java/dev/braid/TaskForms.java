@@ -278,6 +278,9 @@ public sealed interface TaskForms permits CallForms {
      * {@link InterruptedException} is wrapped in the same way and the interrupt status remains set. Once the stream is exhausted, all tasks
      * have finished.
      *
+     * <p>The deadline applies to the tasks, not to the reader: once the input is exhausted and all tasks have finished, the run has
+     * succeeded. A slow reader can still make it time out by keeping the window full, which delays both tasks and reading the input.
+     *
      * <p>Use the stream in a try-with-resources statement: closing it cancels the running tasks and waits for them. If a stream is
      * garbage-collected without being exhausted or closed, its tasks are eventually cancelled and the leak is logged.
      */

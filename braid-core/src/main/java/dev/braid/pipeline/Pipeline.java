@@ -69,20 +69,24 @@ import java.util.stream.Stream;
  * the run by a function, such as the one passed to {@link #using}, is treated as not handling them.
  *
  * <p><b>Discarded results.</b> The result of a parallel stage is either received by user code, or {@linkplain FanOut#handlingDiscarded
- * discarded} once, as soon as no stage can deliver it: when a stage skips it, or when the stage or buffer that holds it is closed. Source
- * elements and the results of sequential stages are never discarded.
+ * discarded} once, as soon as no stage can deliver it: when a stage skips it, or when the stage or buffer that holds it is closed. The
+ * stages before a {@code take} are closed when the sink, branch, group or inner pipeline that reads it finishes. Source elements and the
+ * results of sequential stages are never discarded, unless a parallel stage returns them.
  *
  * <ul>
- * <li>A function has received a result if it returns another object for it, rejects it or throws. It has not if it passes the same object
- *     on, or only computes a key, a weight, an order or a {@code partition}. The functions of {@code flatMap}, collectors, sinks and
- *     listeners, including a {@link FanOut#handlingUnstarted} action, always receive their arguments. Receiving a batch or an outcome means
- *     receiving the results in it, and a result that one branch or sliding window has delivered is not discarded from another.
+ * <li>A function receives a result by returning another object for it, rejecting it or throwing. A function that passes the same object on
+ *     has not received the result, which keeps its first handler. Neither has a key function, a weight function, a comparator or the
+ *     predicate of {@code partition}. Sinks, collectors, listeners, {@link FanOut#handlingUnstarted} actions and the function of
+ *     {@code flatMap} always receive their arguments. Receiving a batch or an outcome means receiving the results in it.
+ * <li>A number is passed on only as the same boxed object, as in {@code id -> id}. To tell that from a function that computes an equal
+ *     number, Braid passes a new box to the function even if the value is small, so compare boxed results with {@code equals}.
  * <li>A result goes to the first handler that has an action for its type: the handler of the stage that produced it, the handler of
  *     {@link #under}, or the handler of a stage outside the {@code flatMap}, {@code groupBy} or {@code using} that it is nested in. Such an
- *     outer stage never gets strings, numbers or UUIDs, which may be another table's IDs. Finally, {@link FanOut#closingDiscarded()} on any
- *     stage covers the other stages of its pipeline, and those nested in it.
- * <li>A result that is passed on keeps its first handler. The JDK caches small boxed numbers, so Braid cannot tell whether a function that
- *     returns 7 for 7 has passed it on. It assumes so, unless that function's stage has a different handler of its own.
+ *     outer handler never gets strings, numbers or UUIDs, which may be another table's IDs. Finally, {@link FanOut#closingDiscarded()} on
+ *     any stage covers the other stages of the same pipeline, and the stages nested in it.
+ * <li>A result that one branch or sliding window has delivered is not discarded from another. In a {@code broadcast} branch, a parallel
+ *     stage that returns its input does not make it a result, because other branches use the same object, unless the input is a string,
+ *     number or UUID.
  * </ul>
  *
  * <p><b>Elements</b> are never null. Writes made by a stage while it processes an element are visible to the next stage.
@@ -324,9 +328,9 @@ public final class Pipeline<T> extends Stages<T> {
 
     /**
      * Returns this pipeline with {@code policy} applied to the run as a whole. The policy supplies the run's name, task names, deadline and
-     * timeout, grace period, observers, interrupt behavior, the values to propagate to its threads, and the discard handler for parallel
-     * stages that have none. Parallel stages propagate the values specified by their own policies. Settings for concurrency, attempts, task
-     * failures and unstarted tasks have no effect.
+     * timeout, grace period, observers, interrupt behavior, the values to propagate to its threads, and the handler for discarded
+     * results that their own stage does not handle. Parallel stages propagate the values specified by their own policies. Settings for
+     * concurrency, attempts, task failures and unstarted tasks have no effect.
      *
      * <p>{@link FanOut#withoutInterrupts} and {@link FanOut#withCleanUpTime} also cover the stages upstream of a parallel stage, even
      * though they run on that stage's threads. The function of a parallel stage follows the stage's own policy.

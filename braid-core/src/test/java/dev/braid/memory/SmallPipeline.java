@@ -11,6 +11,7 @@ import dev.braid.channel.Channel;
 import dev.braid.pipeline.Overflow;
 import dev.braid.pipeline.Pipeline;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -167,6 +168,14 @@ public enum SmallPipeline implements Callable<@Nullable Object> {
         @Override
         public @Nullable Object call() throws Exception {
             return requireEqual(4L, Pipeline.from(NUMBERS).parallel(FanOut.limit(2), SmallRun::failForOne).outcomes().count());
+        }
+    },
+    DISCARDED_RESULTS {
+        @Override
+        public @Nullable Object call() throws Exception {
+            return requireAllNumbers(Pipeline.from(NUMBERS)
+                    .parallel(FanOut.limit(2).handlingDiscarded(Integer.class, _ -> {}), i -> i)
+                    .<Integer>broadcast(all -> all.distinct(), none -> none.batch(2).drop(2).map(List::getFirst)));
         }
     },
     RESOURCES {

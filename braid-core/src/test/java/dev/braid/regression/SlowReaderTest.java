@@ -28,6 +28,7 @@ class SlowReaderTest {
         STREAM,
         STREAM_OF_AN_ITERATOR,
         PARALLEL,
+        PARALLEL_WITH_A_FULL_WINDOW,
         PARALLEL_UNORDERED,
         PARALLEL_PER,
         TWO_STAGES,
@@ -40,6 +41,7 @@ class SlowReaderTest {
                 case STREAM -> drain(LOOKUPS.stream(ROWS, lookup), store);
                 case STREAM_OF_AN_ITERATOR -> drain(LOOKUPS.stream(ROWS.iterator(), lookup), store);
                 case PARALLEL -> rows.parallel(LOOKUPS, lookup).forEach(store);
+                case PARALLEL_WITH_A_FULL_WINDOW -> rows.map(row -> row).parallel(LOOKUPS.withLimit(1), lookup).forEach(store);
                 case PARALLEL_UNORDERED -> rows.parallelUnordered(LOOKUPS, lookup).forEach(store);
                 case PARALLEL_PER -> rows.parallelPer(row -> row % 2, LOOKUPS, lookup).forEach(store);
                 case TWO_STAGES -> rows.parallel(LOOKUPS, lookup).parallel(LOOKUPS, row -> row).forEach(store);

@@ -68,7 +68,8 @@ final class Invocation<V extends @Nullable Object> {
 
         @Override
         DiscardHandler discardHandler(DiscardHandler ofPolicy) {
-            return exceptReturned(ofPolicy);
+            // Any other object may have gone back to a pool by the time that this task returns it.
+            return ofPolicy.except(result -> ResultIds.isId(result) && result.equals(returned));
         }
 
         @Override
@@ -150,12 +151,8 @@ final class Invocation<V extends @Nullable Object> {
     private void giveUp(@Nullable Future<V> except) {
         for (Future<V> future : futures) {
             if (future != except && !future.cancel(true) && future.state() == Future.State.SUCCESS) {
-                exceptReturned(policy.discardHandler()).discard(future.resultNow());
+                policy.discardHandler().except(result -> ResultIds.areSame(result, returned)).discard(future.resultNow());
             }
         }
-    }
-
-    private DiscardHandler exceptReturned(DiscardHandler handler) {
-        return handler.except(result -> ResultIds.areSame(result, returned));
     }
 }

@@ -74,11 +74,6 @@ public final class DiscardHandler {
         return this != NONE && rules.stream().anyMatch(rule -> rule.action.equals(CLOSE));
     }
 
-    /** Returns whether both handlers would do the same with this result. */
-    public boolean hasSameAction(DiscardHandler other, Object value) {
-        return action(value) == other.action(value);
-    }
-
     /** Returns the action for a result; null if there is none. */
     private @Nullable TaskConsumer<Object, ?> action(@Nullable Object value) {
         for (Rule rule : rules) {

@@ -27,8 +27,20 @@ public final class ResultIds {
         return one == other || (one != null && isId(one) && one.equals(other));
     }
 
-    /** Returns whether a result is a number so small that the JDK uses one object for it, whichever code has computed it. */
-    public static boolean isCachedNumber(Object result) {
-        return isId(result) && result instanceof Number number && number.longValue() == number.byteValue();
+    /**
+     * Returns the result, or a copy if it is of a type whose small values the JDK caches. No function can return that copy by computing
+     * the same number, so identity shows whether a function has passed order 7 on or has turned it into invoice 7.
+     */
+    @SuppressWarnings({"deprecation", "BoxedPrimitiveConstructor"}) // only the constructors bypass the cache
+    public static Object uncached(Object result) {
+        return switch (result) {
+            case Long number -> new Long(number);
+            case Integer number -> new Integer(number);
+            case Short number -> new Short(number);
+            case Byte number -> new Byte(number);
+            case BigInteger number -> new BigInteger(number.toByteArray());
+            case BigDecimal number -> new BigDecimal(number.unscaledValue(), number.scale());
+            default -> result;
+        };
     }
 }

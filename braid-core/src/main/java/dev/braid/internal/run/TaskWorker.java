@@ -319,7 +319,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
     /** Discards a result of the task's function that does not become the result of the task, unless it has another owner. */
     public void discard(@Nullable Object result) {
         DiscardHandler handler = plan().discardHandler();
-        if (handler.handles(result) && !(KeyedTask.unwrap(task()) instanceof OwnedTask owned && owned.wrapped() == result)) {
+        if (handler.handles(result) && !(KeyedTask.unwrap(task()) instanceof OwnedTask owned && owned.isPassedOnAs(result))) {
             handler.discard(result);
         }
     }

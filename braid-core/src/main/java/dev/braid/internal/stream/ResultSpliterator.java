@@ -17,10 +17,12 @@ public final class ResultSpliterator<R extends @Nullable Object> implements Spli
     private static final Cleaner CLEANER = Cleaner.create();
 
     private final StreamRun run;
+    private final int characteristics;
     private final Cleaner.Cleanable leak;
 
-    private ResultSpliterator(StreamRun run) {
+    private ResultSpliterator(StreamRun run, int characteristics) {
         this.run = run;
+        this.characteristics = characteristics;
         this.leak = guard(this, run);
     }
 
@@ -29,8 +31,9 @@ public final class ResultSpliterator<R extends @Nullable Object> implements Spli
         return CLEANER.register(reader, run::abandon);
     }
 
-    public static <R extends @Nullable Object> Stream<R> of(StreamRun run) {
-        var reader = new ResultSpliterator<R>(run);
+    /** Returns the results as a stream whose spliterator has these {@code characteristics}. */
+    public static <R extends @Nullable Object> Stream<R> of(StreamRun run, int characteristics) {
+        var reader = new ResultSpliterator<R>(run, characteristics);
         return StreamSupport.stream(reader, false).onClose(reader::close);
     }
 
@@ -74,6 +77,6 @@ public final class ResultSpliterator<R extends @Nullable Object> implements Spli
 
     @Override
     public int characteristics() {
-        return ORDERED;
+        return characteristics;
     }
 }

@@ -47,7 +47,7 @@ public final class StreamForm {
         };
         ResultSource source = results == UndeliveredResults.NONE ? fanIn : () -> takeUndiscarded(fanIn, mapper, results);
         var run = new StreamRun(plan.label(), ReaderForm.STREAM, source, factory, tasks.closingFirst(results::discardRest));
-        return ResultSpliterator.of(run);
+        return ResultSpliterator.of(run, 0); // completion order is arbitrary, so a parallel stream need not preserve it
     }
 
     /** Returns the next result, or the end marker if another thread has closed the stream and thereby discarded the result. */

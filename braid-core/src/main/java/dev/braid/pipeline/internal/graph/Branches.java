@@ -10,6 +10,11 @@ public interface Branches extends StageCounters, UnreadBranches.Closer {
      */
     Pull branch(int number, OpeningContext opening, int capacity);
 
+    /** Returns whether several branches receive the same element. */
+    default boolean sharesElements() {
+        return false;
+    }
+
     /** Called before any branch is opened, if functions may do that during the run. */
     void setLaterReaders(UnreadBranches unread);
 

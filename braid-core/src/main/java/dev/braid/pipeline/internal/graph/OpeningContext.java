@@ -1,7 +1,6 @@
 package dev.braid.pipeline.internal.graph;
 
 import dev.braid.pipeline.internal.result.DiscardScope;
-import dev.braid.pipeline.internal.result.KeptResults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -137,9 +136,8 @@ public final class OpeningContext {
         return discards;
     }
 
-    /** Returns the context for the input of a {@code distinct} stage, which remembers its results in {@code kept}. */
-    public OpeningContext withKeptResults(KeptResults kept) {
-        return new OpeningContext(run, failuresHandled, segment, split, unread, inner, discards.upstreamOf(kept));
+    public OpeningContext withDiscards(DiscardScope other) {
+        return other == discards ? this : new OpeningContext(run, failuresHandled, segment, split, unread, inner, other);
     }
 
     public PipelineRun run() {
@@ -149,7 +147,8 @@ public final class OpeningContext {
     /** Returns the context for the stages that the user has built from the branches of {@code splitter}. */
     public OpeningContext withBranches(SplitterStage splitter, Branches branches) {
         run.deadlocks().enable();
-        return new OpeningContext(run, failuresHandled, segment, new Split(splitter, branches, split), unread, inner, discards);
+        DiscardScope ofBranches = branches.sharesElements() ? discards.inBroadcast() : discards;
+        return new OpeningContext(run, failuresHandled, segment, new Split(splitter, branches, split), unread, inner, ofBranches);
     }
 
     /** Returns the context for stages whose functions may read branches during the run. {@code closer} closes any that stay unread. */

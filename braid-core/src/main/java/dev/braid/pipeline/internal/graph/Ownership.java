@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  * <li>return it, either as it is or as the input of a {@linkplain Signal#failed failed element},
- * <li>{@linkplain #lend lend} it to a function, and then {@linkplain #passOn(Object, Object) pass on} what the function returns,
+ * <li>{@linkplain #lend lend} it to a function, and then {@linkplain #passOn pass on} what the function returns,
+ * <li>{@linkplain #show show} it to a predicate or a consumer, and then {@linkplain #takeBack take it back} or release it,
  * <li>let user code {@linkplain #receive receive} it,
  * <li>{@linkplain #release release} it. A stage does that for the elements that it still holds when it is
  *     {@linkplain PipelineCloser#release closed}.
@@ -31,11 +32,11 @@ public final class Ownership {
         return element instanceof TrackedElement tracked ? tracked.wrapped() : element;
     }
 
-    /** Returns the user's object for a function, which has received it unless it is {@linkplain #passOn(Object) passed on} afterward. */
+    /** Returns the argument for a function that produces the next element. Followed by {@link #passOn}, unless the function throws. */
     public static Object lend(Object element) {
         if (element instanceof TrackedElement tracked) {
             tracked.lend();
-            return tracked.wrapped();
+            return tracked.argument();
         }
         return element;
     }
@@ -43,7 +44,7 @@ public final class Ownership {
     /** Returns the element for what a function has returned after it was lent {@code element}. */
     public static Object passOn(Object element, Object returned) {
         if (element instanceof TrackedElement tracked) {
-            if (returned == tracked.wrapped()) {
+            if (tracked.isPassedOnAs(returned)) {
                 tracked.takeBack();
                 return tracked;
             }
@@ -52,8 +53,17 @@ public final class Ownership {
         return returned;
     }
 
-    /** Returns an element that continues unchanged, after a function may have been lent it. */
-    public static Object passOn(Object element) {
+    /** Returns the argument for a predicate or a consumer, which has received it unless it is {@linkplain #takeBack taken back}. */
+    public static Object show(Object element) {
+        if (element instanceof TrackedElement tracked) {
+            tracked.lend();
+            return tracked.wrapped();
+        }
+        return element;
+    }
+
+    /** Returns an element that continues unchanged, after user code may have been lent or shown it. */
+    public static Object takeBack(Object element) {
         if (element instanceof TrackedElement tracked) {
             tracked.takeBack();
         }
@@ -134,11 +144,6 @@ public final class Ownership {
         }
         List<Object> list = Collections.unmodifiableList(values);
         return results.isEmpty() ? list : TrackedElement.containing(list, results);
-    }
-
-    /** Returns whether two elements are copies of one. */
-    public static boolean areCopies(Object one, Object other) {
-        return one instanceof TrackedElement first && other instanceof TrackedElement second && first.results().equals(second.results());
     }
 
     /** Returns the element if it is tracked, or else the tracked input of a failed element; otherwise null. */

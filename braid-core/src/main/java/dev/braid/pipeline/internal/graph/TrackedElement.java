@@ -2,6 +2,7 @@ package dev.braid.pipeline.internal.graph;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.host.IntrusiveList;
+import dev.braid.internal.plan.ResultIds;
 import dev.braid.internal.run.OwnedTask;
 import dev.braid.pipeline.internal.result.PendingResult;
 import dev.braid.pipeline.internal.result.ResultTracker;
@@ -19,8 +20,9 @@ public final class TrackedElement extends IntrusiveList.Node<TrackedElement> imp
     /** Never empty. */
     private final List<PendingResult> results;
 
-    /** Whether the value is a list or an outcome of the results, rather than the only result itself. */
-    private final boolean isContainer;
+    /** The {@link #argument()}; null until a function needs it. */
+    @GuardedBy("this")
+    private @Nullable Object argument;
 
     /** How many calls of user code have been given the value and have not returned it. Retries and hedges make several calls. */
     @GuardedBy("this")
@@ -34,18 +36,19 @@ public final class TrackedElement extends IntrusiveList.Node<TrackedElement> imp
 
     /** Creates an element for one result, and takes over the caller's reference to it. */
     public TrackedElement(Object value, PendingResult result) {
-        this(value, List.of(result), false);
+        this(value, List.of(result));
     }
 
-    private TrackedElement(Object value, List<PendingResult> results, boolean isContainer) {
+    private TrackedElement(Object value, List<PendingResult> results) {
         this.value = value;
         this.results = results;
-        this.isContainer = isContainer;
     }
 
     /** Returns an element for a list or an outcome of {@code results}, with its own references to them. */
     static TrackedElement containing(Object container, List<PendingResult> results) {
-        return new TrackedElement(container, results, true).withReferences();
+        var element = new TrackedElement(container, results);
+        element.tracker().share(results);
+        return element;
     }
 
     /** Returns the user's object. */
@@ -58,18 +61,22 @@ public final class TrackedElement extends IntrusiveList.Node<TrackedElement> imp
         return results;
     }
 
-    public boolean isContainer() {
-        return isContainer;
+    /** Returns the user's object for a function that may return it. */
+    synchronized Object argument() {
+        if (argument == null) {
+            argument = ResultIds.uncached(value);
+        }
+        return argument;
+    }
+
+    @Override
+    public boolean isPassedOnAs(@Nullable Object result) {
+        return result == argument();
     }
 
     /** Returns a copy with its own references. */
     TrackedElement share() {
-        return new TrackedElement(value, results, isContainer).withReferences();
-    }
-
-    private TrackedElement withReferences() {
-        tracker().share(results);
-        return this;
+        return containing(value, results);
     }
 
     /** Records that user code is given the value. Returns false if the results have already been discarded. */

@@ -20,84 +20,73 @@ public final class DiscardScope {
     private final DiscardHandler under;
     private final NestingLevel level;
 
-    /** What the nearest {@code distinct} downstream has kept; null if there is no such stage. */
+    /** What the nearest {@code distinct} downstream has kept; null if there is none, or if a stage in between produces new results. */
     private final @Nullable KeptResults kept;
 
-    /** The stages that are opened together: the top-level pipeline, or one that a function has returned. */
-    private static final class NestingLevel {
+    private final boolean inBroadcast;
 
-        private final @Nullable NestingLevel outer;
-
-        /** The combined handlers of its parallel stages. Written while they are opened, and read only once they run. */
-        private DiscardHandler handlers = DiscardHandler.NONE;
-
-        private NestingLevel(@Nullable NestingLevel outer) {
-            this.outer = outer;
-        }
-    }
-
-    private DiscardScope(ResultTracker tracker, DiscardHandler under, NestingLevel level, @Nullable KeptResults kept) {
+    private DiscardScope(ResultTracker tracker, DiscardHandler under, NestingLevel level, @Nullable KeptResults kept, boolean inBroadcast) {
         this.tracker = tracker;
         this.under = under;
         this.level = level;
         this.kept = kept;
+        this.inBroadcast = inBroadcast;
     }
 
     /** Returns the scope of a top-level pipeline, whose policy has the handler {@code under}. */
     public static DiscardScope of(ResultTracker tracker, DiscardHandler under) {
-        return new DiscardScope(tracker, under, new NestingLevel(null), null);
+        return new DiscardScope(tracker, under, new NestingLevel(null), null, false);
     }
 
     // While stages are opened
 
-    /** Returns the scope of a pipeline that a function of this one has returned. */
+    /** Returns the scope of a group, or of a pipeline that a function of this one has returned. */
     public DiscardScope nested() {
-        return new DiscardScope(tracker, under, new NestingLevel(level), kept);
+        return new DiscardScope(tracker, under, new NestingLevel(level), kept, inBroadcast);
+    }
+
+    /** Returns the scope of the branches of a {@code broadcast}. */
+    public DiscardScope inBroadcast() {
+        return new DiscardScope(tracker, under, level, kept, true);
     }
 
     /** Creates the memory of a {@code distinct} stage. */
     public KeptResults newKeptResults() {
-        return new KeptResults(tracker, kept);
+        return new KeptResults(tracker, level, kept);
     }
 
     /** Returns the scope upstream of the {@code distinct} stage that has this memory. */
     public DiscardScope upstreamOf(KeptResults distinct) {
-        return new DiscardScope(tracker, under, level, distinct);
+        return new DiscardScope(tracker, under, level, distinct, inBroadcast);
+    }
+
+    /** Returns the scope upstream of a stage that may produce results, whose IDs are unrelated to the IDs of its inputs. */
+    public DiscardScope upstreamOfProducer() {
+        return kept == null ? this : new DiscardScope(tracker, under, level, null, inBroadcast);
     }
 
     /** Registers the handler of a parallel stage. */
     public void addStage(DiscardHandler own) {
-        level.handlers = level.handlers.and(own);
+        level.add(own);
     }
 
     // Once they run
 
     /** Returns the owner of the results of a parallel stage whose policy has the handler {@code own}. */
     public ResultOwner ownerFor(DiscardHandler own) {
-        DiscardHandler outer = handlersFrom(level.outer);
-        DiscardHandler closing = under.closes() || level.handlers.closes() || outer.closes() ? DiscardHandler.CLOSING : DiscardHandler.NONE;
-        return new ResultOwner(tracker, own, own.and(under).and(outer.except(ResultIds::isId)).and(closing), closing, kept);
+        DiscardHandler outer = level.outerHandlers();
+        boolean closes = under.closes() || level.handlers().closes() || outer.closes();
+        DiscardHandler closing = closes ? DiscardHandler.CLOSING : DiscardHandler.NONE;
+        return new ResultOwner(tracker, own.and(under).and(outer.except(ResultIds::isId)).and(closing), closing, kept, inBroadcast);
     }
 
     /** Returns an owner without handlers, for the intermediate values of a parallel reduction. */
     public ResultOwner noOwner() {
-        return new ResultOwner(tracker, DiscardHandler.NONE, DiscardHandler.NONE, DiscardHandler.NONE, null);
+        return new ResultOwner(tracker, DiscardHandler.NONE, DiscardHandler.NONE, null, false);
     }
 
-    /** Returns a handler that has an action for every result that a stage in this scope may have one for. */
-    public DiscardHandler allHandlers() {
-        return under.and(handlersFrom(level));
-    }
-
-    public ResultTracker tracker() {
-        return tracker;
-    }
-
-    private static DiscardHandler handlersFrom(@Nullable NestingLevel innermost) {
-        DiscardHandler all = DiscardHandler.NONE;
-        for (NestingLevel each = innermost; each != null; each = each.outer) {
-            all = all.and(each.handlers);
-        }
-        return all;
+    /** Called when the group that has this scope is evicted, so that what its {@code distinct} stages have kept can be forgotten. */
+    public void evict() {
+        level.evict();
     }
 }

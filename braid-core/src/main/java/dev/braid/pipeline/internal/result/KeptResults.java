@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeptResults {
 
     private final ResultTracker tracker;
+    private final NestingLevel level;
 
     /** The memory of the next {@code distinct} downstream, if any. */
     private final @Nullable KeptResults downstream;
@@ -24,8 +25,9 @@ public final class KeptResults {
     /** Written by the stage's thread, and read by any thread that discards a result. */
     private final Map<Object, PendingResult> kept = new ConcurrentHashMap<>();
 
-    KeptResults(ResultTracker tracker, @Nullable KeptResults downstream) {
+    KeptResults(ResultTracker tracker, NestingLevel level, @Nullable KeptResults downstream) {
         this.tracker = tracker;
+        this.level = level;
         this.downstream = downstream;
     }
 
@@ -37,6 +39,7 @@ public final class KeptResults {
             if (value == key || ResultIds.isId(value)) {
                 entries.add(entryOf(value));
                 kept.put(entries.getLast(), result);
+                result.owner.onKept(this);
             }
         }
         return entries;
@@ -54,24 +57,24 @@ public final class KeptResults {
     public void protectDuplicates(List<PendingResult> results, @Nullable Object keptId) {
         for (PendingResult result : results) {
             Object value = tracker.valueOf(result);
-            PendingResult first = kept.get(entryOf(value));
-            if (first == null ? value == keptId : !tracker.areSame(first, result)) {
+            if (hasDuplicateOf(result, value) || (value == keptId && !kept.containsKey(value))) {
                 tracker.lend(List.of(result));
             }
         }
     }
 
-    /** Returns whether this stage or a later one has kept a duplicate of a result upstream, and the same handler would undo both. */
-    boolean protects(PendingResult result, Object value, ResultOwner owner) {
-        Object entry = entryOf(value);
-        for (KeptResults stage = this; stage != null; stage = stage.downstream) {
-            PendingResult first = stage.kept.get(entry);
-            ResultOwner ofFirst = first == null || tracker.areSame(first, result) ? null : tracker.ownerOf(first);
-            if (ofFirst != null && ofFirst.hasSameAction(owner, value)) {
-                return true;
-            }
-        }
-        return false;
+    /** Returns whether the stage has kept another result that is the same as {@code value}, the object of {@code result}. */
+    boolean hasDuplicateOf(PendingResult result, Object value) {
+        PendingResult first = kept.get(entryOf(value));
+        return first != null && !tracker.areSame(first, result);
+    }
+
+    @Nullable KeptResults downstream() {
+        return downstream;
+    }
+
+    boolean isEvicted() {
+        return level.isEvicted();
     }
 
     private static Object entryOf(Object value) {

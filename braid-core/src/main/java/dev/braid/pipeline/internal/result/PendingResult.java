@@ -10,12 +10,10 @@ import org.jspecify.annotations.Nullable;
 public final class PendingResult extends IntrusiveList.Node<PendingResult> {
 
     final ResultTracker tracker;
+    final ResultOwner owner;
 
     /** The result, and what makes it unique; null once it is no longer pending. */
     @Nullable ResultKey key;
-
-    /** Null for an object that {@code broadcast} shares, until a parallel stage returns it. */
-    @Nullable ResultOwner owner;
 
     /** How many elements carry it. */
     int references = 1;
@@ -32,7 +30,7 @@ public final class PendingResult extends IntrusiveList.Node<PendingResult> {
     /** The pending result that turned out to be the same object, and that holds the state of both; null if there is none. */
     @Nullable PendingResult mergedInto;
 
-    PendingResult(ResultTracker tracker, ResultKey key, @Nullable ResultOwner owner) {
+    PendingResult(ResultTracker tracker, ResultKey key, ResultOwner owner) {
         this.tracker = tracker;
         this.key = key;
         this.owner = owner;

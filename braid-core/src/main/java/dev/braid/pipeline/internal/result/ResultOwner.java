@@ -2,38 +2,53 @@ package dev.braid.pipeline.internal.result;
 
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ResultIds;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** One running parallel stage, as the owner of the results that it produces. */
 public final class ResultOwner {
 
     private final ResultTracker tracker;
-    private final DiscardHandler own;
     private final DiscardHandler handler;
     private final DiscardHandler closing;
-    private final @Nullable KeptResults kept;
+    private final boolean inBroadcast;
+
+    /** The {@code distinct} stages that its results may reach: those downstream, and those in branches and groups that have kept one. */
+    private final Set<KeptResults> distinctStages = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates an owner.
      *
-     * @param own the handler of the stage's policy
      * @param handler the handler for the stage's results, which falls back to others in its scope
      * @param closing the handler for results that {@code count()} has counted
      * @param kept what the nearest {@code distinct} downstream has kept
+     * @param inBroadcast whether other branches may have received the stage's inputs
      */
-    ResultOwner(ResultTracker tracker, DiscardHandler own, DiscardHandler handler, DiscardHandler closing, @Nullable KeptResults kept) {
+    ResultOwner(ResultTracker tracker, DiscardHandler handler, DiscardHandler closing, @Nullable KeptResults kept, boolean inBroadcast) {
         this.tracker = tracker;
-        this.own = own;
         this.handler = handler;
         this.closing = closing;
-        this.kept = kept;
+        this.inBroadcast = inBroadcast;
+        for (KeptResults each = kept; each != null; each = each.downstream()) {
+            distinctStages.add(each);
+        }
     }
 
     public DiscardHandler handler() {
         return handler;
     }
 
-    /** Starts to track a result that the stage has produced, and that its {@link #handler()} has an action for. */
+    /**
+     * Returns whether the stage has to track what its function has returned for an input that it does not pass on as a tracked element.
+     * Returning an untracked input usually makes it a result. In a {@code broadcast}, that holds only for an ID, such as the name of the
+     * file that was uploaded: any other object is the very one that the other branches use.
+     */
+    public boolean owns(Object value, Object input) {
+        return handler.handles(value) && (!inBroadcast || value != input || ResultIds.isId(value));
+    }
+
+    /** Starts to track a result that the stage {@linkplain #owns owns}. */
     public PendingResult track(Object value) {
         try {
             return tracker.track(value, this);
@@ -43,28 +58,21 @@ public final class ResultOwner {
         }
     }
 
-    /**
-     * Returns whether {@code value}, which the stage's function has returned, is the result that it was given rather than a new one.
-     *
-     * <p>Identity proves nothing for small numbers: order 7 may have become invoice 7. If this stage has a different handler of its own,
-     * such a number counts as new, so that handler gets it. The worst outcome is then that the input is never undone.
-     */
-    public boolean passesOn(PendingResult input, Object value) {
-        ResultOwner first = tracker.ownerOf(input);
-        if (first == null && handler.handles(value)) {
-            tracker.adopt(input, this);
+    /** Called when a {@code distinct} stage keeps one of its results. */
+    void onKept(KeptResults stage) {
+        if (!distinctStages.contains(stage)) {
+            distinctStages.removeIf(KeptResults::isEvicted);
+            distinctStages.add(stage);
         }
-        return first == null || !ResultIds.isCachedNumber(value) || !own.handles(value) || hasSameAction(first, value);
-    }
-
-    boolean hasSameAction(ResultOwner other, Object value) {
-        return handler.hasSameAction(other.handler, value);
     }
 
     /** Passes a result that nobody has received to its handler, unless it duplicates one that {@code distinct} has kept. */
     void discard(PendingResult result, Object value) {
-        if (kept == null || !kept.protects(result, value, this)) {
-            (result.counted ? closing : handler).discard(value);
+        for (KeptResults stage : distinctStages) {
+            if (stage.hasDuplicateOf(result, value)) {
+                return;
+            }
         }
+        (result.counted ? closing : handler).discard(value);
     }
 }

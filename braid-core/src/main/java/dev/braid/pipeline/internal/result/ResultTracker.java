@@ -35,33 +35,18 @@ public final class ResultTracker {
     @GuardedBy("this")
     private boolean finished;
 
-    /**
-     * Returns the pending result for an object, with one new reference.
-     *
-     * @param owner null if the object is not a result, but a parallel stage may still return it
-     */
-    public synchronized PendingResult track(Object value, @Nullable ResultOwner owner) {
+    /** Returns the pending result for an object that a task has returned, with one new reference. */
+    synchronized PendingResult track(Object value, ResultOwner owner) {
         var key = new ResultKey(value, ResultIds.isId(value) ? owner : null);
         PendingResult known = latest.get(key);
         if (known != null && known.borrowers == 0) {
             known.references++;
-            adopt(known, owner);
             return known;
         }
         var result = new PendingResult(this, key, owner);
         latest.put(key, result);
         pending.add(result);
         return result;
-    }
-
-    /** Sets the owner of a result, unless it has one. */
-    synchronized void adopt(PendingResult result, @Nullable ResultOwner owner) {
-        PendingResult current = result.current();
-        current.owner = current.owner == null ? owner : current.owner;
-    }
-
-    synchronized @Nullable ResultOwner ownerOf(PendingResult result) {
-        return result.current().owner;
     }
 
     /** Returns the object of a result to which the caller holds a reference. */
@@ -105,7 +90,6 @@ public final class ResultTracker {
         result.borrowers += later.borrowers;
         result.returned |= later.returned;
         result.counted |= later.counted;
-        adopt(result, later.owner);
         later.mergedInto = result;
         later.key = null;
         pending.remove(later);
@@ -176,7 +160,7 @@ public final class ResultTracker {
     }
 
     private static void discard(PendingResult removed, @Nullable Object unreceived) {
-        if (unreceived != null && removed.owner != null) {
+        if (unreceived != null) {
             removed.owner.discard(removed, unreceived);
         }
     }

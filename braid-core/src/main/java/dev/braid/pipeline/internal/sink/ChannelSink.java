@@ -34,8 +34,13 @@ public final class ChannelSink {
     public static @Nullable Object drain(Pull pull, Sender<?> out) throws Exception {
         Sender<Object> any = (Sender<Object>) out;
         pull.pushTo(element -> {
-            any.send(Ownership.valueOf(element));
-            Ownership.receive(element); // only now, because a send that throws has sent nothing
+            try {
+                any.send(Ownership.show(element));
+            } catch (Throwable t) {
+                Ownership.takeBack(element); // nothing was sent
+                throw t;
+            }
+            Ownership.release(element);
             return true;
         });
         return null;

@@ -5,6 +5,7 @@ import dev.braid.internal.stream.ResultSource;
 import dev.braid.internal.stream.ResultSpliterator;
 import dev.braid.pipeline.internal.graph.Gate;
 import dev.braid.pipeline.internal.graph.PipelineDescription;
+import java.util.Spliterator;
 import java.util.stream.Stream;
 
 /** Reads the elements of a pipeline for a Java stream. */
@@ -23,7 +24,7 @@ public final class StreamReader implements ResultSource {
     public static <T> Stream<T> of(PipelineDescription pipeline) {
         Gate gate = new Gate();
         Outlet outlet = new Outlet(pipeline, gate);
-        return ResultSpliterator.of(outlet.newRun(ReaderForm.STREAM, new StreamReader(gate, outlet)));
+        return ResultSpliterator.of(outlet.newRun(ReaderForm.STREAM, new StreamReader(gate, outlet)), Spliterator.ORDERED);
     }
 
     @Override

@@ -29,9 +29,9 @@ final class ExpandedElement {
         if (input == null) {
             return emitted;
         }
-        if (emitted == input.wrapped()) {
+        if (input.isPassedOnAs(emitted)) {
             isPassedOn = true;
-            return Ownership.share(Ownership.passOn(input));
+            return Ownership.share(Ownership.takeBack(input));
         }
         if (!isPassedOn) {
             end();

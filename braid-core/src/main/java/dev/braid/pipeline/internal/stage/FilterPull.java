@@ -47,7 +47,7 @@ public final class FilterPull extends FusedPull {
     /** Passes the elements that {@code predicate} accepts. */
     public static Stage filter(Stage input, TaskFunction<?, Boolean, ?> predicate) {
         var untyped = UserFunctions.untyped(predicate);
-        Test test = element -> UserFunctions.test(untyped, Ownership.lend(element), "filter");
+        Test test = element -> UserFunctions.test(untyped, Ownership.show(element), "filter");
         return new FusedStage("filter", input, factory("filter", () -> test));
     }
 
@@ -80,7 +80,7 @@ public final class FilterPull extends FusedPull {
 
             @Override
             public boolean accepts(Object element) throws Exception {
-                passing = passing || !UserFunctions.test(untyped, Ownership.lend(element), "dropWhile");
+                passing = passing || !UserFunctions.test(untyped, Ownership.show(element), "dropWhile");
                 return passing;
             }
         }));
@@ -104,7 +104,7 @@ public final class FilterPull extends FusedPull {
     private static Stage distinct(String name, String label, Stage input, Function<KeptResults, DistinctKeys> memory) {
         return StageDescription.of(label, input, (opening, _) -> {
             KeptResults kept = opening.discards().newKeptResults();
-            Pull upstream = opening.withKeptResults(kept).open(input);
+            Pull upstream = opening.withDiscards(opening.discards().upstreamOf(kept)).open(input);
             return new FilterPull(upstream, memory.apply(kept)::add, new ElementFailures(name, upstream, opening.areFailuresHandled()));
         });
     }
@@ -137,7 +137,7 @@ public final class FilterPull extends FusedPull {
         }
         try {
             if (test.accepts(next)) {
-                return emit(Ownership.passOn(next));
+                return emit(Ownership.takeBack(next));
             }
         } catch (Throwable t) {
             return failures.toSignal(t, next);

@@ -38,8 +38,9 @@ public final class FlatMapPull extends FusedPull {
     }
 
     public static Stage of(Stage input, TaskFunction<Object, Stage, Exception> function) {
-        return StageDescription.of(
-                "flatMap", input, (opening, _) -> new FlatMapPull(opening.open(input), opening, function), Trait.READS_LATER);
+        StageDescription.Opener opener = (opening, _) ->
+                new FlatMapPull(opening.withDiscards(opening.discards().upstreamOfProducer()).open(input), opening, function);
+        return StageDescription.of("flatMap", input, opener, Trait.READS_LATER);
     }
 
     @Override

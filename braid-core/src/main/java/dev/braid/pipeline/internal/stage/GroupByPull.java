@@ -25,6 +25,7 @@ import dev.braid.pipeline.internal.graph.StageFailures;
 import dev.braid.pipeline.internal.graph.UnreadBranches;
 import dev.braid.pipeline.internal.graph.UserFunctions;
 import dev.braid.pipeline.internal.graph.Wait;
+import dev.braid.pipeline.internal.result.DiscardScope;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -115,6 +116,7 @@ public final class GroupByPull extends Pull {
         /** The segment of the group's pipeline. */
         private final Segment segment;
 
+        private final DiscardScope discards = opening.discards().nested();
         private final Gate gate = new Gate();
         private final Lane lane = new Lane("groupBy \u2192 group", Lane.CAPACITY, gate, inputSegment);
 
@@ -301,6 +303,7 @@ public final class GroupByPull extends Pull {
         endingGroups.put(first.getKey(), first.getValue());
         Group eldest = Objects.requireNonNull(openGroups.pollFirstEntry()).getValue();
         eldest.lane.end();
+        eldest.discards.evict();
         return eldest;
     }
 
@@ -312,7 +315,7 @@ public final class GroupByPull extends Pull {
         Group group = new Group(before);
         Stage last = grouping.pipelineFactory.create(key, group);
         Segment segment = group.segment;
-        OpeningContext inner = opening.withSegment(segment);
+        OpeningContext inner = opening.withSegment(segment).withDiscards(group.discards);
         if (!BranchStage.requireUsed(last, List.of(group), "groupBy")) {
             inner = inner.withUnreadBranches(group);
             group.lane.setLaterReaders(inner.unreadBranches());

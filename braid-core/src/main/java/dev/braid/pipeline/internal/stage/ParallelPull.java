@@ -47,7 +47,7 @@ public final class ParallelPull extends Pull {
 
     private ParallelPull(OpeningContext opening, Parallelism stage, ParallelStageSpec.@Nullable Arrival arrival) {
         inputSegment = opening.newSegment();
-        upstream = opening.withSegment(inputSegment).open(stage.input);
+        upstream = opening.withSegment(inputSegment).withDiscards(opening.discards().upstreamOfProducer()).open(stage.input);
         segment = opening.segment();
         afterWaiting = segment::leaveWait;
         inputSegment.setIdleWait(Wait.forElement(() -> !run().isBlockedOnReader(), List.of(segment))); // while the run's window is full

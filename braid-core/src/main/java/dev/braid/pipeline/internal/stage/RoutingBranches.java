@@ -1,9 +1,6 @@
 package dev.braid.pipeline.internal.stage;
 
 import dev.braid.TaskFunction;
-import dev.braid.internal.plan.DiscardHandler;
-import dev.braid.internal.plan.ResultIds;
-import dev.braid.internal.run.Wrapper;
 import dev.braid.pipeline.internal.graph.BranchStage;
 import dev.braid.pipeline.internal.graph.Branches;
 import dev.braid.pipeline.internal.graph.ElementFailures;
@@ -19,10 +16,8 @@ import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageFailures;
 import dev.braid.pipeline.internal.graph.StageTask;
-import dev.braid.pipeline.internal.graph.TrackedElement;
 import dev.braid.pipeline.internal.graph.UnreadBranches;
 import dev.braid.pipeline.internal.graph.UserFunctions;
-import dev.braid.pipeline.internal.result.DiscardScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -75,7 +70,15 @@ final class RoutingBranches implements Branches {
 
     /** Routes every element to each branch. */
     static JoinPull.BranchesFactory toAll() {
-        return (opening, edges) -> new RoutingBranches(opening, "broadcast", edges, new Routing(edges.size(), new Broadcast(opening)));
+        return (opening, edges) -> new RoutingBranches(opening, "broadcast", edges, new Routing(edges.size(), (element, _, lanes) -> {
+            try {
+                for (Lane lane : lanes) {
+                    lane.put(Ownership.share(element));
+                }
+            } finally {
+                Ownership.release(element);
+            }
+        }));
     }
 
     /** Routes elements that {@code predicate} accepts, and failed ones, to the first branch, and the rest to the second. */
@@ -106,41 +109,6 @@ final class RoutingBranches implements Branches {
     private interface Router {
 
         void put(Object element, ElementFailures failures, List<Lane> lanes) throws Exception;
-    }
-
-    /** Puts a copy of each element into every lane. */
-    private static final class Broadcast implements Router {
-
-        private final DiscardScope discards;
-
-        /** Null until the first element, because it is not known until all stages have been opened. */
-        private @Nullable DiscardHandler handlers;
-
-        Broadcast(OpeningContext opening) {
-            this.discards = opening.discards();
-        }
-
-        @Override
-        public void put(Object element, ElementFailures failures, List<Lane> lanes) throws InterruptedException {
-            Object original = trackIfHandled(element);
-            try {
-                for (Lane lane : lanes) {
-                    lane.put(Ownership.share(original));
-                }
-            } finally {
-                Ownership.release(original);
-            }
-        }
-
-        /** Tracks an object that may become the result of a parallel stage in one branch, because another branch may receive it. */
-        private Object trackIfHandled(Object element) {
-            if (handlers == null) {
-                handlers = discards.allHandlers().except(ResultIds::isId);
-            }
-            return handlers == DiscardHandler.NONE || element instanceof Wrapper || !handlers.handles(element)
-                    ? element
-                    : new TrackedElement(element, discards.tracker().track(element, null));
-        }
     }
 
     private boolean feed() throws Exception {
@@ -174,6 +142,11 @@ final class RoutingBranches implements Branches {
             }
         }
         return false;
+    }
+
+    @Override
+    public boolean sharesElements() {
+        return routing.failureRecipients > 1;
     }
 
     @Override

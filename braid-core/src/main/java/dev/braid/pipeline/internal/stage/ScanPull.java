@@ -50,16 +50,16 @@ public final class ScanPull extends FusedPull {
         }
         Object result;
         try {
-            result = UserFunctions.requireElement(function.apply(Ownership.valueOf(state), Ownership.lend(next)), "scan");
+            result = UserFunctions.requireElement(function.apply(Ownership.lend(state), Ownership.lend(next)), "scan");
         } catch (Throwable t) {
+            Ownership.takeBack(state);
             return failures.toSignal(t, next);
         }
-        if (result == Ownership.valueOf(next)) {
-            Ownership.release(state);
-            state = Ownership.passOn(next);
+        Object passed = Ownership.passOn(next, result);
+        if (passed == next) {
+            Ownership.release(Ownership.takeBack(state)); // the function has replaced its state, which was passed on earlier
+            state = passed;
         } else {
-            Ownership.release(next);
-            Ownership.lend(state);
             state = Ownership.passOn(state, result);
         }
         return emit(Ownership.share(state));

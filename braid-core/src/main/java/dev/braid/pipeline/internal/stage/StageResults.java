@@ -35,7 +35,7 @@ final class StageResults implements ParallelStageSpec.ResultTracking {
     /** Calls the stage's function for one attempt. */
     static Object apply(TaskFunction<Object, Object, Exception> function, Object element, String stage) throws Exception {
         Object result = UserFunctions.requireElement(function.apply(Ownership.lend(element)), stage);
-        if (element instanceof TrackedElement input && result == input.wrapped()) {
+        if (element instanceof TrackedElement input && input.isPassedOnAs(result)) {
             input.endLoan();
         }
         return result;
@@ -51,12 +51,12 @@ final class StageResults implements ParallelStageSpec.ResultTracking {
     public Object onSucceeded(Object task, Object result) {
         ResultOwner stage = Objects.requireNonNull(owner);
         if (task instanceof TrackedElement input) {
-            if (result == input.wrapped() && (input.isContainer() || stage.passesOn(input.results().getFirst(), result))) {
-                return Ownership.passOn(input);
+            if (input.isPassedOnAs(result)) {
+                return Ownership.takeBack(input);
             }
             Ownership.receive(input);
         }
-        if (stage.handler() == DiscardHandler.NONE || result instanceof Signal || !stage.handler().handles(result)) {
+        if (stage.handler() == DiscardHandler.NONE || result instanceof Signal || !stage.owns(result, task)) {
             return result;
         }
         var element = new TrackedElement(result, stage.track(result));

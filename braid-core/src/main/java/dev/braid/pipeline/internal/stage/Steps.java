@@ -30,8 +30,8 @@ public final class Steps {
     public static Stage peek(Stage input, TaskConsumer<?, ?> consumer) {
         var untyped = UserFunctions.untypedConsumer(consumer);
         return forElements("peek", input, element -> {
-            untyped.accept(Ownership.lend(element));
-            return Ownership.passOn(element);
+            untyped.accept(Ownership.show(element));
+            return Ownership.takeBack(element);
         });
     }
 
@@ -39,8 +39,8 @@ public final class Steps {
     public static Stage takeWhile(Stage input, TaskFunction<?, Boolean, ?> predicate) {
         var untyped = UserFunctions.untyped(predicate);
         return forElements("takeWhile", input, element -> {
-            if (UserFunctions.test(untyped, Ownership.lend(element), "takeWhile")) {
-                return Ownership.passOn(element);
+            if (UserFunctions.test(untyped, Ownership.show(element), "takeWhile")) {
+                return Ownership.takeBack(element);
             }
             Ownership.release(element);
             return Signal.END;

@@ -38,6 +38,11 @@ public final class TakePull extends FusedPull {
     }
 
     @Override
+    public boolean isExhausted() {
+        return remaining == 0 || upstream.isExhausted();
+    }
+
+    @Override
     public void pushTo(Downstream to) throws Exception {
         if (remaining > 0) {
             upstream.pushTo(next -> {

@@ -10,6 +10,7 @@ import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageDescription;
+import dev.braid.pipeline.internal.graph.TrackedElement;
 import dev.braid.pipeline.internal.graph.UserFunctions;
 import java.util.List;
 
@@ -72,16 +73,13 @@ public final class ZipPull extends Pull {
         return emit(toElement(first, second, result));
     }
 
-    /** Returns the element for the function's result. The function has received the inputs, except one that it clearly passes on. */
+    /** Returns the element for the function's result. The function has received each input that it does not pass on. */
     private static Object toElement(Object first, Object second, Object result) {
-        if (Ownership.areCopies(first, second) && result == Ownership.valueOf(first)) {
-            Ownership.release(Ownership.passOn(second));
-            return Ownership.passOn(first);
-        }
-        if (Ownership.valueOf(first) == Ownership.valueOf(second)) { // such as ID 7 and index 7
-            Ownership.release(first);
-            Ownership.release(second);
-            return result;
+        if (first instanceof TrackedElement one && second instanceof TrackedElement other && one.results().equals(other.results())
+                && (one.isPassedOnAs(result) || other.isPassedOnAs(result))) { // two branches carry the same result
+            Object passed = one.isPassedOnAs(result) ? first : second;
+            Ownership.release(Ownership.takeBack(passed == first ? second : first));
+            return Ownership.takeBack(passed);
         }
         return Ownership.passOn(first, Ownership.passOn(second, result));
     }

@@ -1,0 +1,385 @@
+package dev.braid.pipeline.ownership;
+
+import static dev.braid.Simulation.inManySchedules;
+import static dev.braid.Simulation.sleep;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.FanOut;
+import dev.braid.Observer;
+import dev.braid.Permits;
+import dev.braid.Propagator;
+import dev.braid.pipeline.Pipeline;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which handler gets a discarded result of a pipeline, and when. */
+class DiscardHandlersTest {
+
+    private static final FanOut PLAIN = FanOut.limit(1);
+
+    /** The calls of handlers. In a simulation, only one thread runs at a time. */
+    private static final class Calls {
+
+        private final List<String> all = new ArrayList<>();
+
+        FanOut handler(String name) {
+            return PLAIN.handlingDiscarded(Object.class, result -> all.add(name + " " + result));
+        }
+
+        Connection open(Object id) {
+            return new Connection(id, all);
+        }
+    }
+
+    private record Connection(Object id, List<String> calls) implements AutoCloseable {
+
+        @Override
+        public void close() {
+            calls.add("close " + this);
+        }
+
+        @Override
+        public String toString() {
+            return "c" + id;
+        }
+    }
+
+    enum Nesting {
+        FLAT_MAP,
+        GROUP_BY,
+        USING;
+
+        Pipeline<Object> around(Pipeline<Object> inner) {
+            return switch (this) {
+                case FLAT_MAP -> Pipeline.of(1).flatMap(_ -> inner);
+                case GROUP_BY -> Pipeline.<Object>of(1).groupBy(key -> key, 1, (_, group) -> group.drop(1).concat(inner));
+                case USING -> Pipeline.using(StringWriter::new, _ -> inner);
+            };
+        }
+    }
+
+    private static Pipeline<Object> producing(FanOut policy, Object... results) {
+        return Pipeline.range(0, results.length).parallel(policy, index -> results[index.intValue()]);
+    }
+
+    private static void dropAll(Pipeline<?> pipeline) throws InterruptedException {
+        assertThat(pipeline.drop(Long.MAX_VALUE).toList()).isEmpty();
+    }
+
+    // Which handler
+
+    @Test
+    void a_result_goes_to_the_handler_of_its_stage_or_else_to_the_handler_of_under() {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+
+            dropAll(producing(calls.handler("own"), 1).concat(producing(PLAIN, 2)).under(calls.handler("under")));
+
+            assertThat(calls.all).containsExactly("own 1", "under 2");
+        });
+    }
+
+    @Test
+    void a_handler_gets_no_results_of_another_stage_in_the_same_pipeline() {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+
+            dropAll(producing(calls.handler("first"), 7000).parallel(PLAIN, calls::open));
+
+            assertThat(calls.all).isEmpty();
+        });
+    }
+
+    @Test
+    void a_result_that_is_passed_on_keeps_its_first_handler() {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+
+            dropAll(producing(calls.handler("first"), 7, 7000, calls.open(1)).parallel(calls.handler("second"), result -> result));
+
+            assertThat(calls.all).containsExactly("first 7", "first 7000", "first c1");
+        });
+    }
+
+    @Test
+    void a_small_ID_that_equals_its_input_goes_to_the_handler_of_the_stage_that_returned_it() {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+
+            dropAll(producing(calls.handler("orders"), 7L).parallel(calls.handler("invoices"), _ -> 7L));
+
+            assertThat(calls.all).containsExactly("invoices 7");
+        });
+    }
+
+    @Test
+    void a_function_that_computes_a_small_number_equal_to_its_input_has_received_the_input() {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+            Pipeline<Object> orders = producing(calls.handler("orders"), 1L);
+
+            dropAll(orders.map(_ -> 1L));
+            dropAll(orders.parallel(PLAIN, _ -> 1L));
+            dropAll(orders.flatMapAll(_ -> List.of(1L)));
+            dropAll(orders.scan(0L, (count, _) -> count + 1));
+            dropAll(orders.zip(Pipeline.of(1L), (_, index) -> index));
+
+            assertThat(calls.all).isEmpty();
+        });
+    }
+
+    @Test
+    void predicates_and_sinks_get_the_cached_box_of_a_small_number() {
+        inManySchedules(_ -> {
+            Object seven = 7L;
+
+            List<Object> ids = producing(new Calls().handler("orders"), seven).map(id -> id).filter(id -> id == seven).toList();
+
+            assertThat(ids).singleElement().isSameAs(seven);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(Nesting.class)
+    void an_outer_handler_covers_an_inner_stage_without_one_except_for_its_IDs(Nesting nesting) {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+            Pipeline<Object> inner = producing(PLAIN, calls.open(1), "a.jpg", 7000L, new UUID(1, 2));
+
+            dropAll(producing(calls.handler("outer")).concat(nesting.around(inner)));
+
+            assertThat(calls.all).containsExactly("outer c1");
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(Nesting.class)
+    void an_inner_stage_uses_its_own_handler_and_then_the_handler_of_under(Nesting nesting) {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+            Pipeline<Object> inner = producing(calls.handler("inner"), calls.open(1)).concat(producing(PLAIN, calls.open(2), 7000L));
+
+            dropAll(producing(calls.handler("outer")).concat(nesting.around(inner)).under(calls.handler("under")));
+
+            assertThat(calls.all).containsExactly("inner c1", "under c2", "under 7000");
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(Nesting.class)
+    void closingDiscarded_on_any_stage_covers_every_stage_without_a_handler(Nesting nesting) {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+            Pipeline<Object> nested = nesting.around(nesting.around(producing(PLAIN, calls.open(2))));
+
+            dropAll(producing(PLAIN, calls.open(1))
+                    .concat(nested, producing(PLAIN.closingDiscarded()), producing(calls.handler("own"), calls.open(3))));
+
+            assertThat(calls.all).containsExactly("close c1", "close c2", "own c3");
+        });
+    }
+
+    @Test
+    void a_propagator_that_fails_sends_no_element_or_answer_to_a_stage_handler() {
+        Propagator failing = () -> () -> () -> {
+            throw new IllegalStateException("cannot restore");
+        };
+        inManySchedules(_ -> {
+            var calls = new Calls();
+
+            assertThatThrownBy(() -> Pipeline.of(7000)
+                            .parallel(calls.handler("own"), id -> id + 1)
+                            .under(calls.handler("under").withPropagator(failing))
+                            .count())
+                    .hasRootCauseMessage("cannot restore");
+
+            assertThat(calls.all).isEmpty();
+        });
+    }
+
+    // count
+
+    @Test
+    void count_does_not_undo_what_it_has_counted() {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+
+            assertThat(producing(calls.handler("undo"), "a.jpg", calls.open(1)).count()).isEqualTo(2);
+
+            assertThat(calls.all).isEmpty();
+        });
+    }
+
+    @Test
+    void count_closes_each_result_as_it_counts_it() {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+
+            producing(PLAIN.closingDiscarded(), calls.open(1), calls.open(2)).peek(each -> calls.all.add("see " + each)).count();
+
+            assertThat(calls.all).containsExactly("see c1", "close c1", "see c2", "close c2");
+        });
+    }
+
+    // Shared objects
+
+    @Test
+    void an_object_that_one_branch_receives_is_not_closed_as_the_result_of_another() {
+        UnaryOperator<Pipeline<Object>> skipping = all -> all.parallel(PLAIN.closingDiscarded(), each -> each).drop(9);
+        List<UnaryOperator<Pipeline<Object>>> branches = List.of(
+                skipping,
+                all -> all.groupBy(_ -> 0, 1, (_, group) -> skipping.apply(group)),
+                all -> all.flatMap(each -> skipping.apply(Pipeline.of(each))),
+                all -> skipping.apply(all.batch(2).flatMapAll(batch -> batch)));
+        inManySchedules(_ -> {
+            var calls = new Calls();
+
+            for (UnaryOperator<Pipeline<Object>> branch : branches) {
+                Pipeline.<Object>of(calls.open(1)).<Object>broadcast(all -> all, branch).forEach(_ -> {});
+                producing(PLAIN.closingDiscarded(), calls.open(2)).<Object>broadcast(all -> all, branch).forEach(_ -> {});
+            }
+
+            assertThat(calls.all).isEmpty();
+        });
+    }
+
+    @Test
+    void branches_that_return_the_same_name_each_undo_their_own_write() {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+
+            dropAll(Pipeline.of("a.jpg").<String>broadcast(
+                    names -> names.parallel(calls.handler("east"), name -> name), names -> names.parallel(calls.handler("west"), name -> name)));
+
+            assertThat(calls.all).containsExactlyInAnyOrder("east a.jpg", "west a.jpg");
+        });
+    }
+
+    @Test
+    void an_object_that_a_function_returns_to_its_pool_is_a_new_result_when_a_task_borrows_it_again() {
+        inManySchedules(_ -> {
+            Queue<Object> pool = new ArrayDeque<>(List.of(new Object()));
+
+            Pipeline.of(0, 1)
+                    .parallel(PLAIN.handlingDiscarded(Object.class, pool::add), delay -> {
+                        sleep(delay);
+                        return pool.remove();
+                    })
+                    .map(borrowed -> {
+                        pool.add(borrowed);
+                        sleep(2);
+                        return "used";
+                    })
+                    .first();
+
+            assertThat(pool).hasSize(1);
+        });
+    }
+
+    @Test
+    void an_object_that_several_tasks_return_is_not_discarded_if_the_call_returns_it() {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+            Connection shared = calls.open(1);
+
+            Pipeline.of(0, 1)
+                    .parallel(PLAIN.closingDiscarded(), delay -> {
+                        sleep(delay);
+                        return shared;
+                    })
+                    .peek(_ -> sleep(2))
+                    .first();
+
+            assertThat(calls.all).isEmpty();
+        });
+    }
+
+    // When
+
+    @Test
+    void the_results_inside_using_are_discarded_before_its_resource_is_closed() {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+
+            Pipeline.using(() -> calls.open("db"), _ -> producing(calls.handler("undo"), 1, 2)).peek(_ -> sleep(1)).first();
+
+            assertThat(calls.all).containsExactly("undo 2", "close cdb");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void results_that_are_left_at_the_end_are_discarded_on_the_calling_thread(boolean fails) {
+        inManySchedules(_ -> {
+            List<Thread> threads = new ArrayList<>();
+            Pipeline<Object> results = producing(PLAIN.handlingDiscarded(Object.class, _ -> threads.add(Thread.currentThread())), 1, 2, 3, 4)
+                    .buffer(1)
+                    .peek(_ -> sleep(1));
+
+            if (fails) {
+                assertThatThrownBy(() -> results.forEach(_ -> {
+                    throw new IOException("disk on fire");
+                })).hasRootCauseMessage("disk on fire");
+            } else {
+                results.first();
+            }
+
+            assertThat(threads).hasSize(3).containsOnly(Thread.currentThread());
+        });
+    }
+
+    // What user code sees
+
+    @Test
+    void the_functions_and_observers_of_a_later_policy_get_the_result_itself() {
+        inManySchedules(_ -> {
+            List<Object> seen = new ArrayList<>();
+            Observer observer = new Observer() {
+                @Override
+                public OfRun observe(Run run) {
+                    return new OfRun() {
+                        @Override
+                        public OfTask taskStarted(Task task, Object element) {
+                            seen.add(element);
+                            return new OfTask() {};
+                        }
+                    };
+                }
+            };
+            FanOut later = PLAIN.withObserver(observer)
+                    .withLimitPer(seen::add, 1)
+                    .withPermits(Permits.of(1).weighing(element -> seen.add(element) ? 1 : 0))
+                    .withTaskNames(seen::add);
+
+            assertThatThrownBy(() -> producing(new Calls().handler("own"), "a.jpg")
+                            .parallel(later, _ -> {
+                                throw new IOException("HTTP 500");
+                            })
+                            .toList())
+                    .hasRootCauseMessage("HTTP 500");
+
+            assertThat(seen).hasSizeGreaterThanOrEqualTo(4).containsOnly("a.jpg");
+        });
+    }
+
+    @Test
+    void a_failure_names_the_result_that_a_function_threw_for() {
+        inManySchedules(_ -> assertThatThrownBy(() -> producing(new Calls().handler("own"), "a.jpg")
+                        .distinct(_ -> {
+                            throw new IllegalStateException("no key");
+                        })
+                        .toList())
+                .hasStackTraceContaining("distinct: element 0 (a.jpg) failed"));
+    }
+}
