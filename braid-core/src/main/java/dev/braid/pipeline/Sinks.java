@@ -180,8 +180,8 @@ public abstract sealed class Sinks<T> permits Stages {
     }
 
     /**
-     * Returns the elements as a lazy, ordered stream. The first read starts the pipeline, in the context in which this method was called. The
-     * pipeline runs at most 256 elements ahead of the reader, unless a trailing {@link Pipeline#buffer(int) buffer} sets a different
+     * Returns the elements as a lazy, ordered stream. The first read starts the pipeline, in the context in which this method was called.
+     * The pipeline runs at most 256 elements ahead of the reader, unless a trailing {@link Pipeline#buffer(int) buffer} sets a different
      * capacity. Once the stream has been fully consumed, the run has finished, even if the stream has not been closed.
      *
      * <p>Reads throw the same exceptions as the other sinks, except that an interrupted reader gets a {@link dev.braid.FanOutException}

@@ -78,7 +78,8 @@ class EqualIdsTest {
                 case DISTINCT_OF_TWO_STAGES -> received(once.merge(once).distinct());
                 case DISTINCT_IN_A_GROUP -> received(twice.groupBy(_ -> 0, 1, (_, group) -> group.distinct()));
                 case DISTINCT_THAT_STOPS_EARLY -> received(twice.distinct().take(1));
-                case DISTINCT_OF_INNER_STAGES_THAT_STOPS_EARLY -> received(Pipeline.of(1).flatMap(_ -> once.merge(once)).distinct().take(1));
+                case DISTINCT_OF_INNER_STAGES_THAT_STOPS_EARLY ->
+                        received(Pipeline.of(1).flatMap(_ -> once.merge(once)).distinct().take(1));
                 case DISTINCT_IN_A_GROUP_THAT_STOPS_EARLY -> received(twice.groupBy(_ -> 0, 1, (_, group) -> group.distinct().take(1)));
                 case DISTINCT_IN_A_BRANCH_THAT_STOPS_EARLY -> received(twice.balance(1, branch -> branch.distinct().take(1)));
             };
@@ -100,8 +101,8 @@ class EqualIdsTest {
                 "a BigInteger", () -> new BigInteger("7000"),
                 "a string", () -> new StringBuilder("a.jpg").toString(),
                 "a UUID", () -> new UUID(1, 2));
-        return Stream.of(Call.values())
-                .flatMap(call -> ids.keySet().stream().sorted().map(name -> Arguments.argumentSet(call + ", " + name, call, ids.get(name))));
+        return Stream.of(Call.values()).flatMap(call ->
+                ids.keySet().stream().sorted().map(name -> Arguments.argumentSet(call + ", " + name, call, ids.get(name))));
     }
 
     @ParameterizedTest

@@ -260,7 +260,8 @@ class DiscardHandlersTest {
             var calls = new Calls();
 
             dropAll(Pipeline.of("a.jpg").<String>broadcast(
-                    names -> names.parallel(calls.handler("east"), name -> name), names -> names.parallel(calls.handler("west"), name -> name)));
+                    names -> names.parallel(calls.handler("east"), name -> name),
+                    names -> names.parallel(calls.handler("west"), name -> name)));
 
             assertThat(calls.all).containsExactlyInAnyOrder("east a.jpg", "west a.jpg");
         });
@@ -323,9 +324,8 @@ class DiscardHandlersTest {
     void results_that_are_left_at_the_end_are_discarded_on_the_calling_thread(boolean fails) {
         inManySchedules(_ -> {
             List<Thread> threads = new ArrayList<>();
-            Pipeline<Object> results = producing(PLAIN.handlingDiscarded(Object.class, _ -> threads.add(Thread.currentThread())), 1, 2, 3, 4)
-                    .buffer(1)
-                    .peek(_ -> sleep(1));
+            FanOut policy = PLAIN.handlingDiscarded(Object.class, _ -> threads.add(Thread.currentThread()));
+            Pipeline<Object> results = producing(policy, 1, 2, 3, 4).buffer(1).peek(_ -> sleep(1));
 
             if (fails) {
                 assertThatThrownBy(() -> results.forEach(_ -> {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Records every result of one pipeline run: which stage produced it, whether user code received it, and which handler discarded it.
@@ -122,7 +123,7 @@ final class Ledger {
     synchronized Object receive(int table, Object element) {
         switch (element) {
             case Row row -> row.received = true;
-            case Long id -> receive(table, rows.get(new Key(table, id)) instanceof Row row ? row : "unknown ID " + id);
+            case Long id -> receive(table, Objects.<Object>requireNonNullElse(rows.get(new Key(table, id)), "unknown ID " + id));
             case List<?> list -> list.forEach(each -> receive(table, each));
             case Outcome.Success<?>(var value, _) -> receive(table, value);
             case Outcome.Failure<?> _ -> {}

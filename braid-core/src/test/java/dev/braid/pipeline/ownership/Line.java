@@ -5,6 +5,7 @@ import dev.braid.TaskFunction;
 import dev.braid.pipeline.Pipeline;
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.stream.Collector;
 
 /**
  * A pipeline under construction.
@@ -51,6 +52,10 @@ record Line(Ledger ledger, Pipeline<Object> pipeline, int table) {
 
     Object receive(Object element) {
         return ledger.receive(table, element);
+    }
+
+    Collector<Object, ?, Object> receiving() {
+        return Collector.<Object, Object>of(() -> Ledger.USED, (_, each) -> receive(each), (first, _) -> first);
     }
 
     /** Returns whether this is one of the calls in which a function does something unusual. */

@@ -74,7 +74,8 @@ class ResultOwnerSpecTest {
         Random random = randomFor("sinks", stage);
         for (SinkShape sink : SinkShape.all()) {
             for (int i = 0; i < 2; i++) {
-                check(new Scenario(List.of(stage), Nesting.NONE, sink, anyOf(Ending.values(), random), anyOf(Kind.values(), random)), random);
+                Ending ending = anyOf(Ending.values(), random);
+                check(new Scenario(List.of(stage), Nesting.NONE, sink, ending, anyOf(Kind.values(), random)), random);
             }
         }
     }
@@ -135,7 +136,7 @@ class ResultOwnerSpecTest {
             case NONE -> both.pipeline();
             case BOTH_IN_FLAT_MAP -> Pipeline.of(1, 2).flatMap(_ -> both.pipeline());
             case BOTH_IN_USING -> Pipeline.using(StringWriter::new, _ -> both.pipeline());
-            case BOTH_IN_A_GROUP -> Pipeline.of(1, 2).groupBy(key -> key, 2, (_, group) -> group.drop(1).<Object>map(_ -> USED).concat(both.pipeline()));
+            case BOTH_IN_A_GROUP -> Pipeline.<Object>of(1, 2).groupBy(key -> key, 2, (_, group) -> group.drop(1).concat(both.pipeline()));
             case PRODUCER_IN_FLAT_MAP -> onPart.apply(Pipeline.of(1, 2).flatMap(_ -> results));
             case STAGES_IN_A_GROUP -> results.groupBy(_ -> ledger.nextCall() % 3, 2, (_, group) -> onPart.apply(group));
             case STAGES_IN_USING_IN_A_GROUP -> results.groupBy(
@@ -195,6 +196,9 @@ class ResultOwnerSpecTest {
     }
 
     private static List<String> methodsOf(Class<?> type) {
-        return Stream.of(type.getDeclaredMethods()).filter(method -> Modifier.isPublic(method.getModifiers())).map(Method::getName).toList();
+        return Stream.of(type.getDeclaredMethods())
+                .filter(method -> Modifier.isPublic(method.getModifiers()))
+                .map(Method::getName)
+                .toList();
     }
 }

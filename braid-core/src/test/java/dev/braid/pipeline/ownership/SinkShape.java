@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Flow;
-import java.util.stream.Collector;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +36,7 @@ record SinkShape(String name, Call call) {
                 new SinkShape("toList", (line, in) -> line.receive(in.toList())),
                 new SinkShape("first", (line, in) -> in.first().ifPresent(line::receive)),
                 new SinkShape("count", (line, in) -> in.peek(each -> line.ledger().count(line.table(), each)).count()),
-                new SinkShape("collect", (line, in) -> in.collect(Collector.<Object, Object>of(() -> USED, (_, each) -> line.receive(each), (a, _) -> a))),
+                new SinkShape("collect", (line, in) -> in.collect(line.receiving())),
                 new SinkShape("fold", (line, in) -> in.<Object>fold(USED, (_, each) -> line.receive(each))),
                 new SinkShape("reduce", (line, in) -> in.reduce((a, b) -> line.receive(List.of(a, b))).ifPresent(line::receive)),
                 new SinkShape("reduce in parallel", (line, in) -> reduce(line, in, FanOut.limit(2), false)),

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collector;
 import java.util.stream.Gatherer;
 
 /**
@@ -64,7 +63,7 @@ record StageShape(String name, UnaryOperator<Line> add) {
                 })),
                 of("gather", (line, in) -> in.gather(Gatherer.<Object, Object>of(
                         (_, each, out) -> line.sometimes() ? out.push(line.receive(each)) : out.push(each) && out.push(each)))),
-                of("collecting", (line, in) -> in.collecting(Collector.<Object, Object>of(() -> USED, (_, each) -> line.receive(each), (a, _) -> a))),
+                of("collecting", (line, in) -> in.collecting(line.receiving())),
                 of("outcomes", (_, in) -> in.outcomes()),
                 of("recover", (line, in) -> in.peek(each -> throwSometimes(line, each)).mapError(failure -> failure).recover(_ -> USED)),
                 of("mapError", (_, in) -> in.mapError(failure -> failure)),
@@ -153,9 +152,11 @@ record StageShape(String name, UnaryOperator<Line> add) {
             })));
             all.add(of(name + "to outcomes", (line, in) -> stage.getValue().apply(line, in).outcomes()));
         }
-        all.add(of("parallelPer whose key throws, tolerated", (line, in) -> in.parallelPer(_ -> key(line), TWO.toleratingAll(), each -> each)));
+        all.add(of("parallelPer whose key throws, tolerated", (line, in) ->
+                in.parallelPer(_ -> key(line), TWO.toleratingAll(), each -> each)));
         all.add(of("distinct whose key throws, to recover", (line, in) -> Line.widen(in.distinct(_ -> key(line))).recover(_ -> USED)));
-        all.add(of("groupBy whose key throws, dropped", (line, in) -> in.groupBy(_ -> key(line), 2, (_, group) -> group).dropFailed(_ -> {})));
+        all.add(of("groupBy whose key throws, dropped", (line, in) ->
+                in.groupBy(_ -> key(line), 2, (_, group) -> group).dropFailed(_ -> {})));
         return all;
     }
 

@@ -8,9 +8,9 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The context in which a stage is opened: the run, the segment, the opened branches, and whether a stage downstream handles failed
- * elements. Immutable; each stage passes it on to its inputs, or derives a copy with the {@code with…} methods if they run under different
- * conditions.
+ * The context in which a stage is opened: the run, the segment, the opened branches, the discard handlers, and whether a stage
+ * downstream handles failed elements. Each stage passes it on to its inputs, or derives a copy with the {@code with…} methods if they run
+ * under different conditions.
  */
 public final class OpeningContext {
 
@@ -25,7 +25,13 @@ public final class OpeningContext {
     /** The stages opened for one element's inner pipeline; null while opening the top-level pipeline, whose run tracks its stages. */
     private final @Nullable List<Pull> inner;
 
-    private final DiscardScope discards;
+    private DiscardScope discards;
+
+    /**
+     * Whether {@link #discards} is still the scope around a new inner pipeline. Most inner pipelines never need their own, so it is created
+     * on first use, which makes {@code flatMap} measurably faster. Used only by the threads of this context's segment.
+     */
+    private boolean needsNestedScope;
 
     /** The opened branches of one splitter, linked to the enclosing splitters. */
     private record Split(SplitterStage splitter, Branches branches, @Nullable Split outer) {}
@@ -97,7 +103,9 @@ public final class OpeningContext {
     private Pull openInner(Stage stage, BiFunction<OpeningContext, Stage, Pull> open) {
         List<Pull> opened = new ArrayList<>();
         try {
-            return open.apply(new OpeningContext(run, failuresHandled, segment, split, unread, opened, discards.nested()), stage);
+            var opening = new OpeningContext(run, failuresHandled, segment, split, unread, opened, discards());
+            opening.needsNestedScope = true;
+            return open.apply(opening, stage);
         } catch (Throwable thrown) {
             PipelineCloser.closeUnopened(stage, opened, thrown);
             throw thrown;
@@ -113,12 +121,12 @@ public final class OpeningContext {
 
     /** Returns the context for the inputs of a stage that handles failed elements. */
     public OpeningContext handlingFailures() {
-        return new OpeningContext(run, true, segment, split, unread, inner, discards);
+        return new OpeningContext(run, true, segment, split, unread, inner, discards());
     }
 
     /** Returns the context for stages that the threads of another segment pull. */
     public OpeningContext withSegment(Segment other) {
-        return new OpeningContext(run, failuresHandled, other, split, unread, inner, discards);
+        return new OpeningContext(run, failuresHandled, other, split, unread, inner, discards());
     }
 
     /** Creates a segment for stages that will be pulled by threads which this segment's thread starts. */
@@ -133,11 +141,15 @@ public final class OpeningContext {
 
     /** Returns the discard handlers that are in effect for the opened stage. */
     public DiscardScope discards() {
+        if (needsNestedScope) {
+            needsNestedScope = false;
+            discards = discards.nested();
+        }
         return discards;
     }
 
     public OpeningContext withDiscards(DiscardScope other) {
-        return other == discards ? this : new OpeningContext(run, failuresHandled, segment, split, unread, inner, other);
+        return other == discards() ? this : new OpeningContext(run, failuresHandled, segment, split, unread, inner, other);
     }
 
     public PipelineRun run() {
@@ -147,13 +159,13 @@ public final class OpeningContext {
     /** Returns the context for the stages that the user has built from the branches of {@code splitter}. */
     public OpeningContext withBranches(SplitterStage splitter, Branches branches) {
         run.deadlocks().enable();
-        DiscardScope ofBranches = branches.sharesElements() ? discards.inBroadcast() : discards;
+        DiscardScope ofBranches = branches.sharesElements() ? discards().inBroadcast() : discards();
         return new OpeningContext(run, failuresHandled, segment, new Split(splitter, branches, split), unread, inner, ofBranches);
     }
 
     /** Returns the context for stages whose functions may read branches during the run. {@code closer} closes any that stay unread. */
     public OpeningContext withUnreadBranches(UnreadBranches.Closer closer) {
-        return new OpeningContext(run, failuresHandled, segment, split, new UnreadBranches(closer, unread), inner, discards);
+        return new OpeningContext(run, failuresHandled, segment, split, new UnreadBranches(closer, unread), inner, discards());
     }
 
     /** Returns the branches that functions may read during the run, as set by {@link #withUnreadBranches}. */

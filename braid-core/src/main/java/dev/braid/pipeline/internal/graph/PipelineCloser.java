@@ -23,7 +23,7 @@ public final class PipelineCloser {
     private final List<Throwable> secondary = new ArrayList<>();
 
     /** The tracked elements that the stages held. They are released afterward, so that no slow handler delays a cancellation. */
-    private final List<TrackedElement> leftOver = new ArrayList<>();
+    private List<TrackedElement> leftOver = List.of();
 
     /** Closes {@code pull} and all upstream, releases the elements that they held, and returns the collected exceptions. */
     public static PipelineCloser close(Pull pull) {
@@ -80,6 +80,7 @@ public final class PipelineCloser {
     public void release(@Nullable Object element) {
         TrackedElement tracked = Ownership.trackedIn(element);
         if (tracked != null) {
+            leftOver = leftOver.isEmpty() ? new ArrayList<>() : leftOver;
             leftOver.add(tracked);
         }
     }

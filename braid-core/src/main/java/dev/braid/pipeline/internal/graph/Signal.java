@@ -21,7 +21,7 @@ public final class Signal implements Wrapper {
     /**
      * Returns a failed element.
      *
-     * @param element the input of the stage that failed, which may be {@linkplain Ownership tracked}; null for a failure at the end of the elements
+     * @param element the input of the stage that failed, which may be tracked; null for a failure at the end of the elements
      */
     public static Signal failed(Throwable failure, @Nullable Object element) {
         return new Signal(Objects.requireNonNull(failure), element);

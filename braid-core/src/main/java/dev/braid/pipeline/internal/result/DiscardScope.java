@@ -72,17 +72,13 @@ public final class DiscardScope {
 
     // Once they run
 
-    /** Returns the owner of the results of a parallel stage whose policy has the handler {@code own}. */
-    public ResultOwner ownerFor(DiscardHandler own) {
+    /** Returns the owner of the results of a parallel stage whose policy has the handler {@code own}; null if no handler applies. */
+    public @Nullable ResultOwner ownerFor(DiscardHandler own) {
         DiscardHandler outer = level.outerHandlers();
         boolean closes = under.closes() || level.handlers().closes() || outer.closes();
         DiscardHandler closing = closes ? DiscardHandler.CLOSING : DiscardHandler.NONE;
-        return new ResultOwner(tracker, own.and(under).and(outer.except(ResultIds::isId)).and(closing), closing, kept, inBroadcast);
-    }
-
-    /** Returns an owner without handlers, for the intermediate values of a parallel reduction. */
-    public ResultOwner noOwner() {
-        return new ResultOwner(tracker, DiscardHandler.NONE, DiscardHandler.NONE, null, false);
+        DiscardHandler all = own.and(under).and(outer == DiscardHandler.NONE ? outer : outer.except(ResultIds::isId)).and(closing);
+        return all == DiscardHandler.NONE ? null : new ResultOwner(tracker, all, closing, kept, inBroadcast);
     }
 
     /** Called when the group that has this scope is evicted, so that what its {@code distinct} stages have kept can be forgotten. */

@@ -28,7 +28,10 @@ final class DistinctKeys {
     private final @Nullable Map<Object, List<Object>> entriesByKey;
 
     private DistinctKeys(
-            @Nullable TaskFunction<?, ?, ?> key, Predicate<Object> keys, KeptResults kept, @Nullable Map<Object, List<Object>> entriesByKey) {
+            @Nullable TaskFunction<?, ?, ?> key,
+            Predicate<Object> keys,
+            KeptResults kept,
+            @Nullable Map<Object, List<Object>> entriesByKey) {
         this.keyFunction = key == null ? null : UserFunctions.untyped(key);
         this.keys = keys;
         this.kept = kept;

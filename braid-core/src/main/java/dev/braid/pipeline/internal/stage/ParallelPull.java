@@ -55,7 +55,7 @@ public final class ParallelPull extends Pull {
         DiscardScope discards = opening.discards();
         DiscardHandler own = Policy.planOf(stage.function.policy()).discardHandler();
         discards.addStage(own);
-        var results = new StageResults(() -> stage.order == Order.NONE ? discards.noOwner() : discards.ownerFor(own), held);
+        var results = new StageResults(discards, stage.order == Order.NONE ? null : own, held);
         String name = stage.order.label;
         StageFunction.Prepared prepared = stage.function.preparation().prepare();
         afterTasks = prepared.closing();

@@ -8,27 +8,29 @@ import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.TrackedElement;
 import dev.braid.pipeline.internal.graph.UserFunctions;
+import dev.braid.pipeline.internal.result.DiscardScope;
 import dev.braid.pipeline.internal.result.ResultOwner;
-import java.util.Objects;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Turns what the function of a parallel stage returns into an element: the input that it passes on, or a new result of this stage. */
 final class StageResults implements ParallelStageSpec.ResultTracking {
 
-    private final Supplier<ResultOwner> ownerFactory;
+    private final DiscardScope discards;
+    private final @Nullable DiscardHandler own;
     private final HeldElements held;
 
-    /** Written before the first task starts. It is not known until all stages have been opened. */
+    /** Null if no handler applies. Written before the first task starts, because it depends on stages that are opened later. */
     private @Nullable ResultOwner owner;
 
     /**
      * Creates the tracking for one opened stage.
      *
+     * @param own the handler of the stage's policy; null if its results are the intermediate values of a reduction
      * @param held the stage's inputs, and the results in its window
      */
-    StageResults(Supplier<ResultOwner> ownerFactory, HeldElements held) {
-        this.ownerFactory = ownerFactory;
+    StageResults(DiscardScope discards, @Nullable DiscardHandler own, HeldElements held) {
+        this.discards = discards;
+        this.own = own;
         this.held = held;
     }
 
@@ -43,23 +45,22 @@ final class StageResults implements ParallelStageSpec.ResultTracking {
 
     @Override
     public DiscardHandler start() {
-        owner = ownerFactory.get();
-        return owner.handler();
+        owner = own == null ? null : discards.ownerFor(own);
+        return owner == null ? DiscardHandler.NONE : owner.handler();
     }
 
     @Override
     public Object onSucceeded(Object task, Object result) {
-        ResultOwner stage = Objects.requireNonNull(owner);
         if (task instanceof TrackedElement input) {
             if (input.isPassedOnAs(result)) {
                 return Ownership.takeBack(input);
             }
             Ownership.receive(input);
         }
-        if (stage.handler() == DiscardHandler.NONE || result instanceof Signal || !stage.owns(result, task)) {
+        if (owner == null || result instanceof Signal || !owner.owns(result, task)) {
             return result;
         }
-        var element = new TrackedElement(result, stage.track(result));
+        var element = new TrackedElement(result, owner.track(result));
         held.add(element);
         return element;
     }
