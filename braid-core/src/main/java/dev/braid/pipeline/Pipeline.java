@@ -71,15 +71,15 @@ import java.util.stream.Stream;
  * <p><b>Discarded results.</b> The result of a parallel stage is either received by user code, or {@linkplain FanOut#handlingDiscarded
  * discarded} once, as soon as no stage can deliver it: when a stage skips it, or when the stage or buffer that holds it is closed. The
  * stages before a {@code take} are closed when the sink, branch, group or inner pipeline that reads it finishes. Source elements and the
- * results of sequential stages are never discarded, unless a parallel stage returns them.
+ * results of sequential stages and of {@code reduce} are never discarded, unless a parallel stage returns them.
  *
  * <ul>
  * <li>A function receives a result by returning another object for it, rejecting it or throwing. A function that passes the same object on
  *     has not received the result, which keeps its first handler. Neither has a key function, a weight function, a comparator or the
  *     predicate of {@code partition}. Sinks, collectors, listeners, {@link FanOut#handlingUnstarted} actions and the function of
  *     {@code flatMap} always receive their arguments. Receiving a batch or an outcome means receiving the results in it.
- * <li>A number is passed on only as the same boxed object, as in {@code id -> id}. To tell that from a function that computes an equal
- *     number, Braid passes a new box to the function even if the value is small, so compare boxed results with {@code equals}.
+ * <li>A number is passed on only as the same boxed object, as in {@code id -> id}. To tell that from computing an equal number,
+ *     Braid gives the function a new box in place of a small one that the JDK caches, so compare boxed results with {@code equals}.
  * <li>A result goes to the first handler that has an action for its type: the handler of the stage that produced it, the handler of
  *     {@link #under}, or the handler of a stage outside the {@code flatMap}, {@code groupBy} or {@code using} that it is nested in. Such an
  *     outer handler never gets strings, numbers or UUIDs, which may be another table's IDs. Finally, {@link FanOut#closingDiscarded()} on

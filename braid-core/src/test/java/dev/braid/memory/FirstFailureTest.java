@@ -102,12 +102,23 @@ class FirstFailureTest {
         public static void main(String[] arguments) throws Exception {
             ColdJob job = ColdJob.valueOf(arguments[0]);
             run(job, () -> {});
+            LockSupport.parkNanos(0); // links the class for the watchdog while there is memory
             Thread.ofPlatform().daemon().start(() -> {
                 LockSupport.parkNanos(HANG_NANOS);
-                CACHE.set(null);
-                Runtime.getRuntime().halt(0);
+                halt();
             });
             run(job, Program::fillHeap);
+        }
+
+        private static void halt() {
+            for (int attempt = 0; attempt < 1_000; attempt++) {
+                try {
+                    CACHE.set(null);
+                    Runtime.getRuntime().halt(0);
+                } catch (Error full) {
+                    // a task is still filling the heap
+                }
+            }
         }
 
         private static void run(ColdJob job, Runnable halfway) throws Exception {

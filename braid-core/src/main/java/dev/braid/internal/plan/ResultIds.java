@@ -28,18 +28,19 @@ public final class ResultIds {
     }
 
     /**
-     * Returns the result, or a copy if it is of a type whose small values the JDK caches. No function can return that copy by computing
-     * the same number, so identity shows whether a function has passed order 7 on or has turned it into invoice 7.
+     * Returns the result, or a copy if it is a small number that the JDK caches. No function can return that copy by computing the same
+     * number, so identity shows whether a function has passed order 7 on or has turned it into invoice 7.
      */
     @SuppressWarnings({"deprecation", "BoxedPrimitiveConstructor"}) // only the constructors bypass the cache
     public static Object uncached(Object result) {
         return switch (result) {
-            case Long number -> new Long(number);
-            case Integer number -> new Integer(number);
-            case Short number -> new Short(number);
+            case Long number when result == (Object) number.longValue() -> new Long(number);
+            case Integer number when result == (Object) number.intValue() -> new Integer(number);
+            case Short number when result == (Object) number.shortValue() -> new Short(number);
             case Byte number -> new Byte(number);
-            case BigInteger number -> new BigInteger(number.toByteArray());
-            case BigDecimal number -> new BigDecimal(number.unscaledValue(), number.scale());
+            case BigInteger number when result == BigInteger.valueOf(number.longValue()) -> new BigInteger(number.toByteArray());
+            case BigDecimal number when result == BigDecimal.valueOf(number.longValue(), number.scale()) ->
+                    new BigDecimal(number.unscaledValue(), number.scale());
             default -> result;
         };
     }

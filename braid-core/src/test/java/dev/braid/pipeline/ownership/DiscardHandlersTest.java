@@ -12,6 +12,8 @@ import dev.braid.Propagator;
 import dev.braid.pipeline.Pipeline;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which handler gets a discarded result of a pipeline, and when. */
@@ -123,17 +126,22 @@ class DiscardHandlersTest {
         });
     }
 
-    @Test
-    void a_function_that_computes_a_small_number_equal_to_its_input_has_received_the_input() {
+    static List<Object> cachedNumbers() {
+        return List.of(1L, 1, (short) 1, (byte) 1, BigInteger.ONE, BigDecimal.ONE);
+    }
+
+    @ParameterizedTest
+    @MethodSource("cachedNumbers")
+    void a_function_that_computes_a_small_number_equal_to_its_input_has_received_the_input(Object one) {
         inManySchedules(_ -> {
             var calls = new Calls();
-            Pipeline<Object> orders = producing(calls.handler("orders"), 1L);
+            Pipeline<Object> orders = producing(calls.handler("orders"), one);
 
-            dropAll(orders.map(_ -> 1L));
-            dropAll(orders.parallel(PLAIN, _ -> 1L));
-            dropAll(orders.flatMapAll(_ -> List.of(1L)));
-            dropAll(orders.scan(0L, (count, _) -> count + 1));
-            dropAll(orders.zip(Pipeline.of(1L), (_, index) -> index));
+            dropAll(orders.map(order -> order.equals(one) ? one : order));
+            dropAll(orders.parallel(PLAIN, _ -> one));
+            dropAll(orders.flatMapAll(_ -> List.of(one)));
+            dropAll(orders.<Object>scan("", (_, _) -> one));
+            dropAll(orders.zip(Pipeline.of(one), (_, index) -> index));
 
             assertThat(calls.all).isEmpty();
         });

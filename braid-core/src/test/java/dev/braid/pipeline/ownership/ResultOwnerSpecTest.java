@@ -141,7 +141,7 @@ class ResultOwnerSpecTest {
             case STAGES_IN_A_GROUP -> results.groupBy(_ -> ledger.nextCall() % 3, 2, (_, group) -> onPart.apply(group));
             case STAGES_IN_USING_IN_A_GROUP -> results.groupBy(
                     _ -> ledger.nextCall() % 3, 1, (_, group) -> Pipeline.using(StringWriter::new, _ -> onPart.apply(group)));
-            case STAGES_IN_A_BRANCH -> results.<Object>broadcast(onPart::apply, other -> other.drop(Long.MAX_VALUE));
+            case STAGES_IN_A_BRANCH -> results.<Object>broadcast(onPart, other -> other.drop(Long.MAX_VALUE));
             case BOTH_BEFORE_MORE_WORK -> Pipeline.of(1)
                     .flatMap(_ -> both.pipeline())
                     .map(both::receive)
