@@ -16,6 +16,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -99,7 +100,7 @@ class EqualIdsTest {
                 "a small number", () -> 7L,
                 "a large number", () -> 7000L,
                 "a BigInteger", () -> new BigInteger("7000"),
-                "a string", () -> new StringBuilder("a.jpg").toString(),
+                "a string", () -> "A.JPG".toLowerCase(Locale.ROOT),
                 "a UUID", () -> new UUID(1, 2));
         return Stream.of(Call.values()).flatMap(call ->
                 ids.keySet().stream().sorted().map(name -> Arguments.argumentSet(call + ", " + name, call, ids.get(name))));

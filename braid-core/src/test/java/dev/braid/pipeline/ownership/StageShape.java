@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Gatherer;
+import java.util.stream.Stream;
 
 /**
  * One way to use a stage. Its functions tell the ledger about each result that they keep, transform, reject or throw for.
@@ -62,7 +63,7 @@ record StageShape(String name, UnaryOperator<Line> add) {
                     return first;
                 })),
                 of("gather", (line, in) -> in.gather(Gatherer.<Object, Object>of(
-                        (_, each, out) -> line.sometimes() ? out.push(line.receive(each)) : out.push(each) && out.push(each)))),
+                        (_, each, out) -> line.sometimes() ? out.push(line.receive(each)) : Stream.of(each, each).allMatch(out::push)))),
                 of("collecting", (line, in) -> in.collecting(line.receiving())),
                 of("outcomes", (_, in) -> in.outcomes()),
                 of("recover", (line, in) -> in.peek(each -> throwSometimes(line, each)).mapError(failure -> failure).recover(_ -> USED)),
