@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * The pending results of one pipeline run. Thread-safe. Handlers are called without the lock.
  *
  * <p>A result has one <em>reference</em> for each element that carries it: {@code broadcast} and {@code sliding} add more, and a batch
- * takes over those of its elements. It has one <em>borrower</em> for each function that has been given it, until that function passes it
- * on. A function that keeps or transforms the result stays a borrower forever, and so does a sink. When the last reference is released,
+ * takes over its elements' references. It has one <em>borrower</em> for each function that has been given it, until that function passes
+ * it on. A function that keeps or transforms the result stays a borrower forever, and so does a sink. When the last reference is released,
  * the result is discarded unless it has a borrower. Results that still have references when the run finishes are treated in the same way.
  * So a stage that fails to release an element only delays the discard, and nothing that user code holds is ever discarded.
  *

@@ -95,7 +95,7 @@ public final class FilterPull extends FusedPull {
         return distinct("distinct", "distinct", input, kept -> DistinctKeys.all(key, kept));
     }
 
-    /** As {@link #distinct}, but compares each key with those of the {@code last} elements before it, and keeps only these in memory. */
+    /** As {@link #distinct}, but compares each key only with the {@code last} keys before it, and forgets the older ones. */
     public static Stage distinctWithin(Stage input, int last, @Nullable TaskFunction<?, ?, ?> key) {
         ArgumentChecks.atLeastOne(last, "distinctWithin", "the number of elements");
         return distinct("distinctWithin", "distinct within " + last, input, kept -> DistinctKeys.recent(last, key, kept));
