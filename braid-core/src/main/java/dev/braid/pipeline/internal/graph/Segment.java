@@ -56,8 +56,11 @@ public final class Segment {
     /** The message of a deadlock. Written by the deadlock detector before it wakes the waiting thread, which throws it and resets this. */
     private volatile @Nullable String deadlock;
 
-    /** The wait of a segment that has not started; null if it has a thread from the start. */
-    private final @Nullable Wait startWait;
+    /**
+     * The wait of a segment that has not started. Cleared by the thread that starts it, because it refers to the starter: each group of a
+     * {@code groupBy} would otherwise keep all the groups that it replaced reachable. Read by the deadlock detector.
+     */
+    private volatile @Nullable Wait startWait;
 
     /** The actions to run when the segment ends. The thread that removes an action runs it, so each runs once. */
     private final Set<Runnable> onEnd = ConcurrentHashMap.newKeySet();
@@ -65,29 +68,25 @@ public final class Segment {
     /** True once no thread will pull here again. Written before the end actions run, so that {@link #onEnd} misses none. */
     private volatile boolean ended;
 
-    /** True once threads pull here or are about to. Written by the thread that starts them, before it does. */
-    private volatile boolean started;
-
     /** Creates a segment whose thread already exists. */
     Segment(DeadlockDetector deadlocks) {
         this.deadlocks = deadlocks;
-        this.startWait = null;
     }
 
     /** Creates a segment whose threads are started on demand by the thread of {@code starter}. */
     Segment(DeadlockDetector deadlocks, Segment starter) {
         this.deadlocks = deadlocks;
-        this.startWait = Wait.forElement(() -> started, List.of(starter));
+        this.startWait = Wait.forElement(() -> startWait == null, List.of(starter));
     }
 
     /** Called before the threads of this segment are started. */
     public void markStarted() {
-        started = true;
+        startWait = null;
     }
 
     /** Records that the thread of another segment pulls here; null for none. */
     public void setPuller(@Nullable Segment other) {
-        started = true;
+        startWait = null;
         puller = other;
         if (other != null) {
             other.sharedInput = this;
@@ -128,7 +127,8 @@ public final class Segment {
 
     /** Returns the wait that must complete before a thread pulls from this idle or unstarted segment, or null if unknown. */
     @Nullable Wait idleWait() {
-        return startWait == null || started ? idleWait : startWait;
+        Wait start = startWait;
+        return start == null ? idleWait : start;
     }
 
     /** Registers an action to run when the segment ends, or runs it immediately if it already has. The action must not block. */
