@@ -475,7 +475,10 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
         return then(ThrottlePull.of(last(), most, per));
     }
 
-    /** Emits an element only if no newer one arrives within {@code quiet}. Always emits the final element. */
+    /**
+     * Emits an element only if no newer one arrives within {@code quiet}. Always emits the final element. Failed elements do not count as
+     * newer elements, and are passed on as in {@link #sample}.
+     */
     public final Pipeline<T> debounce(Duration quiet) {
         return then(DebouncePull.of(last(), quiet));
     }
@@ -534,7 +537,13 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
                 of));
     }
 
-    /** Emits the most recent element at the end of each {@code period} in which one arrived. Always emits the final element. */
+    /**
+     * Emits the most recent element at the end of each {@code period} in which one arrived. Always emits the final element.
+     *
+     * <p>Failed elements are never dropped. Each is passed on as soon as the element before it has been emitted or replaced; if more than
+     * 256 wait behind one element, the oldest overtake it. This stage blocks its source only if the stages downstream fall 256 failed
+     * elements behind.
+     */
     public final Pipeline<T> sample(Duration period) {
         return then(SamplePull.of(last(), period));
     }

@@ -41,6 +41,11 @@ public final class DeferredSignal {
         return deferred != null;
     }
 
+    /** Whether a failed element is held back, rather than the end or an exception. */
+    public boolean isFailedElement() {
+        return deferred != null && Signal.isFailed(deferred);
+    }
+
     /** Hands over an exception that will not be thrown any more, so that it is suppressed in the one that ended the pipeline. */
     public void close(PipelineCloser closing) {
         if (deferred instanceof Throwable thrown) {

@@ -1,5 +1,7 @@
 package dev.braid.pipeline.internal.stage;
 
+import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.host.Host;
 import dev.braid.pipeline.internal.graph.ArgumentChecks;
 import dev.braid.pipeline.internal.graph.DeferredSignal;
 import dev.braid.pipeline.internal.graph.OpeningContext;
@@ -9,16 +11,16 @@ import dev.braid.pipeline.internal.graph.PrefetchingPull;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageDescription;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
 /** Returns an element once no other has followed it for a given time, and always the last one. */
 public final class DebouncePull extends PrefetchingPull {
 
     private final long quietNanos;
     private final DeferredSignal deferred = new DeferredSignal();
+    private final LatestElement latest = new LatestElement();
 
-    /** The element that is returned unless another one follows it in time. */
-    private @Nullable Object candidate;
+    /** When the held element is emitted unless another one arrives, in nanoseconds on the host's clock. */
+    private long quietEnd;
 
     private DebouncePull(OpeningContext opening, Stage input, long quietNanos) {
         super(opening, "debounce", input);
@@ -32,30 +34,33 @@ public final class DebouncePull extends PrefetchingPull {
 
     @Override
     public Object next() throws Exception {
-        if (deferred.isWaiting()) {
-            return deferred.release();
+        Host host = CurrentContext.host();
+        while (true) {
+            Object ready = latest.poll();
+            if (ready != null) {
+                return forward(ready);
+            }
+            if (deferred.isWaiting()) {
+                return deferred.release();
+            }
+            Object next = deferred.next(() -> latest.isHolding() ? take(quietEnd - host.nanoTime()) : take());
+            if (next != null) {
+                Ownership.release(latest.add(next));
+                quietEnd = host.nanoTime() + quietNanos;
+            } else if (deferred.isFailedElement()) {
+                latest.add(deferred.release());
+                if (host.nanoTime() - quietEnd >= 0) { // take() never times out while failed elements keep arriving
+                    latest.flush();
+                }
+            } else {
+                latest.flush();
+            }
         }
-        Object last = deferred.next(this::take);
-        if (last == null) {
-            return deferred.release();
-        }
-        candidate = last;
-        for (Object next = takeSoon(); next != null; next = takeSoon()) {
-            Ownership.release(last);
-            candidate = last = next;
-        }
-        candidate = null;
-        return emit(last);
-    }
-
-    /** Returns the next element; null if none arrives in time. */
-    private @Nullable Object takeSoon() throws Exception {
-        return deferred.next(() -> take(quietNanos));
     }
 
     @Override
     public void close(PipelineCloser closing) {
-        closing.release(candidate);
+        latest.close(closing);
         deferred.close(closing);
         super.close(closing);
     }

@@ -4,13 +4,12 @@ import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.host.Host;
 import dev.braid.pipeline.internal.graph.ArgumentChecks;
 import dev.braid.pipeline.internal.graph.Gate;
+import dev.braid.pipeline.internal.graph.Lane;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.Ownership;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Segment;
-import dev.braid.pipeline.internal.graph.SheddingQueue;
-import dev.braid.pipeline.internal.graph.SheddingQueue.Shed;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageDescription;
@@ -28,12 +27,16 @@ public final class SamplePull extends Pull {
     private final Segment segment;
     private final long period;
     private final Gate gate = new Gate();
-    private final SheddingQueue latest = new SheddingQueue(1, Shed.OLDEST, gate);
+    private final Gate writerGate = new Gate();
+    private final LatestElement latest = new LatestElement();
     private final StageTask task;
     private boolean started;
 
     /** The end of the current interval, in nanoseconds on the host's clock. */
     private long intervalEnd;
+
+    /** Whether a sampled element waits behind failed ones. Sampling pauses meanwhile, or a slow reader would never catch up. */
+    private boolean isElementReady;
 
     private SamplePull(OpeningContext opening, Stage upstream, long periodNanos) {
         this.inputSegment = opening.newSegment();
@@ -49,8 +52,14 @@ public final class SamplePull extends Pull {
     }
 
     private boolean feed() throws Exception {
+        BooleanSupplier hasRoom = () -> latest.readyCount() < Lane.CAPACITY;
         for (Object next = input.next(); next != Signal.END; next = input.next()) {
-            Ownership.release(latest.put(next, inputSegment));
+            Object replaced = latest.add(next);
+            gate.wake();
+            Ownership.release(replaced);
+            if (!hasRoom.getAsBoolean()) { // the stages downstream do not keep up with the failed elements
+                inputSegment.await(writerGate, hasRoom, Wait.forElement(hasRoom, List.of(segment)));
+            }
         }
         return true;
     }
@@ -64,20 +73,34 @@ public final class SamplePull extends Pull {
             task.startOnce();
         }
         while (true) {
-            segment.beforeWaiting();
-            boolean inputEnded = gate.await(task::isEnded, intervalEnd - host.nanoTime());
-            intervalEnd += period * (1 + Math.max(0, host.nanoTime() - intervalEnd) / period);
+            boolean inputEnded = task.isEnded();
+            long overdue = host.nanoTime() - intervalEnd;
+            if (!isElementReady && (inputEnded || overdue >= 0)) {
+                isElementReady = latest.flush();
+                intervalEnd += period * (1 + Math.max(0, overdue) / period);
+            }
             Object next = latest.poll();
             if (next != null) {
+                isElementReady &= next instanceof Signal;
+                writerGate.wake();
                 return forward(next);
             }
             if (inputEnded) {
                 task.finish();
                 return Signal.END;
             }
-            // No element arrived in this period, and perhaps none ever will: wait where the deadlock detector sees it.
-            BooleanSupplier ready = () -> latest.size() > 0 || task.isEnded();
-            segment.await(gate, ready, Wait.forElement(ready, List.of(inputSegment)));
+            awaitChange(host);
+        }
+    }
+
+    private void awaitChange(Host host) throws InterruptedException {
+        BooleanSupplier isReady = () -> latest.readyCount() > 0 || task.isEnded();
+        if (latest.isHolding()) {
+            segment.beforeWaiting();
+            gate.await(isReady, intervalEnd - host.nanoTime());
+        } else { // perhaps no element will ever arrive, so wait where the deadlock detector sees it
+            BooleanSupplier hasInput = () -> latest.isHolding() || isReady.getAsBoolean();
+            segment.await(gate, hasInput, Wait.forElement(hasInput, List.of(inputSegment)));
             intervalEnd += period * Math.ceilDiv(Math.max(0, host.nanoTime() - intervalEnd), period);
         }
     }

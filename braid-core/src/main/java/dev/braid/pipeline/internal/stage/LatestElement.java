@@ -1,0 +1,84 @@
+package dev.braid.pipeline.internal.stage;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.braid.pipeline.internal.graph.Lane;
+import dev.braid.pipeline.internal.graph.PipelineCloser;
+import dev.braid.pipeline.internal.graph.Signal;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the latest element of a stream until it is {@linkplain #flush flushed} or replaced, for {@code sample} and {@code debounce}.
+ * Thread-safe.
+ *
+ * <p>Failed elements are never dropped, and do not replace the held element. To preserve the order, they wait behind it, and become ready
+ * when it is flushed or replaced. If too many wait, the oldest overtakes it, because blocking the source would make the element stale.
+ */
+final class LatestElement {
+
+    /** The failed and flushed elements that may be passed on. */
+    @GuardedBy("this")
+    private final Queue<Object> ready = new ArrayDeque<>();
+
+    @GuardedBy("this")
+    private @Nullable Object held;
+
+    /** The failed elements that arrived after {@link #held}. */
+    @GuardedBy("this")
+    private final Queue<Object> behind = new ArrayDeque<>();
+
+    /** Adds an element or a failed element. Returns the element that it replaces, which the caller must release, or null. */
+    synchronized @Nullable Object add(Object next) {
+        if (next instanceof Signal) {
+            (held == null ? ready : behind).add(next);
+            if (behind.size() > Lane.CAPACITY) {
+                ready.add(behind.remove());
+            }
+            return null;
+        }
+        Object replaced = held;
+        held = next;
+        moveBehindToReady();
+        return replaced;
+    }
+
+    /** Makes the held element ready, followed by the failed elements behind it. Returns whether there was one. */
+    synchronized boolean flush() {
+        if (held == null) {
+            return false;
+        }
+        ready.add(held);
+        held = null;
+        moveBehindToReady();
+        return true;
+    }
+
+    @GuardedBy("this")
+    private void moveBehindToReady() {
+        while (!behind.isEmpty()) {
+            ready.add(behind.remove());
+        }
+    }
+
+    /** Takes the next element or failed element that is ready, or returns null. */
+    synchronized @Nullable Object poll() {
+        return ready.poll();
+    }
+
+    synchronized boolean isHolding() {
+        return held != null;
+    }
+
+    synchronized int readyCount() {
+        return ready.size();
+    }
+
+    /** Releases all elements. Called when no more are added. */
+    synchronized void close(PipelineCloser closing) {
+        flush();
+        while (!ready.isEmpty()) {
+            closing.release(ready.remove());
+        }
+    }
+}
