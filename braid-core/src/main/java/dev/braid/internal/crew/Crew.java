@@ -249,7 +249,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
             if (spares >= wantedSpares(minSpares) || now < 0 || active(now) + spares >= limit()) {
                 return;
             }
-            if (spares >= source.available() && spares >= claimer.reserved()) {
+            if ((spares >= source.available() && spares >= claimer.reserved()) || !work.admitsNewThread()) {
                 return;
             }
             if (STATE.compareAndSet(this, now, now + ONE_SPARE) && !startThread() && !lacksWorkerToDrain()) {
