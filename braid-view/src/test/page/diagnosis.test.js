@@ -184,3 +184,11 @@ test('the queues of live runs are added up until they are empty', () => {
   log.read('{"run":2,"now":2}');
   assert.deepEqual(said(log), ['1 task is waiting for db permits']);
 });
+
+test('dropped tasks are reported, and their failures are not taken for successes', () => {
+  const stalled = failed => saidOfFirst({ run: 1, began: 0 }, { run: 1, cause: 1, kind: 'unknown cause', text: '' },
+    { run: 1, now: 9, dropped: 5000, blocks: [[0, 0, 9, 5000 - failed, failed, 0, 9]], failures: failed ? [1, failed] : [] },
+    { run: 1, end: 9, outcome: 'completed' });
+  assert.deepEqual(stalled(0), ['5,000 tasks were only counted because recording stalled']);
+  assert.deepEqual(stalled(12), ['12 tasks failed: unknown cause', '5,000 tasks were only counted because recording stalled']);
+});

@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { Log, readLogs } from '../../main/resources/dev/braid/view/internal/page/log.js';
 import { OUTCOMES } from '../../main/resources/dev/braid/view/internal/page/run.js';
 import { failureGroups } from '../../main/resources/dev/braid/view/internal/page/causes.js';
+import { attemptCounts } from '../../main/resources/dev/braid/view/internal/page/statistics.js';
 import { samples, crawl, cutOff, many } from './sample.js';
 
 const read = (...texts) => {
@@ -51,6 +52,27 @@ test('failures that are only counted belong to their cause', () => {
   const run = read(HEAD, BEGIN, '{"run":7,"cause":1,"kind":"IOException","text":"down"}\n',
     '{"run":7,"ended":[[3,0,200,600,1,"",{"cause":1}]],"blocks":[[0,900,100,5,40,0,90]],"failures":[1,40]}\n').first;
   assert.deepEqual(failureGroups([run]).map(({ text, count, tasks }) => [text, count, tasks.length]), [['down', 41, 1]]);
+});
+
+const BEFORE_SUMMARY = '{"run":7,"now":900,"running":[[4,1,300],[5,2,400]],"ended":[[3,0,200,600,1,"",{"cause":1}]],'
+  + '"blocks":[[0,800,50,2,1,0,40]],"times":[30,3],"failures":[1,1],"retries":[1,1,0,0]}\n';
+const SUMMARY = '{"run":7,"summary":true,"now":2000,"running":[[5,2,400]],"ended":[[4,1,300,1500,0]],'
+  + '"blocks":[[0,200,1700,20,7,0,900]],"times":[30,27],"failures":[1,7],"retries":[5,4,3,2]}\n';
+const CAUSE = '{"run":7,"cause":1,"kind":"IOException","text":"down"}\n';
+
+test('after a summary, a run has the same tasks whether or not the page has seen the earlier lines', () => {
+  for (const earlier of [BEFORE_SUMMARY, '']) {
+    const run = read(HEAD, BEGIN, CAUSE, earlier, SUMMARY).first;
+    assert.deepEqual(run.counts, { succeeded: 21, failed: 7, cancelled: 0, running: 1, notStarted: 0, all: 29 });
+    assert.deepEqual(failureGroups([run]).map(({ text, count }) => [text, count]), [['down', 7]]);
+    assert.deepEqual(attemptCounts([run]), { retried: 5, retriedWell: 4, hedged: 3, hedgeWon: 2 });
+    assert.deepEqual([run.name, run.began, run.tasks.count, [...run.times]], ['crawl', 100, 2, [[30, 27]]]);
+  }
+});
+
+test('a summarized run keeps its place among the runs around and within it', () => {
+  const log = read(HEAD, '{"run":6,"began":0}\n{"run":7,"began":100,"in":[6,0]}\n{"run":8,"began":400,"in":[7,5]}\n', SUMMARY);
+  assert.deepEqual(log.first.allWithin.map(run => [run.id, run.counts.all]), [[7, 29], [8, 0]]);
 });
 
 test('an incomplete last line is ignored, and what stands before it is read', () => {

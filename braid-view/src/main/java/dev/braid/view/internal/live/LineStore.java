@@ -5,9 +5,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.locks.Condition;
@@ -15,18 +17,41 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
 /**
- * Keeps the lines of a log for browsers, which read at their own pace and may come late. When there are many runs, or they take much memory,
- * those that ended first are forgotten. Safe for use by many threads.
+ * Keeps the lines of a log for browsers, which read at their own pace and may come late. Safe for use by many threads.
+ *
+ * <p>When the store is full, it forgets the runs that finished first. But if the tasks of runs in progress take more than half of it, their
+ * lines are replaced with a summary instead, so that an endless run neither fills the heap nor displaces all other runs.
  */
 public final class LineStore implements LineSink {
 
     /** How many characters are kept. */
     private static final int MAX_LENGTH = 32_000_000;
+
+    /** The bytes that a line needs in addition to its text. They count as characters, because an idle run writes only very short lines. */
+    static final int LINE_OVERHEAD = 140;
+
     private static final int MAX_ENDED_RUNS = 1_000;
-    private static final int MAX_READ = 2_000;
+
+    /** A read returns no further lines once it has so many characters. */
+    private static final int MAX_READ = 1_000_000;
 
     /** A line with its number, which grows. */
-    record Entry(long number, String text) {}
+    record Entry(long number, String text) {
+
+        int length() {
+            return text.length() + LINE_OVERHEAD;
+        }
+    }
+
+    /** The lines of one run. */
+    private static final class StoredRun {
+
+        final List<Entry> taskLines = new ArrayList<>();
+        final List<Entry> otherLines = new ArrayList<>();
+
+        /** The length of the task lines without their summary, while the run is in progress. */
+        long replaceableLength;
+    }
 
     private final long maxLength;
     private final ReentrantLock lock = new ReentrantLock();
@@ -34,19 +59,20 @@ public final class LineStore implements LineSink {
     // All guarded by lock.
     private final Condition changed = lock.newCondition();
     private final NavigableMap<Long, Entry> entries = new TreeMap<>();
-    private final Map<Long, List<Entry>> byRun = new HashMap<>();
+    private final Map<Long, StoredRun> byRun = new HashMap<>();
     private final Queue<Long> endedRuns = new ArrayDeque<>();
     private long length;
+    private long replaceableLength;
     private long lastNumber;
     private boolean isClosed;
 
-    /** Creates a store for an application. Runs in progress are always kept whole. */
+    /** Creates a store for an application. */
     public LineStore() {
         this(MAX_LENGTH);
     }
 
-    /** @param maxLength how many characters are kept, except for runs in progress */
-    LineStore(long maxLength) {
+    /** @param maxLength how many characters are kept */
+    public LineStore(long maxLength) {
         this.maxLength = maxLength;
     }
 
@@ -54,16 +80,62 @@ public final class LineStore implements LineSink {
     public void add(long run, String line) {
         lock.lock();
         try {
-            if (isClosed) {
-                return;
-            }
-            var entry = new Entry(++lastNumber, line);
-            entries.put(entry.number(), entry);
-            byRun.computeIfAbsent(run, _ -> new ArrayList<>()).add(entry);
-            length += line.length();
+            append(line, stored(run).otherLines);
         } finally {
             lock.unlock();
         }
+    }
+
+    @Override
+    public boolean addTasks(long run, String line) {
+        lock.lock();
+        try {
+            StoredRun stored = stored(run);
+            addReplaceable(stored, append(line, stored.taskLines));
+            forgetEndedRuns();
+            boolean isAtLeastAverage = stored.replaceableLength * (byRun.size() - endedRuns.size()) >= replaceableLength;
+            return length > maxLength && needsSummary() && isAtLeastAverage;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void replaceTasks(long run, String summary) {
+        lock.lock();
+        try {
+            StoredRun stored = stored(run);
+            remove(stored.taskLines);
+            addReplaceable(stored, -stored.replaceableLength);
+            append(summary, stored.taskLines);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private StoredRun stored(long run) {
+        return byRun.computeIfAbsent(run, _ -> new StoredRun());
+    }
+
+    /** Returns the length that was added. */
+    private int append(String line, List<Entry> ofRun) {
+        if (isClosed) {
+            return 0;
+        }
+        var entry = new Entry(++lastNumber, line);
+        entries.put(entry.number(), entry);
+        ofRun.add(entry);
+        length += entry.length();
+        return entry.length();
+    }
+
+    private void addReplaceable(StoredRun run, long change) {
+        run.replaceableLength += change;
+        replaceableLength += change;
+    }
+
+    private boolean needsSummary() {
+        return replaceableLength > maxLength / 2;
     }
 
     @Override
@@ -80,22 +152,30 @@ public final class LineStore implements LineSink {
     public void end(long run) {
         lock.lock();
         try {
+            StoredRun stored = stored(run);
+            addReplaceable(stored, -stored.replaceableLength);
             endedRuns.add(run);
-            while (endedRuns.size() > MAX_ENDED_RUNS || (length > maxLength && !endedRuns.isEmpty())) {
-                forget(endedRuns.remove());
-            }
+            forgetEndedRuns();
             changed.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
-    private void forget(long run) {
-        for (Entry entry : byRun.getOrDefault(run, List.of())) {
-            entries.remove(entry.number());
-            length -= entry.text().length();
+    private void forgetEndedRuns() {
+        while (endedRuns.size() > MAX_ENDED_RUNS || (length > maxLength && !needsSummary() && !endedRuns.isEmpty())) {
+            StoredRun oldest = Objects.requireNonNull(byRun.remove(endedRuns.remove()));
+            remove(oldest.taskLines);
+            remove(oldest.otherLines);
         }
-        byRun.remove(run);
+    }
+
+    private void remove(List<Entry> ofRun) {
+        for (Entry entry : ofRun) {
+            entries.remove(entry.number());
+            length -= entry.length();
+        }
+        ofRun.clear();
     }
 
     /**
@@ -108,7 +188,7 @@ public final class LineStore implements LineSink {
         lock.lock();
         try {
             long left = patience.toNanos();
-            while (lastNumber <= last && left > 0 && !isClosed) {
+            while (entries.higherKey(last) == null && left > 0 && !isClosed) {
                 left = changed.awaitNanos(left);
             }
             return after(last);
@@ -131,7 +211,13 @@ public final class LineStore implements LineSink {
 
     /** Must be called with the lock. */
     private List<Entry> after(long number) {
-        return entries.tailMap(number, false).values().stream().limit(MAX_READ).toList();
+        List<Entry> next = new ArrayList<>();
+        long read = 0;
+        for (Iterator<Entry> later = entries.tailMap(number, false).values().iterator(); later.hasNext() && read < MAX_READ; ) {
+            next.add(later.next());
+            read += next.getLast().length();
+        }
+        return next;
     }
 
     boolean isClosed() {

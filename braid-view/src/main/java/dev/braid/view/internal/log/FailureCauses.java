@@ -14,6 +14,9 @@ final class FailureCauses {
     /** Further failures have this cause once there are many. */
     private static final String OTHERS = "other failures";
 
+    /** The cause of failures that were dropped because the recorder had stalled. */
+    private static final String UNKNOWN = "unknown cause";
+
     /**
      * A cause, with the first failure by it as an example.
      *
@@ -53,6 +56,17 @@ final class FailureCauses {
         causes.put(kind + ": " + pattern, cause);
         newCauses.add(cause);
         return new Failure(cause, true, message);
+    }
+
+    /** Returns the cause of failures that were only counted. */
+    Cause unknown() {
+        Cause cause = causes.get(UNKNOWN);
+        if (cause == null) {
+            cause = new Cause(causes.size() + 1, UNKNOWN, "", "", "");
+            causes.put(UNKNOWN, cause);
+            newCauses.add(cause);
+        }
+        return cause;
     }
 
     /** Returns the causes that have come since the last call. */

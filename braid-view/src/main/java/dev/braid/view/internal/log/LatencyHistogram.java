@@ -18,10 +18,12 @@ final class LatencyHistogram {
         return (int) Math.floor(BUCKETS_PER_POWER * Math.log((double) Math.max(1, micros)) / Math.log(2));
     }
 
-    /** Returns the counts by bucket, and forgets them. */
-    SortedMap<Integer, Long> takeAll() {
-        SortedMap<Integer, Long> taken = new TreeMap<>(counts);
-        counts.clear();
-        return taken;
+    void addAll(LatencyHistogram other) {
+        other.counts.forEach((bucket, count) -> counts.merge(bucket, count, Long::sum));
+    }
+
+    /** Returns the counts by bucket. */
+    SortedMap<Integer, Long> counts() {
+        return counts;
     }
 }

@@ -11,6 +11,17 @@ public interface LineSink {
      */
     void add(long run, String line);
 
+    /** Adds a line about the tasks of a run. Returns true if the sink is full and needs a call to {@link #replaceTasks}. */
+    default boolean addTasks(long run, String line) {
+        add(run, line);
+        return false;
+    }
+
+    /** Adds a line that summarizes all earlier lines about the tasks of a run, which the sink may then discard. */
+    default void replaceTasks(long run, String summary) {
+        add(run, summary);
+    }
+
     /** No more lines follow for a moment: those so far should reach their reader. */
     void flush();
 

@@ -11,6 +11,7 @@ import dev.braid.view.internal.log.FailureCauses.Cause;
 import dev.braid.view.internal.log.FailureCauses.Failure;
 import dev.braid.view.internal.model.RecordedRun;
 import dev.braid.view.internal.model.RecordedTask;
+import dev.braid.view.internal.model.TaskBlock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,10 +42,15 @@ final class RunLines {
     private final LongUnaryOperator micros;
     private final TaskEntries entries;
     private final FailureCauses causes;
-    private final TaskMerger merger = new TaskMerger();
     private final List<RecordedTask> begun = new ArrayList<>();
     private final List<RecordedTask> ended = new ArrayList<>();
     private final Map<RecordedTask, Failure> failures = new LinkedHashMap<>();
+    private TaskMerger merger = new TaskMerger();
+
+    /** All tasks that have been written. */
+    private final TaskSummary written = new TaskSummary();
+
+    private long dropped;
 
     /** The number of tasks that the last line has told. */
     private long total;
@@ -121,6 +127,11 @@ final class RunLines {
         }
     }
 
+    void addDropped(TaskBlock tasks) {
+        merger.addDropped(tasks, causes);
+        dropped += tasks.counts().total();
+    }
+
     /**
      * Writes what waits, if the last time is long enough ago.
      *
@@ -141,27 +152,58 @@ final class RunLines {
 
     private void writeTasks(long now) {
         lastWritten = now;
-        begun.removeIf(RecordedTask::hasEnded);
-        merger.addListed(begun);
+        MergedTasks merged = merger.take();
         String news = lineOf(json -> {
-            json.writeNumberField("now", micros.applyAsLong(now));
-            if (run.total().count() > total) {
-                total = run.total().count();
-                json.writeNumberField("total", total);
-            }
-            writeTimeLeft(json, now);
-            writeStage(json);
-            writeQueues(json);
-            entries.writeRunning(json, begun);
+            writeProgress(json, now);
+            writeRunning(json);
             entries.writeEnded(json, ended, failures, explained());
-            entries.writeBlocks(json, merger.takeBlocks(), merger.takeLatencies());
-            TaskEntries.writeCounts(json, "failures", merger.takeFailures());
+            entries.writeMerged(json, merged);
         });
         causes.takeNew().forEach(this::writeCause); // those of attempts are known only now
-        lines.add(run.run().id(), news);
-        begun.clear();
+        ended.forEach(task -> written.add(task, failures.get(task)));
+        written.addAll(merged);
         ended.clear();
         failures.clear();
+        if (lines.addTasks(run.run().id(), news)) {
+            replaceTasks(now);
+        }
+    }
+
+    /** Replaces all lines about tasks with a summary. Later tasks are listed individually again, as at the start of the run. */
+    private void replaceTasks(long now) {
+        merger.finish();
+        written.addAll(merger.take());
+        merger = new TaskMerger();
+        total = 0;
+        run.running().forEach(begun::add);
+        lines.replaceTasks(run.run().id(), lineOf(json -> {
+            json.writeBooleanField("summary", true);
+            writeProgress(json, now);
+            writeRunning(json);
+            entries.writeEnded(json, written.slowest(), written.failuresOfSlowest(), Set.of());
+            entries.writeMerged(json, written.others());
+        }));
+    }
+
+    private void writeProgress(JsonGenerator json, long now) throws IOException {
+        json.writeNumberField("now", micros.applyAsLong(now));
+        if (run.total().count() > total) {
+            total = run.total().count();
+            json.writeNumberField("total", total);
+        }
+        if (dropped > 0) {
+            json.writeNumberField("dropped", dropped);
+        }
+        writeTimeLeft(json, now);
+        writeStage(json);
+        writeQueues(json);
+    }
+
+    private void writeRunning(JsonGenerator json) throws IOException {
+        begun.removeIf(RecordedTask::hasEnded);
+        merger.addListed(begun);
+        entries.writeRunning(json, begun);
+        begun.clear();
     }
 
     private void writeTimeLeft(JsonGenerator json, long now) throws IOException {

@@ -3,6 +3,7 @@ package dev.braid.view.internal.log;
 import dev.braid.view.internal.model.RecordedRun;
 import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.RunView;
+import dev.braid.view.internal.model.TaskBlock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -63,6 +64,11 @@ public final class RunLog implements RunView {
     @Override
     public void update(RecordedRun run, List<RecordedTask> begun, List<RecordedTask> ended) {
         Objects.requireNonNull(runs.get(run.run().id())).add(begun, ended, clock.getAsLong());
+    }
+
+    @Override
+    public void dropped(RecordedRun run, TaskBlock tasks) {
+        Objects.requireNonNull(runs.get(run.run().id())).addDropped(tasks);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.braid.view.internal.model.FailureDetails;
 import dev.braid.view.internal.model.QueueWait;
 import dev.braid.view.internal.model.RecordedAttempt;
 import dev.braid.view.internal.model.RecordedTask;
+import dev.braid.view.internal.model.TaskBlock;
 import dev.braid.view.internal.model.TaskEnd;
 import java.io.IOException;
 import java.util.List;
@@ -212,11 +213,10 @@ final class TaskEntries {
         json.writeEndArray();
     }
 
-    /** @param latencies how many of the merged tasks took how long, by bucket */
-    void writeBlocks(JsonGenerator json, List<TaskBlock> blocks, SortedMap<Integer, Long> latencies) throws IOException {
-        if (!blocks.isEmpty()) {
+    void writeMerged(JsonGenerator json, MergedTasks merged) throws IOException {
+        if (!merged.blocks().isEmpty()) {
             json.writeArrayFieldStart("blocks");
-            for (TaskBlock block : blocks) {
+            for (TaskBlock block : merged.blocks()) {
                 long[] numbers = {
                     block.lane(),
                     micros.applyAsLong(block.start()),
@@ -230,11 +230,17 @@ final class TaskEntries {
             }
             json.writeEndArray();
         }
-        writeCounts(json, "times", latencies);
+        writeCounts(json, "times", merged.latencies().counts());
+        writeCounts(json, "failures", merged.failures());
+        if (!merged.attempts().isEmpty()) {
+            long[] counts = merged.attempts().toArray();
+            json.writeFieldName("retries");
+            json.writeArray(counts, 0, counts.length);
+        }
     }
 
     /** Writes pairs of a number and its count. */
-    static void writeCounts(JsonGenerator json, String field, SortedMap<Integer, Long> counts) throws IOException {
+    private static void writeCounts(JsonGenerator json, String field, SortedMap<Integer, Long> counts) throws IOException {
         if (counts.isEmpty()) {
             return;
         }

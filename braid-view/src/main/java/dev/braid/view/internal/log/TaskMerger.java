@@ -2,15 +2,13 @@ package dev.braid.view.internal.log;
 
 import dev.braid.view.internal.log.FailureCauses.Failure;
 import dev.braid.view.internal.model.RecordedTask;
-import java.util.ArrayList;
+import dev.braid.view.internal.model.TaskBlock;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,15 +25,13 @@ final class TaskMerger {
     /** A block holds this part of the tasks so far, so that their number grows with the logarithm of the tasks. */
     private static final int BLOCKS = 5_000;
 
-    private final LatencyHistogram latencies = new LatencyHistogram();
     private final Map<Integer, TaskBlock> open = new HashMap<>();
-    private final List<TaskBlock> closed = new ArrayList<>();
+
+    /** The complete blocks that were not taken, and the durations and failures of all tasks that were merged since then. */
+    private MergedTasks merged = new MergedTasks();
 
     /** The durations of the slowest tasks so far, the shortest first. */
     private final PriorityQueue<Long> slowest = new PriorityQueue<>();
-
-    /** Failures of merged tasks by the number of their cause. */
-    private final SortedMap<Integer, Long> mergedFailures = new TreeMap<>();
 
     private long tasks;
     private long failures;
@@ -63,12 +59,9 @@ final class TaskMerger {
         if (isListed || !isMerging() || isSlow || isEarlyFailure || isFirstOfCause || isEarlyRetry) {
             return true;
         }
-        if (failure != null) {
-            mergedFailures.merge(failure.cause().number(), 1L, Long::sum);
-        }
         TaskBlock block = open.computeIfAbsent(task.lane(), lane -> new TaskBlock(lane, task.start()));
         block.add(task);
-        latencies.add(task.nanos() / 1_000);
+        merged.count(task, failure == null ? null : failure.cause());
         if (block.counts().total() >= tasks / BLOCKS) {
             close(block);
         }
@@ -88,7 +81,7 @@ final class TaskMerger {
 
     private void close(TaskBlock block) {
         open.remove(block.lane());
-        closed.add(block);
+        merged.blocks().add(block);
     }
 
     boolean isMerging() {
@@ -97,21 +90,12 @@ final class TaskMerger {
 
     /** Returns whether blocks are complete that were not taken. */
     boolean hasBlocks() {
-        return !closed.isEmpty();
+        return !merged.blocks().isEmpty();
     }
 
-    /** Returns the blocks that are complete since the last call. */
-    List<TaskBlock> takeBlocks() {
-        List<TaskBlock> taken = List.copyOf(closed);
-        closed.clear();
-        return taken;
-    }
-
-    /** Returns how many of the merged tasks have failed by which cause, since the last call. */
-    SortedMap<Integer, Long> takeFailures() {
-        SortedMap<Integer, Long> taken = new TreeMap<>(mergedFailures);
-        mergedFailures.clear();
-        return taken;
+    void addDropped(TaskBlock dropped, FailureCauses causes) {
+        finish(); // the blocks of a lane must not overlap
+        merged.addDropped(dropped, causes);
     }
 
     /** Ends all blocks. */
@@ -119,8 +103,10 @@ final class TaskMerger {
         List.copyOf(open.values()).forEach(this::close);
     }
 
-    /** Returns how long the merged tasks took, by bucket, since the last call. */
-    SortedMap<Integer, Long> takeLatencies() {
-        return latencies.takeAll();
+    /** Returns what has been merged since the last call. */
+    MergedTasks take() {
+        MergedTasks taken = merged;
+        merged = new MergedTasks();
+        return taken;
     }
 }

@@ -1,11 +1,13 @@
 package dev.braid.view.internal.log;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import dev.braid.view.internal.model.EndCounts;
 import dev.braid.view.internal.model.FailureText;
 import dev.braid.view.internal.model.RecordedAttempt;
 import dev.braid.view.internal.model.RecordedRun;
 import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.RunView;
+import dev.braid.view.internal.model.TaskBlock;
 import dev.braid.view.internal.model.TaskEnd;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -76,6 +78,17 @@ public final class TraceLog implements RunView {
             endEvent(run);
             writeAttempts(task, thread, name);
         }
+    }
+
+    @Override
+    public void dropped(RecordedRun run, TaskBlock tasks) {
+        EndCounts counts = tasks.counts();
+        beginEvent("i", counts.total() + " tasks were dropped from this trace because writing it stalled", run, 0);
+        event.append(",\"cat\":\"dropped\",\"s\":\"p\",\"ts\":").append(micros(tasks.start())).append(",\"args\":{");
+        event.append("\"succeeded\":").append(counts.of(TaskEnd.SUCCEEDED));
+        event.append(",\"failed\":").append(counts.of(TaskEnd.FAILED));
+        event.append(",\"cancelled\":").append(counts.of(TaskEnd.CANCELLED));
+        endEvent(run);
     }
 
     private void nameThread(RecordedRun run, int thread) {

@@ -1,19 +1,24 @@
 package dev.braid.view.internal.model;
 
-import java.util.EnumMap;
-import java.util.Map;
+import java.util.Arrays;
 
 /** Counts tasks by how they ended. For use by one thread at a time. */
+@SuppressWarnings("EnumOrdinal") // a map would box a count for each task
 public final class EndCounts {
 
-    private final Map<TaskEnd, Long> counts = new EnumMap<>(TaskEnd.class);
+    /** Indexed by the ordinal of the {@link TaskEnd}. */
+    private final long[] counts = new long[3];
 
     public void add(TaskEnd how) {
-        counts.merge(how, 1L, Long::sum);
+        counts[how.ordinal()]++;
+    }
+
+    void addAll(EndCounts other) {
+        Arrays.setAll(counts, i -> counts[i] + other.counts[i]);
     }
 
     public long of(TaskEnd how) {
-        return counts.getOrDefault(how, 0L);
+        return counts[how.ordinal()];
     }
 
     public long total() {

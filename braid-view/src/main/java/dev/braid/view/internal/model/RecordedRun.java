@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordedRun implements OfRun {
 
-    private static final int MAX_BACKLOG = 50_000;
-
     private final Recorder recorder;
     private final Run run;
     private final @Nullable RecordedTask around;
@@ -40,7 +38,7 @@ public final class RecordedRun implements OfRun {
     /** Null unless this is a stage of a pipeline; written by the threads that begin and end the run. */
     private volatile @Nullable StageWaits stageWaits;
 
-    private final TaskEvents events = new TaskEvents();
+    private final TaskEvents events;
 
     // Used by the recorder alone, one thread at a time.
     private long begun;
@@ -60,6 +58,7 @@ public final class RecordedRun implements OfRun {
         this.around = around;
         this.called = called;
         this.start = start;
+        this.events = new TaskEvents(recorder.backlog());
         this.timeLeft = new TimeLeft(start);
     }
 
@@ -90,11 +89,9 @@ public final class RecordedRun implements OfRun {
         events.addBegun(task);
     }
 
-    /** Adds a task that has ended. If events arrive faster than the recorder takes them, the task's thread helps, or they would fill the memory. */
+    /** Adds a task that has ended. Blocks if events arrive faster than the views take them. */
     void addEnded(RecordedTask task) {
-        if (events.addEnded(task) > MAX_BACKLOG) {
-            recorder.tryUpdate();
-        }
+        events.addEnded(task);
     }
 
     /** Counts tasks by their reason without its trailing numbers in parentheses, which differ from task to task. */
@@ -119,9 +116,33 @@ public final class RecordedRun implements OfRun {
 
     /** Passes on what has happened since the last call, up to a time. */
     void update(long until, List<RunView> views) {
+        events.collect();
+        while (passOnNextEvents(until, views)) {
+            views.forEach(RunView::flush);
+        }
+        TaskBlock dropped = events.takeDropped();
+        if (dropped != null) {
+            begun += dropped.counts().total();
+            ended.addAll(dropped.counts());
+            timeLeft.addEnded(dropped);
+            views.forEach(view -> view.dropped(this, dropped));
+        }
+    }
+
+    /** Passes on all remaining events of a run that has finished. */
+    void updateToEnd(List<RunView> views) {
+        try {
+            update(Long.MAX_VALUE, views);
+        } finally {
+            events.clear(); // if a view has thrown, the rest would fill the backlog forever
+        }
+    }
+
+    /** Returns whether there may be more. */
+    private boolean passOnNextEvents(long until, List<RunView> views) {
         List<RecordedTask> newlyBegun = new ArrayList<>();
         List<RecordedTask> newlyEnded = new ArrayList<>();
-        events.take(until, this::isFull, task -> {
+        boolean hasMore = events.take(until, this::isFull, task -> {
             lanes.add(task);
             begun++;
             timeLeft.addBegun(task);
@@ -136,6 +157,7 @@ public final class RecordedRun implements OfRun {
         if (!newlyBegun.isEmpty() || !newlyEnded.isEmpty()) {
             views.forEach(view -> view.update(this, newlyBegun, newlyEnded));
         }
+        return hasMore;
     }
 
     private boolean isFull() {

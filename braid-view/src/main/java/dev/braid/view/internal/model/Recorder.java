@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * each task a lane. For a page that the application serves itself, the next page request does the final drain instead of the caller. The
  * recorder reads its own clock when a function is called and when it returns, so attempts fall within their task, and tasks in one lane
  * never overlap.
+ *
+ * <p>Task threads never call a view, which might block them indefinitely. If the views fall behind, the {@link Backlog} makes tasks wait.
  */
 public final class Recorder implements Observer {
 
@@ -30,6 +32,9 @@ public final class Recorder implements Observer {
     /** Events that are younger are passed on later, because an earlier one may still come. */
     private static final Duration UNSETTLED = Duration.ofMillis(5);
 
+    /** The pause between two updates while the backlog is half full. */
+    private static final Duration BUSY_INTERVAL = Duration.ofMillis(1);
+
     private static final Caller NOWHERE = new Caller(null, null);
 
     private final List<RunView> views;
@@ -37,6 +42,7 @@ public final class Recorder implements Observer {
     private final LongSupplier clock;
     private final boolean callersShowEnds;
     private final Runnable followUp;
+    private final Backlog backlog;
 
     /** What the thread's code belongs to, as this recorder knows it: there may be others. */
     @SuppressWarnings("ThreadLocalUsage")
@@ -45,12 +51,12 @@ public final class Recorder implements Observer {
     /** Beginnings and ends of runs that the views do not know yet. */
     private final Queue<Runnable> runEvents = new ConcurrentLinkedQueue<>();
 
-    /** Held while views are called. */
-    private final ReentrantLock viewing = new ReentrantLock();
+    /** Held while views are called. Fair, so that the recorder's thread cannot starve a caller that wants to finish its run. */
+    private final ReentrantLock viewing = new ReentrantLock(true);
 
     // Guarded by this.
     private final List<RecordedRun> runs = new ArrayList<>();
-    private boolean hasThread;
+    private @Nullable Thread thread;
 
     /**
      * Where a run is called.
@@ -86,6 +92,11 @@ public final class Recorder implements Observer {
         this.views = List.copyOf(views);
         this.clock = clock;
         this.followUp = followUp;
+        this.backlog = new Backlog(clock, () -> LockSupport.unpark(ensureThread()));
+    }
+
+    Backlog backlog() {
+        return backlog;
     }
 
     long nanoTime() {
@@ -109,12 +120,16 @@ public final class Recorder implements Observer {
         runEvents.add(() -> views.forEach(view -> view.begin(recorded)));
         synchronized (this) {
             runs.add(recorded);
-            if (!hasThread) {
-                hasThread = true;
-                Thread.ofPlatform().daemon().name("braid-view").start(this::updateUntilIdle);
-            }
+            ensureThread();
         }
         return recorded;
+    }
+
+    private synchronized Thread ensureThread() {
+        if (thread == null) {
+            thread = Thread.ofPlatform().daemon().name("braid-view").start(this::updateUntilIdle);
+        }
+        return thread;
     }
 
     /** Makes the task that of the calling thread. */
@@ -136,19 +151,25 @@ public final class Recorder implements Observer {
         synchronized (this) {
             runs.remove(run);
         }
+        boolean isFull = backlog.add(); // runs without tasks need memory too
         runEvents.add(() -> {
-            run.update(Long.MAX_VALUE, views);
+            backlog.remove(1);
+            run.updateToEnd(views);
             views.forEach(view -> view.end(run));
         });
         if (callersShowEnds) {
             showEnds();
+        } else if (isFull) {
+            backlog.awaitRoom();
         }
     }
 
     private void showEnds() {
         boolean wasInterrupted = Thread.interrupted();
         try {
-            viewing.lockInterruptibly();
+            if (!viewing.tryLock()) { // callers may overtake each other, which saves context switches
+                viewing.lockInterruptibly();
+            }
             try {
                 showRunEvents();
             } finally {
@@ -173,17 +194,6 @@ public final class Recorder implements Observer {
         }
     }
 
-    /** Passes on what has happened, unless another thread does so. */
-    void tryUpdate() {
-        if (viewing.tryLock()) {
-            try {
-                updateViews();
-            } finally {
-                unlockAndFollowUp();
-            }
-        }
-    }
-
     private void unlockAndFollowUp() {
         viewing.unlock();
         followUp.run();
@@ -195,23 +205,25 @@ public final class Recorder implements Observer {
         try {
             long lastBusy = System.nanoTime();
             while (isWanted(lastBusy)) {
-                LockSupport.parkNanos(interval.toNanos());
+                LockSupport.parkNanos((backlog.isHalfFull() ? BUSY_INTERVAL : interval).toNanos());
                 if (isBusy()) {
                     lastBusy = System.nanoTime();
                     update();
                 }
             }
-        } catch (RuntimeException | Error e) { // of a view; the next run starts another thread
+        } catch (RuntimeException | Error e) { // of a view; the next run or a full backlog starts another thread
             synchronized (this) {
-                hasThread = false;
+                thread = null;
             }
             throw e;
         }
     }
 
     private synchronized boolean isWanted(long lastBusy) {
-        hasThread = isBusy() || System.nanoTime() - lastBusy < IDLE.toNanos();
-        return hasThread;
+        if (!isBusy() && System.nanoTime() - lastBusy >= IDLE.toNanos()) {
+            thread = null;
+        }
+        return thread != null;
     }
 
     private synchronized boolean isBusy() {

@@ -1,10 +1,7 @@
-package dev.braid.view.internal.log;
+package dev.braid.view.internal.model;
 
-import dev.braid.view.internal.model.EndCounts;
-import dev.braid.view.internal.model.RecordedTask;
-
-/** Several tasks that ran one after another on a lane, as one entry of the log. */
-final class TaskBlock {
+/** The totals of several tasks that are not listed individually. For use by one thread at a time. */
+public final class TaskBlock {
 
     private final int lane;
     private long start;
@@ -12,36 +9,43 @@ final class TaskBlock {
     private long busyNanos;
     private final EndCounts counts = new EndCounts();
 
-    TaskBlock(int lane, long start) {
+    public TaskBlock(int lane, long start) {
         this.lane = lane;
         this.start = start;
         this.end = start;
     }
 
-    void add(RecordedTask task) {
+    public void add(RecordedTask task) {
         counts.add(task.end());
         start = Math.min(start, task.start()); // those of a replay may come in another order
         end = Math.max(end, task.start() + task.nanos());
         busyNanos += task.nanos();
     }
 
-    int lane() {
+    public void addAll(TaskBlock other) {
+        counts.addAll(other.counts);
+        start = Math.min(start, other.start);
+        end = Math.max(end, other.end);
+        busyNanos += other.busyNanos;
+    }
+
+    public int lane() {
         return lane;
     }
 
-    long start() {
+    public long start() {
         return start;
     }
 
-    long nanos() {
+    public long nanos() {
         return end - start;
     }
 
-    long busyNanos() {
+    public long busyNanos() {
         return busyNanos;
     }
 
-    EndCounts counts() {
+    public EndCounts counts() {
         return counts;
     }
 }

@@ -36,6 +36,12 @@ final class TimeLeft {
         ended++;
     }
 
+    void addEnded(TaskBlock tasks) {
+        lastEnd = Math.max(lastEnd, tasks.start() + tasks.nanos());
+        busyNanos += tasks.busyNanos();
+        ended += tasks.counts().total();
+    }
+
     /** Returns the time left; empty before the tasks are all known and one has ended, and while the run takes longer than its tasks suggest. */
     Optional<Duration> estimate(TaskTotal total, long now) {
         if (!total.isFinal() || ended == 0) {

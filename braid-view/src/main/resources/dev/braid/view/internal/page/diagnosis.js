@@ -27,6 +27,7 @@ export function diagnose(analysis) {
     describeBottleneck(analysis),
     describeRetries(analysis),
     describeSlowGroup(analysis),
+    describeDropped(analysis),
   ].filter(Boolean);
   return troubles.length ? troubles : [describeHealthy(analysis)];
 }
@@ -147,6 +148,11 @@ function describeBottleneck({ pipelines: [stages] }) {
 function describeSlowGroup({ groups }) {
   const slow = slowGroupOf(groups);
   return slow && [{ group: slow.group }, ` is slow: its median is ${duration(slow.group.median)}, versus ${duration(slow.usual)} elsewhere`];
+}
+
+function describeDropped({ scope }) {
+  const count = sum(scope.map(run => run.dropped));
+  return count ? [`${plural(count, 'task was', 'tasks were')} only counted because recording stalled`] : undefined;
 }
 
 function describeHealthy({ counted }) {

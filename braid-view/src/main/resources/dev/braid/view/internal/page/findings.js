@@ -44,6 +44,7 @@ function causeDetails({ key, kind, text, detail, tasks, count }, only, isOpen) {
 function linkToRest(tasks, count, only) {
   const hidden = count - Math.min(tasks.length, MOST_TASKS), runs = new Set(tasks.map(({ run }) => run));
   if (hidden <= 0) return undefined;
+  if (!tasks.length) return 'not recorded individually';
   if (runs.size !== 1) return `and ${number(hidden)} more in ${plural(runs.size, 'run')}`;
   const [{ run, cause }] = tasks;
   return link({ run: run.id, only, cause: cause?.cause }, 'rest', `and ${number(hidden)} more`);

@@ -58,10 +58,19 @@ export class Log {
     return this.version === VERSION;
   }
 
-  #update(run, line) {
+  #update(known, line) {
+    const run = line.summary ? this.#forgetTasks(known) : known;
     const wasStage = run.stage;
     run.read(line);
     if (run.stage && !wasStage) this.#joinPipeline(run);
+  }
+
+  /** A summary replaces all that earlier lines have said about the tasks of a run. */
+  #forgetTasks(old) {
+    const run = old.withoutTasks(), outer = this.runs.get(run.outerRun);
+    if (outer) outer.inner = outer.inner.map(inner => inner === old ? run : inner);
+    this.runs.set(run.id, run);
+    return run;
   }
 
   /**

@@ -80,6 +80,8 @@ export class Run {
   times = new Map();  // histogram of the durations in blocks: bucket to count
   causes = new Map();
   mergedFailures = new Map();  // failures in blocks: number of the cause to count
+  mergedRetries = [0, 0, 0, 0];  // tasks in blocks that were retried, succeeded then, were hedged, were won by the hedge
+  dropped = 0;  // how many of the tasks in blocks ran while recording had stalled
   ended = null;  // the line that ended the run
   #running = new Map();  // index to row
   #hosts = [];  // by row, as far as they were asked for
@@ -97,6 +99,12 @@ export class Run {
     [this.outerRun, this.outerTask] = listOf(line.in);
   }
 
+  /** A copy without tasks. This run stays intact, because the page shows it until the next refresh. */
+  withoutTasks() {
+    const { names, more, tasks, blocks, blockCounts, times, mergedFailures, mergedRetries, ...rest } = this;
+    return Object.assign(new Run(this.id, {}), rest);
+  }
+
   read(line) {
     if ('end' in line) this.ended = line;
     else if ('cause' in line) this.causes.set(line.cause, line);
@@ -104,6 +112,7 @@ export class Run {
     this.command ??= line.command;
     this.firstJob ??= line.firstJob;
     this.total = line.total ?? this.total;
+    this.dropped = line.dropped ?? this.dropped;
     if ('now' in line) this.left = line.left;
     if ('now' in line || 'end' in line) this.queues = line.queues ?? {};
     const [pipeline, input, output] = listOf(line.stage);
@@ -113,6 +122,7 @@ export class Run {
     this.#readBlocks(listOf(line.blocks));
     addCounts(this.times, listOf(line.times));
     addCounts(this.mergedFailures, listOf(line.failures));
+    listOf(line.retries).forEach((count, place) => this.mergedRetries[place] += count);
     this.now = Math.max(this.now, line.now ?? this.now, line.end ?? this.now);
     for (const row of this.#running.values()) this.tasks.duration[row] = Math.max(0, this.now - this.tasks.start[row]);
   }

@@ -233,7 +233,8 @@ function weightedMedian(singles, pairs, count) {
 }
 
 export function attemptCounts(runs) {
-  const counts = { retried: 0, retriedWell: 0, hedged: 0, hedgeWon: 0 };
+  const merged = place => sum(runs.map(run => run.mergedRetries[place]));
+  const counts = { retried: merged(0), retriedWell: merged(1), hedged: merged(2), hedgeWon: merged(3) };
   for (const run of runs) {
     for (const row of run.more.keys()) {
       const hedges = run.attemptsOf(row).filter(attempt => attempt.isHedge);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class LineStoreTest {
 
-    private final LineStore lines = new LineStore(10);
+    private final LineStore lines = new LineStore(3 * LineStore.LINE_OVERHEAD + 20);
 
     private void store(long run, String... texts) {
         for (String text : texts) {
@@ -38,6 +38,36 @@ class LineStoreTest {
         }
 
         assertThat(roomy.read(0, ZERO)).hasSize(1_000).first().extracting(Entry::text).isEqualTo("run 501");
+    }
+
+    @Test
+    void a_full_store_asks_for_a_summary_of_a_large_run_and_not_of_a_small_one() throws Exception {
+        var roomy = new LineStore(10_000);
+        assertThat(roomy.addTasks(1, "x".repeat(9_800))).isFalse();
+
+        assertThat(roomy.addTasks(2, "small")).isFalse();
+        assertThat(roomy.addTasks(1, "large")).isTrue();
+
+        roomy.replaceTasks(1, "summary");
+        assertThat(roomy.read(0, ZERO)).extracting(Entry::text).containsExactly("small", "summary");
+    }
+
+    @Test
+    void a_summary_that_exceeds_the_cap_is_not_replaced_with_every_line() {
+        var roomy = new LineStore(10_000);
+        roomy.replaceTasks(1, "x".repeat(20_000));
+
+        assertThat(roomy.addTasks(1, "news")).isFalse();
+    }
+
+    @Test
+    void a_large_store_is_read_in_parts() throws Exception {
+        var roomy = new LineStore();
+        for (int line = 0; line < 30; line++) {
+            roomy.add(1, "x".repeat(100_000));
+        }
+
+        assertThat(roomy.read(0, ZERO)).hasSize(10);
     }
 
     @Test

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 
 /** Parses JSON into maps, lists, strings and numbers. */
-final class JsonValues {
+public final class JsonValues {
 
     private JsonValues() {}
 
     @SuppressWarnings("unchecked")
-    static Map<String, Object> object(String json) {
+    public static Map<String, Object> object(String json) {
         try (JsonParser parser = new JsonFactory().createParser(json)) {
             parser.nextToken();
             Map<String, Object> value = (Map<String, Object>) value(parser);

@@ -128,13 +128,13 @@ class RecorderTest {
         begin(run, 1, ofMillis(98).toNanos());
         now.set(ofMillis(100).toNanos());
 
-        recorder.tryUpdate();
+        recorder.update();
         assertThat(events).containsExactly("run", "0 runs on lane 0");
         assertThat(run.running()).extracting(RecordedTask::index).containsExactly(0L);
 
         now.set(ofMillis(200).toNanos());
-        recorder.tryUpdate();
-        recorder.tryUpdate();
+        recorder.update();
+        recorder.update();
         assertThat(events).containsExactly("run", "0 runs on lane 0", "1 runs on lane 1");
     }
 
@@ -229,7 +229,7 @@ class RecorderTest {
             }
         }), now::get);
         RecordedRun run = slow.observe(new Run(1, "crawl", OptionalInt.empty(), OptionalLong.empty()));
-        Thread viewing = Thread.startVirtualThread(slow::tryUpdate);
+        Thread viewing = Thread.startVirtualThread(slow::update);
         isBusy.await();
 
         Thread caller = Thread.startVirtualThread(() -> end(run));
@@ -242,7 +242,7 @@ class RecorderTest {
 
         isFree.countDown();
         viewing.join();
-        slow.tryUpdate();
+        slow.update();
         assertThat(events).containsExactly("run", "end: 0 of 0");
     }
 
