@@ -17,7 +17,8 @@
     <!-- All other modules wait for this one. -->
     <test.forks>2</test.forks>
     <javadoc.modules>dev.braid</javadoc.modules>
-    <osgi.exports>dev.braid.internal.host;x-friends:="braid-test";-noimport:=true, !*.internal.*, *;-noimport:=true</osgi.exports>
+    <osgi.exports>dev.braid.internal.host;x-friends:="braid-test";-noimport:=true, \
+      dev.braid.internal.throttle;x-friends:="braid-view";-noimport:=true, !*.internal.*, *;-noimport:=true</osgi.exports>
     <osgi.imports>java.sql;javax.sql;javax.management.*;jdk.jfr;org.jspecify.*;resolution:=optional</osgi.imports>
   </properties>
   <dependencies>

@@ -1,5 +1,5 @@
 /** Structured concurrency with fan-out/fan-in on virtual threads. This module has no runtime dependencies. */
-@SuppressWarnings("module") // dev.braid.test is built later
+@SuppressWarnings("module") // dev.braid.test and dev.braid.view are built later
 module dev.braid {
     requires static com.google.errorprone.annotations;
     requires static java.management; // only for dev.braid.observe.Diagnosis
@@ -15,4 +15,6 @@ module dev.braid {
     exports dev.braid.pipeline;
     exports dev.braid.internal.host to
             dev.braid.test;
+    exports dev.braid.internal.throttle to
+            dev.braid.view;
 }

@@ -189,6 +189,12 @@ test('dropped tasks are reported, and their failures are not taken for successes
   const stalled = failed => saidOfFirst({ run: 1, began: 0 }, { run: 1, cause: 1, kind: 'unknown cause', text: '' },
     { run: 1, now: 9, dropped: 5000, blocks: [[0, 0, 9, 5000 - failed, failed, 0, 9]], failures: failed ? [1, failed] : [] },
     { run: 1, end: 9, outcome: 'completed' });
-  assert.deepEqual(stalled(0), ['5,000 tasks were only counted because recording stalled']);
-  assert.deepEqual(stalled(12), ['12 tasks failed: unknown cause', '5,000 tasks were only counted because recording stalled']);
+  assert.deepEqual(stalled(0), ['5,000 tasks were counted but not recorded, because recording stalled']);
+  assert.deepEqual(stalled(12), ['12 tasks failed: unknown cause', '5,000 tasks were counted but not recorded, because recording stalled']);
+});
+
+test('the number of retried tasks includes those in blocks', () => {
+  const retried = ['a', 10, 0, { attempts: [[0, 5, 1, 0, 1], [5, 5, 0, 0]] }];
+  assert.deepEqual(saidOfFirst(runOf(1, [retried], { causes: [{ text: 'down' }] }), { run: 1, retries: [999, 999, 0, 0] }),
+    ['1,000 tasks were retried, for example after: down']);
 });

@@ -73,6 +73,13 @@ test('blocks add as much work and as many ends as their tasks', () => {
   exact.ended.forEach((value, part) => near(blocks.ended[part], value, 0.05));
 });
 
+test('the failures of a long block are spread over its time', () => {
+  const run = runOf('{"braid":1}\n{"run":1,"began":0}\n{"run":1,"now":1000,"blocks":[[0,0,500,970,30,0,500]]}\n');
+  const { failedShare } = statistics.series(run, 10);
+  failedShare.slice(0, 5).forEach(share => near(share, 0.03, 1e-9));
+  assert.deepEqual([...failedShare.slice(5)], [0, 0, 0, 0, 0]);
+});
+
 test('the slowest tasks come first, all of them', () => {
   const run = runOf(crawl()), times = statistics.slowest([run], 10).map(task => task.duration);
   assert.deepEqual(times, [...run.tasks.duration.subarray(0, run.tasks.count)].sort((a, b) => b - a).slice(0, 10));

@@ -357,7 +357,8 @@ public sealed interface FanOut extends CallForms permits Policy {
     /**
      * Returns a policy with the given grace period for cancelled tasks. If a task is still running this long after it was cancelled, Braid
      * logs a warning and calls {@link Observer#taskStuck}. An {@linkplain #executor() executor} also logs a warning if its window blocks
-     * submissions this long while no task finishes. The default is five seconds.
+     * submissions this long while no task finishes, and tasks stop waiting for a trace or report whose writer has been stalled this long.
+     * The default is five seconds.
      *
      * @throws IllegalArgumentException if the period is not positive
      */

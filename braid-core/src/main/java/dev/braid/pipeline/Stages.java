@@ -540,9 +540,9 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     /**
      * Emits the most recent element at the end of each {@code period} in which one arrived. Always emits the final element.
      *
-     * <p>Failed elements are never dropped. Each is passed on as soon as the element before it has been emitted or replaced; if more than
-     * 256 wait behind one element, the oldest overtake it. This stage blocks its source only if the stages downstream fall 256 failed
-     * elements behind.
+     * <p>Failed elements are never dropped, and keep their order: each is passed on as soon as the element before it has been emitted or
+     * replaced. However, at most 256 wait behind one element, and earlier ones are passed on ahead of it. This stage blocks its source only
+     * while 256 failed elements are waiting for the stages downstream.
      */
     public final Pipeline<T> sample(Duration period) {
         return then(SamplePull.of(last(), period));

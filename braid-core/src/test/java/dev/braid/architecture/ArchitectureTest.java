@@ -62,7 +62,7 @@ class ArchitectureTest {
     private static final List<String> LAYERS =
             List.of(
                     "host", "crew", "flight", "context", "observe", "fanin", "plan", "run", "limit", "attempt", "form", "executor",
-                    "stream", "jdbc", "wire", "member", "remote");
+                    "stream", "jdbc", "wire", "member", "remote", "throttle");
 
     /** The layers that do not use the public types of {@code dev.braid}. */
     private static final Set<String> BELOW_THE_API = Set.of("host", "crew", "flight");
@@ -294,10 +294,9 @@ class ArchitectureTest {
                 .containsExactly("java.base");
         assertThat(module.exports())
                 .filteredOn(export -> export.source().contains("internal"))
-                .as("internal packages are exported to the testing kit alone, and only the host layer is")
-                .allSatisfy(export -> assertThat(export.targets()).containsExactly("dev.braid.test"))
-                .extracting(ModuleDescriptor.Exports::source)
-                .containsExactly("dev.braid.internal.host");
+                .as("an internal package is exported only to the one module that needs it")
+                .extracting(export -> export.source() + " to " + export.targets())
+                .containsExactlyInAnyOrder("dev.braid.internal.host to [dev.braid.test]", "dev.braid.internal.throttle to [dev.braid.view]");
     }
 
     private static ModuleDescriptor descriptor() throws IOException {

@@ -110,6 +110,24 @@ class FailedElementsInTimedStagesTest {
     }
 
     @Test
+    void time_spent_on_handling_failures_does_not_make_debounce_split_a_burst() {
+        Simulation.inManySchedules(_ -> {
+            Pipeline<Long> burst = Pipeline.range(0, 20).map(i -> failIf(i % 2 == 0, i));
+
+            assertThat(burst.debounce(ofSeconds(1)).dropFailed(_ -> Simulation.sleep(2)).toList()).containsExactly(19L);
+        });
+    }
+
+    @Test
+    void a_flood_of_failed_elements_does_not_keep_debounce_from_emitting() {
+        Simulation.inFewSchedules(_ -> {
+            Pipeline<Long> flood = Pipeline.range(0, Long.MAX_VALUE).map(i -> failIf(i > 0, i));
+
+            assertThat(flood.debounce(ofSeconds(5)).dropFailed(_ -> Simulation.sleep(1)).first()).contains(0L);
+        });
+    }
+
+    @Test
     void a_slow_reader_of_sample_catches_up_after_a_failed_element() {
         Simulation.inManySchedules(_ -> {
             Pipeline<Long> sampled = everyTwoSeconds(60).map(i -> failIf(i == 3, i)).sample(ofSeconds(3));

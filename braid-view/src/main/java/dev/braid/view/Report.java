@@ -16,8 +16,8 @@ import java.nio.file.Path;
  *
  * <p>The file is written incrementally and is complete when the call returns. Until then, the report reloads itself in the browser unless
  * you interact with it. A run that has written nothing for 12 seconds is marked as incomplete, which means that the program was killed or
- * the file is a copy. The last second of such a run may be missing. As with a {@link Trace}, tasks wait for a slow writer, and are only
- * counted while it is stalled.
+ * the file is a copy. The last second of such a run may be missing. As with a {@link Trace}, tasks wait for a slow writer, and are counted
+ * but not recorded while it is stalled.
  *
  * <p>Tasks are labeled as described in {@link dev.braid.FanOut#withTaskNames}, or else with the run name and task index. Keys from
  * {@link dev.braid.FanOut#withLimitPer} are shown if they are strings, numbers or similar JDK value types. Names, keys and exception

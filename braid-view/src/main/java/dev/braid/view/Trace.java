@@ -17,9 +17,9 @@ import java.nio.file.Path;
  * <p>The file is written incrementally and is complete when the call returns. Tasks are labeled as in a {@link Report}, and the file is
  * readable only by its owner.
  *
- * <p>Tasks that finish faster than they can be written wait for the writer, so memory use is bounded. If the writer stalls for five seconds,
- * which is the default {@linkplain dev.braid.FanOut#withGrace grace period}, they stop waiting. Tasks that then start and finish before it
- * recovers are dropped from the trace. An instant event in the category {@code dropped} says how many succeeded, failed and were cancelled.
+ * <p>Tasks that finish faster than they can be written wait for the writer, so memory use is bounded. If the writer makes no progress for
+ * the {@linkplain dev.braid.FanOut#withGrace grace period}, they stop waiting. Tasks that then start and finish before it recovers are
+ * dropped from the trace. An instant event in the category {@code dropped} says how many of them succeeded, failed and were cancelled.
  *
  * <p>An instance can be shared by any number of policies, whose runs all go to the same file.
  */

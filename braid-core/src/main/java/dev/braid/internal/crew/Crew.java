@@ -38,12 +38,14 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     private static final long CLOSED = Long.MIN_VALUE;
     private static final VarHandle STATE;
     private static final VarHandle LENT;
+    private static final VarHandle HOLDING_BACK;
 
     static {
         try {
             var lookup = MethodHandles.lookup();
             STATE = lookup.findVarHandle(Crew.class, "state", long.class);
             LENT = lookup.findVarHandle(Crew.class, "lentSlots", int.class);
+            HOLDING_BACK = lookup.findVarHandle(Crew.class, "holdingBack", int.class);
         } catch (ReflectiveOperationException e) {
             throw new ExceptionInInitializerError(e);
         }
@@ -61,6 +63,9 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
 
     /** The number of threads allowed beyond the concurrency limit, to replace threads blocked outside a task. Updated atomically. */
     private volatile int lentSlots;
+
+    /** The number of threads in {@link #holdBackThreads}; no thread is started unless it is 0. Updated atomically. */
+    private volatile int holdingBack;
 
     /**
      * How many threads in a row claimed their first task without any thread returning for a second one. Racy: it only decides how many
@@ -249,7 +254,7 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
             if (spares >= wantedSpares(minSpares) || now < 0 || active(now) + spares >= limit()) {
                 return;
             }
-            if ((spares >= source.available() && spares >= claimer.reserved()) || !work.admitsNewThread()) {
+            if ((spares >= source.available() && spares >= claimer.reserved()) || holdingBack > 0) {
                 return;
             }
             if (STATE.compareAndSet(this, now, now + ONE_SPARE) && !startThread() && !lacksWorkerToDrain()) {
@@ -374,6 +379,21 @@ public final class Crew implements CrewControl, Host.TaskThread, Uninterruptible
     /** Returns whether a claim would fail now. If so, the thread must not pause, because others may be waiting for it to leave. */
     boolean hasNoTaskNow() {
         return cancelled || (claimer.reserved() == 0 && source.available() == 0);
+    }
+
+    /**
+     * Runs a wait between two tasks of the calling thread, without starting threads to replace it. The wait must not depend on any task.
+     * Tasks still start: when it is over, this thread claims the next one.
+     */
+    public void holdBackThreads(Runnable wait) {
+        HOLDING_BACK.getAndAdd(this, 1);
+        try {
+            wait.run();
+        } finally {
+            if ((int) HOLDING_BACK.getAndAdd(this, -1) == 1) {
+                ensureWorkers();
+            }
+        }
     }
 
     @Override

@@ -25,11 +25,6 @@ public interface Work extends CrewListener {
     /** Returns how long the worker's current code may clean up after consuming an interrupt. May be called by any thread. */
     long cleanupNanos(Worker worker);
 
-    /** Returns whether another thread may be started. After returning false, the work calls {@link Crew#ensureWorkers} when one may. */
-    default boolean admitsNewThread() {
-        return true;
-    }
-
     /** Creates a worker for one more thread. */
     Worker newWorker();
 

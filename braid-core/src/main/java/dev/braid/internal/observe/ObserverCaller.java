@@ -47,8 +47,9 @@ public class ObserverCaller {
      */
     private boolean interruptedBefore;
 
-    /** The state at the watchdog's last check; used by the watchdog only. */
+    // The state and the call's progress at the watchdog's last check; used by the watchdog only.
     private long lastState;
+    private long lastProgress;
 
     ObserverCaller(GuardedObserver[] observers, String run) {
         this.observers = observers;
@@ -142,7 +143,7 @@ public class ObserverCaller {
     }
 
     /**
-     * Disables and interrupts the observer if its call was in progress at the last check already. Called by the watchdog.
+     * Disables and interrupts the observer if its call has made no progress since the last check. Called by the watchdog.
      *
      * @param reporter runs the report of a blocked observer
      */
@@ -150,12 +151,14 @@ public class ObserverCaller {
         long current = state;
         long last = lastState;
         lastState = current;
-        if (current <= IDLE || current != last) {
-            return;
-        }
         GuardedObserver blocked = calledObserver;
         Thread thread = callingThread;
-        if (blocked == null || thread == null) {
+        if (current <= IDLE || blocked == null || thread == null) {
+            return;
+        }
+        long earlierProgress = lastProgress;
+        lastProgress = ObserverWatchdog.progressOf(thread);
+        if (current != last || lastProgress != earlierProgress) {
             return;
         }
         StackTraceElement[] stack = thread.getStackTrace();

@@ -5,21 +5,26 @@ import dev.braid.internal.host.FullHeap;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.SystemHost;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 
 /**
  * Checks every few seconds, while any run is observed, for observers that have blocked. Uses the system clock even where runs have a
  * virtual one, because an observer blocks in real time.
  */
-final class ObserverWatchdog {
+public final class ObserverWatchdog {
 
     /** The time between two checks. An observer that is in the same call at two consecutive checks has blocked. */
     static final Duration PERIOD = Duration.ofSeconds(5);
 
     static final ObserverWatchdog INSTANCE = new ObserverWatchdog(SystemHost.INSTANCE);
+
+    /** The threads whose observer call may take long, each with a number that changes while the call makes progress. */
+    private static final Map<Thread, LongSupplier> PROGRESS = new ConcurrentHashMap<>();
 
     private final Host host;
     private final Set<ObserverCaller> callers = ConcurrentHashMap.newKeySet();
@@ -31,6 +36,22 @@ final class ObserverWatchdog {
 
     ObserverWatchdog(Host host) {
         this.host = host;
+    }
+
+    /** Runs part of an observer call, which does not count as blocked if {@code progress} has changed between two checks. */
+    public static void runWithProgress(LongSupplier progress, Runnable work) {
+        PROGRESS.put(Thread.currentThread(), progress);
+        try {
+            work.run();
+        } finally {
+            PROGRESS.remove(Thread.currentThread());
+        }
+    }
+
+    /** Returns the progress of the thread's observer call, or 0 if it reports none. */
+    static long progressOf(Thread thread) {
+        LongSupplier progress = PROGRESS.get(thread);
+        return progress == null ? 0 : progress.getAsLong();
     }
 
     void add(ObserverCaller caller) {

@@ -12,7 +12,7 @@ import java.time.Duration;
  */
 public record Interruption(boolean interruptsTasks, boolean interruptsBlock, Duration cleanupTime, Duration grace) {
 
-    static final Interruption DEFAULTS = new Interruption(true, false, Duration.ofSeconds(1), Duration.ofSeconds(5));
+    public static final Interruption DEFAULTS = new Interruption(true, false, Duration.ofSeconds(1), Duration.ofSeconds(5));
 
     Interruption sparingTasks() {
         return new Interruption(false, interruptsBlock, cleanupTime, grace);

@@ -33,6 +33,9 @@ public interface EnclosingRun {
     /** Starts threads for the tasks that can be claimed. Does not block. */
     void ensureWorkers();
 
+    /** As {@link dev.braid.internal.crew.Crew#holdBackThreads}. */
+    void holdBackThreads(Runnable wait);
+
     /** Returns the label of the task that {@code worker} runs in an epoch. */
     TaskLabel labelOf(Worker worker, long epoch, long index);
 

@@ -464,6 +464,11 @@ public final class LocalRun<A extends @Nullable Object> {
         }
 
         @Override
+        public void holdBackThreads(Runnable wait) {
+            crew.holdBackThreads(wait);
+        }
+
+        @Override
         public TaskLabel labelOf(Worker worker, long epoch, long index) {
             return progress.labelOf(worker, epoch, index);
         }

@@ -22,9 +22,4 @@ interface TaskListener {
 
     /** Called once the failure or cancellation is recorded and no interrupt for this task can arrive anymore. */
     default void taskAborted(TaskWorker worker, long index, Outcome<?> outcome) {}
-
-    /** As {@link dev.braid.internal.crew.Work#admitsNewThread}. */
-    default boolean admitsNewThread() {
-        return true;
-    }
 }

@@ -20,9 +20,8 @@ final class TaskListeners {
             return TaskListener.NONE;
         }
         var clock = new QueueClock(run, run.size().isPresent(), host);
-        TaskListener observers = observation.observesTasks()
-                ? new ForObservers(observation, run.plan().taskNames(), termination, clock, new ReportingThreads())
-                : TaskListener.NONE;
+        TaskListener observers =
+                observation.observesTasks() ? new ForObservers(observation, run.plan().taskNames(), termination, clock) : TaskListener.NONE;
         TaskRecorder recorder = observation.taskRecorder();
         return recorder == null ? observers : new ForFlightRecorder(recorder, clock, observers);
     }
@@ -35,8 +34,7 @@ final class TaskListeners {
         }
     }
 
-    private record ForObservers(
-            RunObservation observation, TaskNames names, RunTermination termination, QueueClock clock, ReportingThreads reporting)
+    private record ForObservers(RunObservation observation, TaskNames names, RunTermination termination, QueueClock clock)
             implements TaskListener {
 
         @Override
@@ -72,22 +70,12 @@ final class TaskListeners {
             reportEnd(worker, outcome);
         }
 
-        private void reportEnd(TaskWorker worker, Outcome<?> outcome) {
+        private static void reportEnd(TaskWorker worker, Outcome<?> outcome) {
             TaskObservation task = worker.observation();
             if (task != null) {
                 task.endStuckReports();
-                reporting.enter();
-                try {
-                    task.ended(outcome, worker.elapsed());
-                } finally {
-                    reporting.leave(worker.run());
-                }
+                task.ended(outcome, worker.elapsed());
             }
-        }
-
-        @Override
-        public boolean admitsNewThread() {
-            return reporting.admitsNewThread();
         }
     }
 
@@ -120,11 +108,6 @@ final class TaskListeners {
         public void taskAborted(TaskWorker worker, long index, Outcome<?> outcome) {
             record(worker, index, outcome);
             next.taskAborted(worker, index, outcome);
-        }
-
-        @Override
-        public boolean admitsNewThread() {
-            return next.admitsNewThread();
         }
 
         private void record(TaskWorker worker, long index, Outcome<?> outcome) {

@@ -257,11 +257,6 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     }
 
     @Override
-    public boolean admitsNewThread() {
-        return listener.admitsNewThread();
-    }
-
-    @Override
     public Worker newWorker() {
         return new TaskWorker(run);
     }

@@ -9,6 +9,7 @@ import dev.braid.ManualHost;
 import dev.braid.Observer;
 import dev.braid.Observers;
 import dev.braid.Outcome;
+import dev.braid.Polling;
 import dev.braid.Propagator;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -57,6 +58,31 @@ class ObserverWatchdogTest {
         if (interrupted) {
             Thread.currentThread().interrupt(); // as users' code does
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void a_long_call_that_reports_its_progress_is_disabled_only_if_it_makes_none(int step) throws Exception {
+        var progress = new AtomicInteger(1);
+        FanOut policy = FanOut.limit(1).withObserver(new Observer() {
+            @Override
+            public void taskStarted(Task task) {
+                ObserverWatchdog.runWithProgress(() -> progress.addAndGet(step), ObserverWatchdogTest.this::block);
+            }
+        });
+        Thread watchdog = checkTwiceOnceBlocked();
+        Thread.ofPlatform().daemon().start(() -> {
+            while (watchdog.isAlive()) {
+                Polling.pause();
+            }
+            never.countDown();
+        });
+
+        policy.run(() -> {});
+        watchdog.join();
+        policy.run(() -> {});
+
+        assertThat(calls).hasValue(1 + step);
     }
 
     @Test

@@ -49,7 +49,8 @@ public final class DebouncePull extends PrefetchingPull {
                 quietEnd = host.nanoTime() + quietNanos;
             } else if (deferred.isFailedElement()) {
                 latest.add(deferred.release());
-                if (host.nanoTime() - quietEnd >= 0) { // take() never times out while failed elements keep arriving
+                boolean isFlooded = latest.readyCount() > 0; // then take() may never time out
+                if (isFlooded && host.nanoTime() - quietEnd >= 0) {
                     latest.flush();
                 }
             } else {

@@ -190,7 +190,7 @@ public final class GroupByPull extends Pull {
             synchronized (this) {
                 ended = true;
                 next = successor;
-                successor = null; // or a reference to this group would keep all later ones reachable
+                successor = null; // otherwise a reference to this group would keep all later ones reachable
             }
             groupGate.wake();
             if (next != null) {

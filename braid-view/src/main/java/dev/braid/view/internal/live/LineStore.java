@@ -27,7 +27,7 @@ public final class LineStore implements LineSink {
     /** How many characters are kept. */
     private static final int MAX_LENGTH = 32_000_000;
 
-    /** The bytes that a line needs in addition to its text. They count as characters, because an idle run writes only very short lines. */
+    /** The bookkeeping for a line, in bytes. It counts toward the cap, because it is most of the memory that short lines take. */
     static final int LINE_OVERHEAD = 140;
 
     private static final int MAX_ENDED_RUNS = 1_000;
@@ -49,7 +49,7 @@ public final class LineStore implements LineSink {
         final List<Entry> taskLines = new ArrayList<>();
         final List<Entry> otherLines = new ArrayList<>();
 
-        /** The length of the task lines without their summary, while the run is in progress. */
+        /** The total length of the task lines since the last summary; 0 once the run has finished. */
         long replaceableLength;
     }
 

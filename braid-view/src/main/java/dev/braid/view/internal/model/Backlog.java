@@ -2,28 +2,23 @@ package dev.braid.view.internal.model;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import java.time.Duration;
+import dev.braid.Context;
+import dev.braid.internal.throttle.ObserverThrottle;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**
  * Counts the events that a {@link Recorder} has not passed to its views yet, and applies backpressure to the threads that add them.
  *
- * <p>A thread adds its event first, and then waits if the backlog is full: the recorder may need that event to pass on later ones. The
- * backlog therefore exceeds its limit by a few events per thread. If the recorder cannot get it back under the limit within the grace
- * period, the recorder has stalled. From then on, nobody waits and new tasks are only counted, until it has made room again.
+ * <p>A thread adds its event first, and then waits if the backlog is full, because the recorder may need that event to pass on later ones.
+ * The backlog can therefore exceed its limit by the events of one task per thread. A waiting thread that sees no progress for its grace
+ * period marks the recorder as stalled. Then nobody waits, and {@link TaskEvents} drops new tasks, until the recorder makes progress again.
  */
 final class Backlog {
 
-    static final int MAX_EVENTS = 50_000;
+    private static final int MAX_EVENTS = 50_000;
 
-    /** The default of {@link dev.braid.FanOut#withGrace}. Observers cannot see that option, and several policies may share one. */
-    static final Duration GRACE = Duration.ofSeconds(5);
-
-    /** Braid disables an observer that blocks for five seconds, so a longer wait is spread over several tasks. */
-    private static final Duration MAX_WAIT = Duration.ofSeconds(3);
-
-    /** Waiting threads resume after this many events, so that each gets room for more than one task. */
+    /** Waiting threads are woken only after the recorder has passed on this many events, which saves context switches. */
     private static final int EVENTS_PER_ROUND = MAX_EVENTS / 4;
 
     private final LongSupplier clock;
@@ -32,26 +27,29 @@ final class Backlog {
     /** Incremented by any thread that adds an event, and decremented by the recorder. */
     private final AtomicInteger size = new AtomicInteger();
 
-    /** Written under the lock: set by the first thread that has to wait, and reset by the recorder. */
-    private volatile boolean isFull;
+    /** Written under the lock: set by a thread that gives up waiting, and reset by the recorder. */
+    private volatile boolean isStalled;
 
     // Guarded by this.
-    private long fullSince;
-    private long round;
-    private int removedInRound;
+    private long removed;
+    private long removedAt;
+
+    /** The value of {@link #removed} when waiting threads were last woken. */
+    private long roundStart;
 
     Backlog(LongSupplier clock, Runnable wakeRecorder) {
         this.clock = clock;
         this.wakeRecorder = wakeRecorder;
+        this.removedAt = clock.getAsLong();
     }
 
-    /** Counts an event, and returns whether it exceeds the limit. Does not block. */
+    /** Counts an event, and returns whether the caller should {@link #awaitRoom}. Does not block. */
     boolean add() {
         int events = size.incrementAndGet();
         if (events == MAX_EVENTS / 2) {
             wakeRecorder.run();
         }
-        return events > MAX_EVENTS;
+        return events > MAX_EVENTS && !isStalled;
     }
 
     /** Returns whether the recorder should work without pauses, so that no thread has to wait. */
@@ -60,47 +58,64 @@ final class Backlog {
     }
 
     boolean isStalled() {
-        return isFull && remainingGraceNanos() <= 0;
+        return isStalled;
     }
 
-    private synchronized long remainingGraceNanos() {
-        return GRACE.toNanos() - (isFull ? clock.getAsLong() - fullSince : 0);
+    /** Returns how many events have been passed on. */
+    synchronized long progress() {
+        return removed;
     }
 
     /**
-     * If the backlog is full, waits until the recorder has made room or has stalled. Returns even if faster threads have taken that room, so
-     * that a busy run cannot starve the others. An interrupt aborts the wait and stays pending.
+     * Waits until the recorder has made room or has stalled, or the caller is cancelled or interrupted. Returns even if faster threads have
+     * taken that room, so that a busy run cannot starve the others.
      */
-    synchronized void awaitRoom() {
+    void awaitRoom() {
+        wakeRecorder.run();
+        Context context = Context.current();
+        try (Context.Registration _ = context.onCancel(_ -> wakeAll())) {
+            long graceNanos = ObserverThrottle.graceNanos();
+            ObserverThrottle.runWithProgress(System::nanoTime, () -> awaitNextRound(context, graceNanos)); // it detects stalls itself
+        }
+    }
+
+    private synchronized void awaitNextRound(Context context, long graceNanos) {
         if (size.get() <= MAX_EVENTS) {
             return;
         }
-        if (!isFull) {
-            isFull = true;
-            fullSince = clock.getAsLong();
-            wakeRecorder.run();
-        }
-        long nanos = Math.min(remainingGraceNanos(), MAX_WAIT.toNanos());
-        long deadline = System.nanoTime() + nanos;
+        long round = roundStart;
+        long start = clock.getAsLong();
         try {
-            for (long current = round; round == current && nanos > 0; nanos = deadline - System.nanoTime()) {
-                NANOSECONDS.timedWait(this, nanos);
+            while (roundStart == round && !isStalled && !context.isCancelled()) {
+                long now = clock.getAsLong();
+                long stalledNanos = Math.min(now - start, now - removedAt);
+                if (stalledNanos < graceNanos) {
+                    NANOSECONDS.timedWait(this, graceNanos - stalledNanos);
+                } else {
+                    isStalled = true;
+                    notifyAll();
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
+    synchronized void wakeAll() {
+        notifyAll();
+    }
+
     /** Called by the recorder for events that it has passed on. */
     synchronized void remove(int events) {
-        removedInRound += events;
-        if (size.addAndGet(-events) <= MAX_EVENTS) {
-            isFull = false;
-            if (removedInRound >= EVENTS_PER_ROUND) {
-                removedInRound = 0;
-                round++;
-                notifyAll();
-            }
+        if (events == 0) {
+            return;
+        }
+        removed += events;
+        removedAt = clock.getAsLong();
+        isStalled = false;
+        if (size.addAndGet(-events) <= MAX_EVENTS && removed - roundStart >= EVENTS_PER_ROUND) {
+            roundStart = removed;
+            notifyAll();
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.braid.view.internal.model;
 
 import dev.braid.Observer;
 import dev.braid.Propagator;
+import dev.braid.internal.throttle.ObserverThrottle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * recorder reads its own clock when a function is called and when it returns, so attempts fall within their task, and tasks in one lane
  * never overlap.
  *
- * <p>Task threads never call a view, which might block them indefinitely. If the views fall behind, the {@link Backlog} makes tasks wait.
+ * <p>If the views fall behind, the {@link Backlog} makes tasks wait. They do not help, because a view might block them indefinitely.
  */
 public final class Recorder implements Observer {
 
@@ -151,14 +152,14 @@ public final class Recorder implements Observer {
         synchronized (this) {
             runs.remove(run);
         }
-        boolean isFull = backlog.add(); // runs without tasks need memory too
+        boolean isFull = backlog.add(); // even an empty run takes memory
         runEvents.add(() -> {
             backlog.remove(1);
             run.updateToEnd(views);
             views.forEach(view -> view.end(run));
         });
         if (callersShowEnds) {
-            showEnds();
+            ObserverThrottle.runWithProgress(backlog::progress, this::showEnds); // a slow disk must not get the observer disabled
         } else if (isFull) {
             backlog.awaitRoom();
         }

@@ -19,7 +19,7 @@ public interface RunView {
      */
     void update(RecordedRun run, List<RecordedTask> begun, List<RecordedTask> ended);
 
-    /** Tasks have run while the recorder was stalled, and will not be passed to {@link #update}. Their lane is unknown, and given as 0. */
+    /** Receives the totals of tasks that ran while the recorder was stalled, as a block on lane 0. They never reach {@link #update}. */
     default void dropped(RecordedRun run, TaskBlock tasks) {}
 
     /** A run has ended: {@link RecordedRun#summary} is known, and all its tasks were passed to {@link #update}. */

@@ -1,5 +1,6 @@
 package dev.braid.view.internal.model;
 
+import dev.braid.internal.throttle.ObserverThrottle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +22,7 @@ final class TaskEvents {
     /** How long a beginning waits for the report of the end before it, in a run whose lanes are all taken. Then it gets another lane. */
     private static final long PATIENCE_NANOS = 1_000_000_000;
 
-    /** The most events that are taken at a time, so that tasks can tell a slow view from a stalled one. */
+    /** The most events that are taken at a time, so that a slow writer still shows progress within the grace period. */
     private static final int MAX_TAKEN = 2_000;
 
     private final Backlog backlog;
@@ -61,7 +62,7 @@ final class TaskEvents {
         } else {
             newlyEnded.add(task);
             if (backlog.add()) {
-                backlog.awaitRoom();
+                ObserverThrottle.holdBackRun(backlog::awaitRoom);
             }
         }
     }

@@ -2,7 +2,7 @@
 
 import { duration, middle, number, percent, plural } from './text.js';
 import { CANCELLED, OUTCOMES, RUNNING } from './run.js';
-import { slowest, sum } from './statistics.js';
+import { attemptCounts, slowest, sum } from './statistics.js';
 import { titleOf } from './causes.js';
 import { culpritOf, slowGroupOf } from './groups.js';
 import { bottleneckOf } from './stages.js';
@@ -131,10 +131,13 @@ function describeCulprit(tasks, groups) {
   return [`, ${count === tasks.length ? 'all' : number(count)} of them ${group.kind === 'key' ? 'with key' : 'on'} `, { group }];
 }
 
-function describeRetries({ retries: [first], groups }) {
+function describeRetries({ retries: [first], groups, scope }) {
   if (!first) return undefined;
   const { kind, text, tasks, count } = first;
   const why = middle(titleOf(kind, text).title, MOST_LETTERS);
+  if (scope.some(run => run.mergedRetries[0])) {  // the causes are known only for listed tasks
+    return [`${plural(attemptCounts(scope).retried, 'task was', 'tasks were')} retried, for example after: ${why}`];
+  }
   return [`${plural(count, 'task was', 'tasks were')} retried`, ...describeCulprit(tasks, groups), `: ${why}`];
 }
 
@@ -152,7 +155,7 @@ function describeSlowGroup({ groups }) {
 
 function describeDropped({ scope }) {
   const count = sum(scope.map(run => run.dropped));
-  return count ? [`${plural(count, 'task was', 'tasks were')} only counted because recording stalled`] : undefined;
+  return count ? [`${plural(count, 'task was', 'tasks were')} counted but not recorded, because recording stalled`] : undefined;
 }
 
 function describeHealthy({ counted }) {

@@ -12,11 +12,11 @@ const MOST_GROUPS = 12;
 const MOST_PIPELINES = 5;
 
 export function showFindings(analysis) {
-  const { failures, retries, longest, scope, groups, pipelines, run } = analysis;
+  const { failures, retries, longest, scope, counted, groups, pipelines, run } = analysis;
   fill(byId('failures'), failures.length ? causeList(failures, 'failed') : 'None.');
   showAttempts(scope, retries);
   showSlowest(longest, run);
-  showGroups(groups, run);
+  showGroups(groups, run, counted.some(each => each.blocks.count));
   showStages(pipelines);
 }
 
@@ -70,10 +70,10 @@ function showSlowest(tasks, shown) {
   }));
 }
 
-function showGroups(groups, run) {
+function showGroups(groups, run, isPartial) {
   const kinds = [...new Set(groups.map(({ kind }) => kind))], hidden = groups.length - MOST_GROUPS;
   byId('groups').hidden = !groups.length;
-  fill(byId('groups-title'), `By ${kinds.join(' and ')}`);
+  fill(byId('groups-title'), `By ${kinds.join(' and ')}${isPartial ? ' (individually recorded tasks only)' : ''}`);
   fill(byId('groups-rest'), hidden > 0 ? `and ${number(hidden)} more with fewer failures and retries` : '');
   table(byId('groups-table'), ['Name', 'Tasks', 'Failed', 'Retried', 'Median duration'], groups.slice(0, MOST_GROUPS).map(group => [
     [kinds.length > 1 ? `${group.kind} ` : '', groupLink(run, group, 'groups')],

@@ -65,7 +65,7 @@ export class Log {
     if (run.stage && !wasStage) this.#joinPipeline(run);
   }
 
-  /** A summary replaces all that earlier lines have said about the tasks of a run. */
+  /** A summary replaces a run's earlier task updates. */
   #forgetTasks(old) {
     const run = old.withoutTasks(), outer = this.runs.get(run.outerRun);
     if (outer) outer.inner = outer.inner.map(inner => inner === old ? run : inner);

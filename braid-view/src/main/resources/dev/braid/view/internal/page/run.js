@@ -80,7 +80,7 @@ export class Run {
   times = new Map();  // histogram of the durations in blocks: bucket to count
   causes = new Map();
   mergedFailures = new Map();  // failures in blocks: number of the cause to count
-  mergedRetries = [0, 0, 0, 0];  // tasks in blocks that were retried, succeeded then, were hedged, were won by the hedge
+  mergedRetries = [0, 0, 0, 0];  // tasks in blocks: retried, succeeded after a retry, hedged, won by the hedge
   dropped = 0;  // how many of the tasks in blocks ran while recording had stalled
   ended = null;  // the line that ended the run
   #running = new Map();  // index to row

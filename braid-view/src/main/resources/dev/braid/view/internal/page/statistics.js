@@ -137,7 +137,7 @@ class Curve {
 export function series(run, parts) {
   const width = Math.max(1, run.length) / parts;
   const placeOf = time => Math.max(0, (time - run.began) / width);
-  const running = new Curve(parts), endedInBlocks = new Curve(parts);
+  const running = new Curve(parts), endedInBlocks = new Curve(parts), failedInBlocks = new Curve(parts);
   const ended = new Float64Array(parts), failed = new Float64Array(parts);
 
   const { tasks, blocks } = run;
@@ -154,8 +154,9 @@ export function series(run, parts) {
     const from = placeOf(start), to = placeOf(start + length);
     running.add(from, to, busy / length);
     endedInBlocks.add(from, to, (succeeded + failures + cancelled) / (to - from));
-    failed[running.partAt(to)] += failures;
+    if (failures) failedInBlocks.add(from, to, failures / (to - from));
   });
+  failedInBlocks.values.forEach((failures, part) => failed[part] += failures > 1e-9 ? failures : 0);  // less is a rounding error
   const counts = endedInBlocks.values.map((value, part) => value + ended[part]);
   const failedShare = failed.map((failures, part) => failures && Math.min(1, failures / counts[part]));
   return { width, running: running.values, ended: evenedOut(counts).map(count => count * 1e6 / width), failed, failedShare };

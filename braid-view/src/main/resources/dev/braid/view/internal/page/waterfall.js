@@ -44,9 +44,11 @@ export class Waterfall {
   }
 
   show(run, live) {
-    if (run !== this.run) {
+    if (run.id !== this.run?.id) {
       this.view = new View(run.began, run.now);
       this.view.follows = live && !run.ended;
+    }
+    if (run !== this.run) {  // also after a summary, which changes the rows
       this.selected = -1;
       this.current = -1;
     }

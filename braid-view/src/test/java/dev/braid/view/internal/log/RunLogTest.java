@@ -237,6 +237,9 @@ class RunLogTest {
         Recorder recorder = recorder(now::get);
         RecordedRun run = recorder.observe(new Run(1, "crawl", OptionalInt.of(1), OptionalLong.empty()));
         for (int index = 0; index <= TaskMerger.SINGLE_TASKS; index++) {
+            if (index % 10_000 == 0) {
+                recorder.update(); // a larger backlog would wake the recorder's own thread
+            }
             RecordedTask task = run.taskStarted(new Task(run.run(), index), 0, () -> "");
             task.begin();
             now.addAndGet(ofSeconds(2).toNanos());

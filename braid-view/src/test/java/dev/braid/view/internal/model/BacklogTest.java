@@ -6,11 +6,15 @@ import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.CancellableContext;
+import dev.braid.Context;
+import dev.braid.FanOut;
 import dev.braid.Observer.End;
 import dev.braid.Observer.Run;
 import dev.braid.Observer.Summary;
 import dev.braid.Observer.Task;
 import dev.braid.Outcome;
+import dev.braid.internal.throttle.ObserverThrottle;
 import dev.braid.view.internal.log.JsonValues;
 import dev.braid.view.internal.log.LineSink;
 import dev.braid.view.internal.log.LogTotals;
@@ -25,16 +29,19 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tasks that finish faster than a trace is written. A report shares the recorder, as with {@code braid run --trace … --report …}. */
 class BacklogTest {
 
     private static final int TASKS = 80_000;
+    private static final long GRACE_NANOS = ObserverThrottle.graceNanos();
     private static final Outcome<?> SUCCESS = new Outcome.Success<>("", 1);
     private static final Outcome<?> FAILURE = new Outcome.Failure<>(withoutStack(new IOException("down")), 1);
 
@@ -123,7 +130,7 @@ class BacklogTest {
         tasks.join();
         finish(run);
 
-        assertThat(backlog).isBetween(25_000L, 26_000L);
+        assertThat(backlog).isEqualTo(25_000);
         assertThat(tracedTasks("")).isEqualTo(TASKS);
     }
 
@@ -134,16 +141,50 @@ class BacklogTest {
         runTasks(run, TASKS);
         finish(run);
 
-        assertThat(now).hasValueGreaterThan(30 * Backlog.GRACE.toNanos());
+        assertThat(now).hasValueGreaterThan(30 * GRACE_NANOS);
         assertThat(tracedTasks("")).isEqualTo(TASKS);
         assertThat(LogTotals.of(report).dropped()).isZero();
+    }
+
+    @Test
+    void P4_a_cancelled_run_does_not_wait_for_the_writer() throws Exception {
+        RecordedRun run = start(recorder(diskResponds::join));
+        CancellableContext context = Context.current().withCancel();
+        var tasks = new FutureTask<>(() -> context.call(() -> {
+            runTasks(run, 25_001);
+            return true;
+        }));
+        startUntilBlocked(tasks);
+
+        context.cancel();
+
+        assertThat(tasks.get()).isTrue();
+        diskResponds.complete(true);
+        finish(run);
+        assertThat(tracedTasks("")).isEqualTo(25_001);
+    }
+
+    @Test
+    void P8_an_unlimited_run_is_slowed_down_too() throws Exception {
+        var maxBacklog = new AtomicLong();
+        Recorder recorder = recorder(() -> {
+            maxBacklog.accumulateAndGet(finished.get() - trace.size(), Math::max);
+            if (trace.size() % 100 == 0) {
+                LockSupport.parkNanos(500_000); // a slow disk
+            }
+        });
+
+        FanOut.unlimited().withObserver(recorder).forEach(IntStream.range(0, 150_000).iterator(), _ -> finished.incrementAndGet());
+
+        assertThat(tracedTasks("")).isEqualTo(150_000);
+        assertThat(maxBacklog).hasValueLessThan(50_000);
     }
 
     /** Runs tasks while the disk does not respond for the grace period. */
     private void stall(RecordedRun run) throws InterruptedException {
         Thread tasks = startUntilBlocked(() -> runTasks(run, TASKS));
-        now.addAndGet(Backlog.GRACE.toNanos());
-        tasks.interrupt(); // or it would notice the new time only after its real timeout
+        now.addAndGet(GRACE_NANOS);
+        run.recorder().backlog().wakeAll(); // otherwise it would read the clock only after five real seconds
         tasks.join();
     }
 
