@@ -296,7 +296,8 @@ class ArchitectureTest {
                 .filteredOn(export -> export.source().contains("internal"))
                 .as("an internal package is exported only to the one module that needs it")
                 .extracting(export -> export.source() + " to " + export.targets())
-                .containsExactlyInAnyOrder("dev.braid.internal.host to [dev.braid.test]", "dev.braid.internal.throttle to [dev.braid.view]");
+                .containsExactlyInAnyOrder(
+                        "dev.braid.internal.host to [dev.braid.test]", "dev.braid.internal.throttle to [dev.braid.view]");
     }
 
     private static ModuleDescriptor descriptor() throws IOException {

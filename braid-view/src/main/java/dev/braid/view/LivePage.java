@@ -27,8 +27,8 @@ import java.util.List;
  * <p>The dashboard is reachable only from this machine, and only through the full URL, which contains a secret token. Browsers can connect
  * and disconnect at any time, and a slow browser never blocks a run. The server stops when this object is closed or the program exits.
  *
- * <p>Memory use is bounded, even for an endless run. When the dashboard is full, it discards the oldest finished runs, or replaces the tasks
- * of a long run with their totals. Running tasks, failure causes and the slowest tasks are kept.
+ * <p>Memory use is bounded, even for an endless run. When the dashboard is full, it discards the oldest finished runs, or replaces the
+ * tasks of a long run with their totals. Running tasks, failure causes and the slowest tasks are kept.
  *
  * <p>An instance can be shared by any number of policies.
  */

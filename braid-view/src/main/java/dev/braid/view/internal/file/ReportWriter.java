@@ -17,7 +17,7 @@ public final class ReportWriter implements LineSink {
     private static final String END = "</script>\n";
 
     private final GuardedFile file;
-    private final StringBuilder pending = new StringBuilder();
+    private StringBuilder pending = new StringBuilder();
 
     /** Whether the last element has no end yet. */
     private boolean isOpen;
@@ -52,7 +52,7 @@ public final class ReportWriter implements LineSink {
     public void flush() {
         if (!pending.isEmpty()) {
             file.write(0, pending.toString());
-            pending.setLength(0);
+            pending = new StringBuilder();
         }
     }
 

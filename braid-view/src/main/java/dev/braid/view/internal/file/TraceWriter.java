@@ -13,7 +13,7 @@ public final class TraceWriter implements LineSink {
     private static final String END = "\n]\n";
 
     private final GuardedFile file;
-    private final StringBuilder pending = new StringBuilder();
+    private StringBuilder pending = new StringBuilder();
     private boolean isEmpty = true;
 
     /**
@@ -40,7 +40,7 @@ public final class TraceWriter implements LineSink {
     public void flush() {
         if (!pending.isEmpty()) {
             file.write(END.length(), pending + END);
-            pending.setLength(0);
+            pending = new StringBuilder();
         }
     }
 }

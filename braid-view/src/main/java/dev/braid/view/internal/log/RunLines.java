@@ -37,6 +37,9 @@ final class RunLines {
     /** Of so many cancelled tasks, the longest first, the log says where they were. */
     private static final int MAX_EXPLAINED = 20;
 
+    /** Few enough that even tasks with long names do not fill the dashboard again at once. */
+    private static final int SINGLE_TASKS_AFTER_SUMMARY = 10_000;
+
     private final LineSink lines;
     private final RecordedRun run;
     private final LongUnaryOperator micros;
@@ -45,7 +48,7 @@ final class RunLines {
     private final List<RecordedTask> begun = new ArrayList<>();
     private final List<RecordedTask> ended = new ArrayList<>();
     private final Map<RecordedTask, Failure> failures = new LinkedHashMap<>();
-    private TaskMerger merger = new TaskMerger();
+    private TaskMerger merger = new TaskMerger(TaskMerger.SINGLE_TASKS);
 
     /** All tasks that have been written. */
     private final TaskSummary written = new TaskSummary();
@@ -169,11 +172,11 @@ final class RunLines {
         }
     }
 
-    /** Replaces all lines about tasks with a summary. Later tasks are listed individually again, as at the start of the run. */
+    /** Replaces all lines about tasks with a summary. The next tasks and failures are listed individually again. */
     private void replaceTasks(long now) {
         merger.finish();
         written.addAll(merger.take());
-        merger = new TaskMerger();
+        merger = new TaskMerger(SINGLE_TASKS_AFTER_SUMMARY);
         total = 0;
         run.running().forEach(begun::add);
         lines.replaceTasks(run.run().id(), lineOf(json -> {

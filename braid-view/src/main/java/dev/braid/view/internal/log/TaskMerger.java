@@ -25,6 +25,7 @@ final class TaskMerger {
     /** A block holds this part of the tasks so far, so that their number grows with the logarithm of the tasks. */
     private static final int BLOCKS = 5_000;
 
+    private final int singleTasks;
     private final Map<Integer, TaskBlock> open = new HashMap<>();
 
     /** The complete blocks that were not taken, and the durations and failures of all tasks that were merged since then. */
@@ -39,6 +40,11 @@ final class TaskMerger {
 
     /** Tasks that the log has as running. Their ends must be there too. */
     private final Set<RecordedTask> listed = new HashSet<>();
+
+    /** @param singleTasks how many tasks get entries of their own before merging starts */
+    TaskMerger(int singleTasks) {
+        this.singleTasks = singleTasks;
+    }
 
     void addListed(List<RecordedTask> running) {
         listed.addAll(running);
@@ -85,7 +91,7 @@ final class TaskMerger {
     }
 
     boolean isMerging() {
-        return tasks > SINGLE_TASKS;
+        return tasks > singleTasks;
     }
 
     /** Returns whether blocks are complete that were not taken. */

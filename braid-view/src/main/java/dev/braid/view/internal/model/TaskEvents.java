@@ -30,8 +30,8 @@ final class TaskEvents {
     private final Queue<RecordedTask> newlyEnded = new ConcurrentLinkedQueue<>();
 
     /**
-     * The running tasks that started while the recorder was stalled. A task is recorded if the recorder removes it from here, and dropped if
-     * its own thread does. So a task that hangs is never dropped.
+     * The running tasks that started while the recorder was stalled. A task is recorded if the recorder removes it from here, and dropped
+     * if its own thread does. So a task that hangs is never dropped.
      */
     private final Set<RecordedTask> startedInStall = ConcurrentHashMap.newKeySet();
 
@@ -39,8 +39,8 @@ final class TaskEvents {
     private @Nullable TaskBlock dropped;
 
     // In order; used by the taking thread.
-    private final List<RecordedTask> begun = new ArrayList<>();
-    private final List<RecordedTask> ended = new ArrayList<>();
+    private final ArrayList<RecordedTask> begun = new ArrayList<>();
+    private final ArrayList<RecordedTask> ended = new ArrayList<>();
 
     TaskEvents(Backlog backlog) {
         this.backlog = backlog;
@@ -82,8 +82,10 @@ final class TaskEvents {
 
     /** Sorts the events that have been added, and makes them available to {@link #take}. */
     void collect() {
+        begun.trimToSize(); // otherwise one burst would enlarge the lists for the rest of the run
+        ended.trimToSize();
         move(newlyEnded, ended, RecordedTask::endTime); // first, so that the beginning of each of these is there too
-        for (RecordedTask task : startedInStall) {
+        for (RecordedTask task : List.copyOf(startedInStall)) {
             if (startedInStall.remove(task)) {
                 backlog.add();
                 begun.add(task);

@@ -56,6 +56,7 @@ function showAttempts(runs, retries) {
   const sentences = [];
   if (retried) sentences.push(`${tasksWere(retried)} retried; ${number(retriedWell)} eventually succeeded.`);
   if (hedged) sentences.push(`${tasksWere(hedged)} hedged; the hedge won ${plural(hedgeWon, 'time')}.`);
+  if (runs.some(run => run.mergedRetries[0])) sentences.push('The causes below cover only individually recorded tasks.');
   byId('attempts').hidden = !sentences.length;
   fill(byId('retries'), element('p', {}, sentences.join(' ')), causeList(retries, 'retried'));
 }
