@@ -250,7 +250,8 @@ public sealed interface Context permits CancellableContext, ContextNode {
      * of the thread that registered it, but does not see the values that a policy {@linkplain FanOut#withPropagator propagates} to tasks.
      * Any exception it throws is logged and otherwise ignored.
      *
-     * @return a registration to close when the action is no longer needed, typically with try-with-resources
+     * @return a registration to close when the action is no longer needed, typically with try-with-resources. Until then, a
+     *     long-lived context keeps the action in memory
      */
     Registration onCancel(Consumer<? super Throwable> action);
 

@@ -38,7 +38,7 @@ public sealed interface TaskForms permits CallForms {
         return Forms.map(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #map(Collection, TaskFunction)}, for elements from an iterator. */
+    /** Like {@link #map(Collection, TaskFunction)}, for elements from an iterator. Keeps all results in memory. */
     default <T, R extends @Nullable Object, X extends Exception> List<R> map(
             Iterator<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
@@ -122,7 +122,7 @@ public sealed interface TaskForms permits CallForms {
         return Forms.outcomes(Policy.planOf(this), TaskInput.<T>of(tasks), function);
     }
 
-    /** Like {@link #outcomes(Collection, TaskFunction)}, for elements from an iterator. */
+    /** Like {@link #outcomes(Collection, TaskFunction)}, for elements from an iterator. Keeps all outcomes in memory. */
     default <T, R extends @Nullable Object> List<Outcome<R>> outcomes(
             Iterator<? extends T> tasks, TaskFunction<? super T, ? extends R, ?> function)
             throws InterruptedException {

@@ -203,7 +203,7 @@ public final class RemoteFanOut {
         return forms.<T, R, List<R>>run(TaskInput.of(tasks), tasks, function, Forms::map);
     }
 
-    /** Like {@link #map(Collection, RemoteFunction)}, for tasks from an iterator. */
+    /** Like {@link #map(Collection, RemoteFunction)}, for tasks from an iterator. Keeps all results in memory. */
     public <T, R extends @Nullable Object, X extends Exception> List<R> map(Iterator<? extends T> tasks, RemoteFunction<? super T, ? extends R, X> function)
             throws X, InterruptedException {
         return forms.<T, R, List<R>>run(TaskInput.of(tasks), List.of(), function, Forms::map);
@@ -264,7 +264,7 @@ public final class RemoteFanOut {
         return forms.<T, R, List<Outcome<R>>>run(TaskInput.of(tasks), tasks, function, Forms::outcomes);
     }
 
-    /** Like {@link #outcomes(Collection, RemoteFunction)}, for tasks from an iterator. */
+    /** Like {@link #outcomes(Collection, RemoteFunction)}, for tasks from an iterator. Keeps all outcomes in memory. */
     public <T, R extends @Nullable Object> List<Outcome<R>> outcomes(Iterator<? extends T> tasks, RemoteFunction<? super T, ? extends R, ?> function)
             throws InterruptedException {
         return forms.<T, R, List<Outcome<R>>>run(TaskInput.of(tasks), List.of(), function, Forms::outcomes);

@@ -74,7 +74,7 @@ public abstract sealed class Sinks<T> permits Stages {
         this.<@Nullable Object>run("forEach", pull -> FoldingSinks.forEach(pull, each));
     }
 
-    /** Returns all elements in an unmodifiable list. */
+    /** Returns all elements in an unmodifiable list. Memory use grows with the input. */
     public final List<T> toList() throws InterruptedException {
         return run("toList", FoldingSinks::<T>toList);
     }

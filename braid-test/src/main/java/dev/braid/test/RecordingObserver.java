@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * An observer that records run and task events for later assertions.
+ * An observer that records run and task events for later assertions. It keeps all of them in memory.
  *
  * <pre>{@code
  * var observer = new RecordingObserver();

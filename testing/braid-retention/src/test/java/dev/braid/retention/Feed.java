@@ -1,0 +1,108 @@
+package dev.braid.retention;
+
+import dev.braid.TaskConsumer;
+import dev.braid.pipeline.Pipeline;
+import dev.braid.retention.Census.Growth;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The input of a program: distinct numbers, until it is known whether the program retains them. Thread-safe.
+ *
+ * <p>The feed counts the reachable objects after N and 10 N elements, while the program is running. A leak grows with the input, whereas
+ * the contents of buffers depend on the scheduler but are bounded. So if the counts differ, the feed first pauses to let buffers drain,
+ * and then continues to 200 N elements, where its tolerance exceeds what any program here can buffer.
+ */
+final class Feed {
+
+    private static final long N = 1_000;
+
+    /** A program may gain one object per this many elements. Every fourth element fails, so one object per failure is a leak. */
+    private static final int ELEMENTS_PER_OBJECT = 5;
+
+    /** Less than the size of a reference. */
+    private static final int ARRAY_BYTES_PER_ELEMENT = 3;
+
+    private static final long POLL_NANOS = 50_000_000;
+
+    private final boolean growsByDesign;
+    private long count;
+    private @Nullable Census baseline;
+    private @Nullable Growth growth;
+    private boolean isExhausted;
+
+    /** @param growsByDesign whether the first sign of growth is enough */
+    Feed(boolean growsByDesign) {
+        this.growsByDesign = growsByDesign;
+    }
+
+    /** Returns the next element, or null at the end. */
+    synchronized @Nullable Long poll() {
+        if (isExhausted) {
+            return null;
+        }
+        if (count == N) {
+            baseline = new Census();
+        } else if (count == 10 * N) {
+            measure(growsByDesign ? Duration.ZERO : Duration.ofMillis(300));
+            isExhausted = growsByDesign || isFlat();
+        } else if (count == 200 * N) {
+            measure(Duration.ofSeconds(20));
+            isExhausted = true;
+        }
+        return isExhausted ? null : count++;
+    }
+
+    private void measure(Duration patience) {
+        long deadline = System.nanoTime() + patience.toNanos();
+        growth = Objects.requireNonNull(baseline).growthSince();
+        while (!isFlat() && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(POLL_NANOS);
+            growth = baseline.growthSince();
+        }
+    }
+
+    /** Returns whether the latest census has found no growth. */
+    synchronized boolean isFlat() {
+        long elements = count - N;
+        return growth != null
+                && growth.objects() < elements / ELEMENTS_PER_OBJECT
+                && growth.arrayBytes() < elements * ARRAY_BYTES_PER_ELEMENT;
+    }
+
+    synchronized boolean isExhausted() {
+        return isExhausted;
+    }
+
+    Stream<Long> stream() {
+        return Stream.generate(this::poll).takeWhile(Objects::nonNull);
+    }
+
+    Iterator<Long> iterator() {
+        return stream().iterator();
+    }
+
+    Pipeline<Long> pipeline() {
+        return Pipeline.from(iterator());
+    }
+
+    /** Reads one element of this feed for each element of an endless pipeline. */
+    void drain(Pipeline<?> endless) throws InterruptedException {
+        endless.takeWhile(_ -> poll() != null).count();
+    }
+
+    <X extends Exception> void forEach(TaskConsumer<Long, X> action) throws X, InterruptedException {
+        for (Long next = poll(); next != null; next = poll()) {
+            action.accept(next);
+        }
+    }
+
+    @Override
+    public synchronized String toString() {
+        return "from " + N + " to " + count + " elements: " + growth;
+    }
+}

@@ -1,0 +1,24 @@
+package dev.braid.retention;
+
+import dev.braid.TaskConsumer;
+
+/**
+ * A program that reads a feed to its end.
+ *
+ * @param growsByDesign whether it must retain its elements, which its Javadoc then says
+ */
+record Program(String name, boolean growsByDesign, TaskConsumer<Feed, Exception> body) {
+
+    static Program flat(String name, TaskConsumer<Feed, Exception> body) {
+        return new Program(name, false, body);
+    }
+
+    Program growing() {
+        return new Program(name, true, body);
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,92 @@
+package dev.braid.retention;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.TaskForms;
+import dev.braid.engine.RemoteFanOut;
+import dev.braid.pipeline.Pipeline;
+import dev.braid.pipeline.Sinks;
+import dev.braid.pipeline.Stages;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What a program retains does not grow with the length of its input, unless it grows by design. {@link Feed} explains the measurement. */
+class RetentionTest {
+
+    @TempDir
+    private static Path directory;
+
+    static List<Program> observers() {
+        return ObserverPrograms.all(directory);
+    }
+
+    @ParameterizedTest
+    @MethodSource({
+        "dev.braid.retention.SourcePrograms#all",
+        "dev.braid.retention.StagePrograms#all",
+        "dev.braid.retention.SinkPrograms#all",
+        "dev.braid.retention.FormPrograms#all",
+        "dev.braid.retention.LongLivedPrograms#all",
+        "observers"
+    })
+    void P8_memory_grows_with_the_input_only_by_design(Program program) throws Exception {
+        var feed = new Feed(program.growsByDesign());
+
+        program.body().accept(feed);
+
+        assertThat(feed.isExhausted()).as("%s has read all its input", program).isTrue();
+        assertThat(feed.isFlat()).as("%s is flat; %s", program, feed).isEqualTo(!program.growsByDesign());
+    }
+
+    @Test
+    void every_source_stage_sink_and_form_has_a_program() throws IOException {
+        Predicate<Method> takesIterator = method -> Arrays.asList(method.getParameterTypes()).contains(Iterator.class);
+
+        assertCalls(SourcePrograms.class, Pipeline.class, method -> Modifier.isStatic(method.getModifiers()));
+        assertCalls(StagePrograms.class, Stages.class, _ -> true);
+        assertCalls(SinkPrograms.class, Sinks.class, _ -> true);
+        assertCalls(FormPrograms.class, TaskForms.class, takesIterator);
+        assertCalls(FormPrograms.class, RemoteFanOut.class, takesIterator);
+    }
+
+    /** Asserts that {@code programs} refers to each wanted public method of {@code api}, including each overload. */
+    private static void assertCalls(Class<?> programs, Class<?> api, Predicate<Method> isWanted) throws IOException {
+        List<String> methods = Arrays.stream(api.getDeclaredMethods())
+                .filter(method -> Modifier.isPublic(method.getModifiers()) && isWanted.test(method))
+                .map(method -> method.getName()
+                        + MethodType.methodType(method.getReturnType(), method.getParameterTypes()).descriptorString())
+                .toList();
+
+        assertThat(methods).as("the methods of %s", api).isNotEmpty().isSubsetOf(calledBy(programs));
+    }
+
+    private static Set<String> calledBy(Class<?> type) throws IOException {
+        Set<String> called = new HashSet<>();
+        try (InputStream in = Objects.requireNonNull(type.getResourceAsStream(type.getSimpleName() + ".class"))) {
+            for (PoolEntry entry : ClassFile.of().parse(in.readAllBytes()).constantPool()) {
+                if (entry instanceof MemberRefEntry member && member.owner().asInternalName().startsWith("dev/braid/")) {
+                    called.add(member.name().stringValue() + member.type().stringValue());
+                }
+            }
+        }
+        return called;
+    }
+}
