@@ -133,11 +133,11 @@ class EndlessRunTest {
     @Test
     void a_summary_includes_the_tasks_that_had_been_merged_into_blocks() throws Exception {
         var dashboard = new Dashboard(3_500_000);
-        while (!dashboard.lines().getLast().contains("\"summary\"")) {
+        while (tasks < 1_000_000 && dashboard.lines().stream().noneMatch(line -> line.contains("\"summary\""))) {
             dashboard.runTasks(10_000);
         }
 
-        assertThat(tasks).as("more than are listed individually").isGreaterThan(110_000);
+        assertThat(tasks).as("more than are listed individually").isBetween(110_001L, 999_999L);
         assertRight(LogTotals.of(dashboard.lines()));
     }
 
