@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * recorder reads its own clock when a function is called and when it returns, so attempts fall within their task, and tasks in one lane
  * never overlap.
  *
- * <p>If the views fall behind, the {@link Backlog} makes tasks wait. They do not help, because a view might block them indefinitely.
+ * <p>If the views fall behind, the {@link Backlog} makes tasks wait, or drops them if a view has stalled.
  */
 public final class Recorder implements Observer {
 

@@ -3,10 +3,12 @@ package dev.braid.view.internal.model;
 import static java.time.Duration.ZERO;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofNanos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.CancellableContext;
+import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Observer.End;
@@ -35,6 +37,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tasks that finish faster than a trace is written. A report shares the recorder, as with {@code braid run --trace … --report …}. */
@@ -51,6 +54,13 @@ class BacklogTest {
     private final CompletableFuture<Boolean> diskResponds = new CompletableFuture<>();
     private final List<String> trace = new ArrayList<>();
     private final List<String> report = new ArrayList<>();
+
+    /** A recorder's thread sleeps for a day, and keeps this test reachable. */
+    @AfterEach
+    void releaseFiles() {
+        trace.clear();
+        report.clear();
+    }
 
     private static Throwable withoutStack(Throwable thrown) {
         thrown.setStackTrace(new StackTraceElement[0]);
@@ -101,7 +111,10 @@ class BacklogTest {
 
     /** Returns a thread that runs {@code work}, once it waits for the recorder or has finished. */
     private static Thread startUntilBlocked(Runnable work) {
-        Thread thread = Thread.ofPlatform().daemon().start(work);
+        return awaitBlocked(Thread.ofPlatform().daemon().start(work));
+    }
+
+    private static Thread awaitBlocked(Thread thread) {
         while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
             LockSupport.parkNanos(100_000);
         }
@@ -148,20 +161,32 @@ class BacklogTest {
 
     @Test
     void P4_a_cancelled_run_does_not_wait_for_the_writer() throws Exception {
-        RecordedRun run = start(recorder(diskResponds::join));
+        Recorder recorder = Recorder.inBackground(ofDays(1), List.of(new TraceLog(sink(_ -> diskResponds.join()), 0)));
+        FanOut policy = FanOut.limit(1).withGrace(ofDays(1)).withObserver(recorder);
         CancellableContext context = Context.current().withCancel();
-        var tasks = new FutureTask<>(() -> context.call(() -> {
-            runTasks(run, 25_001);
-            return true;
-        }));
-        startUntilBlocked(tasks);
+        var worker = new CompletableFuture<Thread>();
+        var call = new FutureTask<>(() -> context.call(() -> policy.map(IntStream.range(0, TASKS).iterator(), task ->
+                task == 25_000 && worker.complete(Thread.currentThread()))));
+        Thread.ofPlatform().daemon().start(call);
+        awaitBlocked(worker.get());
 
         context.cancel();
 
-        assertThat(tasks.get()).isTrue();
+        assertThatThrownBy(call::get).hasCauseInstanceOf(CancelledException.class);
         diskResponds.complete(true);
-        finish(run);
-        assertThat(tracedTasks("")).isEqualTo(25_001);
+    }
+
+    @Test
+    void the_policy_decides_how_long_a_stall_blocks_its_tasks() throws Exception {
+        FanOut policy = FanOut.limit(1).withGrace(ofNanos(10_000)).withObserver(recorder(diskResponds::join));
+
+        policy.forEach(IntStream.rangeClosed(1, TASKS).iterator(), task -> {
+            if (task == TASKS) {
+                diskResponds.complete(true);
+            }
+        });
+
+        assertThat(droppedFromTrace("succeeded")).isPositive().isEqualTo(TASKS - tracedTasks(""));
     }
 
     @Test
