@@ -35,6 +35,7 @@ public final class DebouncePull extends PrefetchingPull {
     @Override
     public Object next() throws Exception {
         Host host = CurrentContext.host();
+        long now = host.nanoTime();
         while (true) {
             Object ready = latest.poll();
             if (ready != null) {
@@ -43,14 +44,16 @@ public final class DebouncePull extends PrefetchingPull {
             if (deferred.isWaiting()) {
                 return deferred.release();
             }
-            Object next = deferred.next(() -> latest.isHolding() ? take(quietEnd - host.nanoTime()) : take());
+            long remaining = quietEnd - now;
+            Object next = deferred.next(() -> latest.isHolding() ? take(remaining) : take());
+            now = host.nanoTime();
             if (next != null) {
                 Ownership.release(latest.add(next));
-                quietEnd = host.nanoTime() + quietNanos;
+                quietEnd = now + quietNanos;
             } else if (deferred.isFailedElement()) {
                 latest.add(deferred.release());
                 boolean isFlooded = latest.readyCount() > 0; // then take() may never time out
-                if (isFlooded && host.nanoTime() - quietEnd >= 0) {
+                if (isFlooded && now - quietEnd >= 0) {
                     latest.flush();
                 }
             } else {

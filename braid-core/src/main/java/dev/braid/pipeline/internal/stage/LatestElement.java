@@ -1,6 +1,5 @@
 package dev.braid.pipeline.internal.stage;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.pipeline.internal.graph.Lane;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
 import dev.braid.pipeline.internal.graph.Signal;
@@ -10,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the latest element of a stream until it is {@linkplain #flush flushed} or replaced, for {@code sample} and {@code debounce}.
- * Thread-safe.
+ * Not thread-safe.
  *
  * <p>Failed elements are never dropped, and do not replace the held element. To preserve the order, they wait behind it, and become ready
  * when it is flushed or replaced. If too many wait, the oldest overtakes it, because blocking the source would make the element stale.
@@ -18,18 +17,15 @@ import org.jspecify.annotations.Nullable;
 final class LatestElement {
 
     /** The failed and flushed elements that may be passed on. */
-    @GuardedBy("this")
     private final Queue<Object> ready = new ArrayDeque<>();
 
-    @GuardedBy("this")
     private @Nullable Object held;
 
     /** The failed elements that arrived after {@link #held}. */
-    @GuardedBy("this")
     private final Queue<Object> behind = new ArrayDeque<>();
 
     /** Adds an element or a failed element. Returns the element that it replaces, which the caller must release, or null. */
-    synchronized @Nullable Object add(Object next) {
+    @Nullable Object add(Object next) {
         if (next instanceof Signal) {
             (held == null ? ready : behind).add(next);
             if (behind.size() > Lane.CAPACITY) {
@@ -44,7 +40,7 @@ final class LatestElement {
     }
 
     /** Makes the held element ready, followed by the failed elements behind it. Returns whether there was one. */
-    synchronized boolean flush() {
+    boolean flush() {
         if (held == null) {
             return false;
         }
@@ -54,7 +50,6 @@ final class LatestElement {
         return true;
     }
 
-    @GuardedBy("this")
     private void moveBehindToReady() {
         while (!behind.isEmpty()) {
             ready.add(behind.remove());
@@ -62,20 +57,20 @@ final class LatestElement {
     }
 
     /** Takes the next element or failed element that is ready, or returns null. */
-    synchronized @Nullable Object poll() {
+    @Nullable Object poll() {
         return ready.poll();
     }
 
-    synchronized boolean isHolding() {
+    boolean isHolding() {
         return held != null;
     }
 
-    synchronized int readyCount() {
+    int readyCount() {
         return ready.size();
     }
 
     /** Releases all elements. Called when no more are added. */
-    synchronized void close(PipelineCloser closing) {
+    void close(PipelineCloser closing) {
         flush();
         while (!ready.isEmpty()) {
             closing.release(ready.remove());

@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.stage;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.host.Host;
 import dev.braid.pipeline.internal.graph.ArgumentChecks;
@@ -18,6 +19,7 @@ import dev.braid.pipeline.internal.graph.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Returns the latest element of each fixed interval, and always the final element. */
 public final class SamplePull extends Pull {
@@ -28,9 +30,11 @@ public final class SamplePull extends Pull {
     private final long period;
     private final Gate gate = new Gate();
     private final Gate writerGate = new Gate();
-    private final LatestElement latest = new LatestElement();
     private final StageTask task;
     private boolean started;
+
+    @GuardedBy("this")
+    private final LatestElement latest = new LatestElement();
 
     /** The end of the current interval, in nanoseconds on the host's clock. */
     private long intervalEnd;
@@ -52,16 +56,23 @@ public final class SamplePull extends Pull {
     }
 
     private boolean feed() throws Exception {
-        BooleanSupplier hasRoom = () -> latest.readyCount() < Lane.CAPACITY;
         for (Object next = input.next(); next != Signal.END; next = input.next()) {
-            Object replaced = latest.add(next);
+            Object replaced = add(next);
             gate.wake();
             Ownership.release(replaced);
-            if (!hasRoom.getAsBoolean()) { // the stages downstream do not keep up with the failed elements
-                inputSegment.await(writerGate, hasRoom, Wait.forElement(hasRoom, List.of(segment)));
+            if (!hasRoom()) { // the stages downstream do not keep up with the failed elements
+                inputSegment.await(writerGate, this::hasRoom, Wait.forElement(this::hasRoom, List.of(segment)));
             }
         }
         return true;
+    }
+
+    private synchronized @Nullable Object add(Object next) {
+        return latest.add(next);
+    }
+
+    private synchronized boolean hasRoom() {
+        return latest.readyCount() < Lane.CAPACITY;
     }
 
     @Override
@@ -74,14 +85,8 @@ public final class SamplePull extends Pull {
         }
         while (true) {
             boolean inputEnded = task.isEnded();
-            long overdue = host.nanoTime() - intervalEnd;
-            if (!isElementReady && (inputEnded || overdue >= 0)) {
-                isElementReady = latest.flush();
-                intervalEnd += period * (1 + Math.max(0, overdue) / period);
-            }
-            Object next = latest.poll();
+            Object next = poll(host.nanoTime(), inputEnded);
             if (next != null) {
-                isElementReady &= next instanceof Signal;
                 writerGate.wake();
                 return forward(next);
             }
@@ -93,22 +98,42 @@ public final class SamplePull extends Pull {
         }
     }
 
+    /** Takes the next element or failed element that is due, or returns null. */
+    private synchronized @Nullable Object poll(long now, boolean inputEnded) {
+        if (!isElementReady && (inputEnded || now - intervalEnd >= 0)) {
+            isElementReady = latest.flush();
+            intervalEnd += period * (1 + Math.max(0, now - intervalEnd) / period);
+        }
+        Object next = latest.poll();
+        isElementReady &= next instanceof Signal;
+        return next;
+    }
+
     private void awaitChange(Host host) throws InterruptedException {
-        BooleanSupplier isReady = () -> latest.readyCount() > 0 || task.isEnded();
-        if (latest.isHolding()) {
+        if (isHolding()) {
             segment.beforeWaiting();
-            gate.await(isReady, intervalEnd - host.nanoTime());
+            gate.await(this::isReady, intervalEnd - host.nanoTime());
         } else { // perhaps no element will ever arrive, so wait where the deadlock detector sees it
-            BooleanSupplier hasInput = () -> latest.isHolding() || isReady.getAsBoolean();
+            BooleanSupplier hasInput = () -> isHolding() || isReady();
             segment.await(gate, hasInput, Wait.forElement(hasInput, List.of(inputSegment)));
             intervalEnd += period * Math.ceilDiv(Math.max(0, host.nanoTime() - intervalEnd), period);
         }
     }
 
+    private synchronized boolean isHolding() {
+        return latest.isHolding();
+    }
+
+    private synchronized boolean isReady() {
+        return latest.readyCount() > 0 || task.isEnded();
+    }
+
     @Override
     public void close(PipelineCloser closing) {
         task.close(closing);
-        latest.close(closing);
+        synchronized (this) {
+            latest.close(closing);
+        }
         input.close(closing);
     }
 }
