@@ -11,6 +11,7 @@ import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
+import dev.braid.Observer;
 import dev.braid.Permits;
 import dev.braid.Retry;
 import dev.braid.TaskRunnable;
@@ -221,8 +222,21 @@ class BrowserTest {
         ReportWriter page = reportWriter(name);
         VirtualTime.run(() -> {
             LongSupplier clock = () -> VirtualTime.elapsed().toNanos();
-            program.run(FanOut.limit(4).withObserver(new Recorder(ofDays(1), List.of(new RunLog(page, ofSeconds(1), 0, clock)), clock)));
+            var recorder = new Recorder(ofDays(1), List.of(new RunLog(page, ofSeconds(1), 0, clock)), clock);
+            program.run(FanOut.limit(4).withObserver(recorder).withObserver(draining(recorder)));
         });
+    }
+
+    /** Keeps the backlog small. A large one would wake the recorder's own thread, which cannot read the virtual clock. */
+    private static Observer draining(Recorder recorder) {
+        return new Observer() {
+            @Override
+            public void taskStarted(Task task) {
+                if (task.index() % 5_000 == 4_999) {
+                    recorder.update();
+                }
+            }
+        };
     }
 
     private ReportWriter reportWriter(String name) throws IOException {
