@@ -317,7 +317,8 @@ public sealed interface FanOut extends CallForms permits Policy {
     /**
      * Like {@link #withPermits(Permits)}, with several pools, such as connections and bytes. Together they replace any earlier
      * ones. Their order does not matter, and policies cannot deadlock each other. While an attempt waits for one pool or for a rate limit,
-     * other policies can use its permits of the other pools. It reserves them, for a limited time, only if those pools are busy too.
+     * other policies can use its permits of the other pools. It reserves them, for a limited time, only after it or an attempt with
+     * the same limits has had to wait to get its permits back.
      *
      * @throws IllegalArgumentException if two arguments belong to the same pool
      */

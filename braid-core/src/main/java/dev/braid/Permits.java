@@ -141,6 +141,10 @@ public final class Permits {
      * under the same deadline, a waiter whose request has not started gets the exception instead. Only a waiter that uses a bounded view
      * and has a deadline can be displaced, and never an executor's task.
      *
+     * <p>An attempt that gives up its permits to wait for {@linkplain FanOut#withPermits(Permits, Permits...) another limit} may find them
+     * taken afterward, and the queue full. It then displaces a waiter at the back, even one without a deadline, or is rejected if it
+     * cannot. The exception is a command that an executor has accepted, which waits even if that exceeds the bound.
+     *
      * @throws IllegalArgumentException if {@code attempts} is negative
      */
     public Permits withMaxWaiting(int attempts) {
@@ -175,9 +179,9 @@ public final class Permits {
         return request.pool().total();
     }
 
-    /** Returns the number of permits currently held. This can temporarily exceed {@link #total()} after the pool shrinks. */
+    /** Returns the number of permits currently held or reserved. This can temporarily exceed {@link #total()} after the pool shrinks. */
     public int inUse() {
-        return request.pool().held();
+        return request.pool().inUse();
     }
 
     /** Returns the number of permits currently available. */

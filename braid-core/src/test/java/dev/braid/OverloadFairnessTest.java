@@ -24,7 +24,7 @@ class OverloadFairnessTest {
     private final FanOut calls = FanOut.unlimited().withPermits(pool).withTimeout(ofSeconds(1));
 
     @ParameterizedTest
-    @ValueSource(ints = {60, 100, 250})
+    @ValueSource(ints = {60, 100, 250, 400})
     void short_calls_that_share_a_pool_with_too_many_long_ones_are_all_answered(int longCallsPerSecond) {
         FanOut shortCalls = calls.withTimeout(ofSeconds(1)); // an equal policy, but another object
 

@@ -60,7 +60,7 @@ public final class AttemptLayers {
 
     /** Returns the pools and rates of a policy. */
     public static LimitSet limitsOf(SharedLimitOptions shared) {
-        return LimitSet.of(requests(shared.permits(), AttemptAccess.PERMITS), requests(shared.rates(), AttemptAccess.RATE));
+        return new LimitSet(requests(shared.permits(), AttemptAccess.PERMITS), requests(shared.rates(), AttemptAccess.RATE));
     }
 
     private static TaskFunction<Object, @Nullable Object, Exception> limited(

@@ -39,10 +39,6 @@ final class CallHistory {
         this.pricing = pricing;
     }
 
-    boolean isYoung() {
-        return arrivals < SIZE / 4;
-    }
-
     void onArrived() {
         arrivals++;
     }

@@ -9,8 +9,6 @@ final class CallState {
     /** The history of the policy whose attempt was seen first. */
     final CallHistory history;
 
-    boolean wasSkipped;
-
     private long attempts;
     private int unfinishedAttempts;
 
@@ -33,11 +31,6 @@ final class CallState {
     void addAttempt() {
         attempts++;
         unfinishedAttempts++;
-    }
-
-    void removeAttempt() {
-        attempts--;
-        unfinishedAttempts--;
     }
 
     void start(QueueEntry first) {

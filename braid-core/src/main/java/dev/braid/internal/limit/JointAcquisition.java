@@ -1,9 +1,10 @@
 package dev.braid.internal.limit;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.Timer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -11,19 +12,20 @@ import org.jspecify.annotations.Nullable;
  * Takes what one attempt needs from several pools, or from pools and rates. Used by the attempt's thread.
  *
  * <p>The attempt takes the pools in order, and is charged its tokens last, when it starts. If a limit makes it wait, it
- * {@linkplain PoolLanes yields} the permits that it has, so that it blocks nobody and cannot deadlock. Afterward it takes them back, ahead
- * of the pools' queues, because it has had its turn there.
+ * {@linkplain PoolLanes yields} the permits that it has, so that it blocks nobody and cannot deadlock. Afterward it takes them back. If
+ * they are gone, it <em>returns</em> to the front of the pool's queue, because it has had its turn there.
  *
- * <p>In two cases it keeps its permits for a while, under a <em>lease</em>:
+ * <p>Yielded permits may be <em>reserved</em>, so that nobody else takes them:
  * <ul>
- * <li>Between two busy limits, it could miss its turn forever. So when it returns to the front of a queue, it gets a lease for twice the
- *     time that it has spent returning so far.
- * <li>Yielding for a few milliseconds can lose the permits to a task that runs for seconds. So if the wait is short and the pool is
- *     exhausted, it gets a lease for the time that taking them back has recently needed.
+ * <li>From the moment the awaited pool grants its permits until the attempt wakes up. An attempt that finishes thus hands both pools to
+ *     the next one.
+ * <li>Under a <em>lease</em>, when the attempt returns to the front of a queue. It could otherwise starve between two busy limits. The
+ *     lease lasts twice as long as the attempt has spent returning, and covers only pools that are older than the awaited one, so that
+ *     leases block neither each other nor nested calls.
  * </ul>
  *
- * <p>Only pools that are older than the awaited one are leased. Otherwise, attempts would block each other until their leases expired, or
- * block nested calls that take the pools in creation order.
+ * <p>A batch that waits briefly for each token could still lose its permits to a long task every time. So the batch's waiting attempts
+ * inherit the lease, and each may use what is left of it when it is next in line for a token.
  */
 public final class JointAcquisition {
 
@@ -31,30 +33,28 @@ public final class JointAcquisition {
     private final PermitContext[] pools;
     private final @Nullable RateAcquisition rates;
 
-    /** Null unless permits are reserved. While it is set, its timer may yield them, under this object's lock. */
-    @GuardedBy("this")
-    private @Nullable Object lease;
+    /** The index of the limit that the attempt has to wait for. The rates count as the last limit, even if there are none. */
+    private int blocked;
+
+    private long nanosReturning;
+    private @Nullable Timer lease;
 
     /** Computes the costs of an attempt that runs in {@code context}. The set must include a pool. */
     public JointAcquisition(LimitSet limits, Object element, ContextNode context, PermitDemand.@Nullable ExpectedTask task) {
         this.context = context;
-        this.pools = new PermitContext[limits.permits().size()];
-        ContextNode parent = context;
+        List<PermitRequest> requests = limits.inQueueOrder();
+        this.pools = new PermitContext[requests.size()];
         for (int i = 0; i < pools.length; i++) {
-            PermitRequest request = limits.permits().get(i);
-            pools[i] = new PermitContext(parent, request, request.sourceFor(task), element, limits);
-            parent = pools[i];
-            if (i > 0) {
-                pools[i - 1].adopt(pools[i]);
-            }
+            PermitRequest request = requests.get(i);
+            pools[i] = new PermitContext(context, request, request.sourceFor(task), element, i == 0 ? null : pools[i - 1]);
         }
-        this.rates = limits.rates().isEmpty() ? null : new RateAcquisition(limits.rates(), element, parent);
+        this.rates = limits.rates().isEmpty() ? null : new RateAcquisition(limits.rates(), element, holder());
     }
 
     /** Returns the context that the function must run in. */
     public ContextNode functionContext() {
         ContextNode settlement = rates == null ? null : rates.settlementContext();
-        return settlement != null ? settlement : pools[pools.length - 1];
+        return settlement != null ? settlement : holder();
     }
 
     public @Nullable RateAcquisition tokens() {
@@ -63,7 +63,7 @@ public final class JointAcquisition {
 
     /** Returns the context that releases all permits. */
     public PermitContext holder() {
-        return pools[0];
+        return pools[pools.length - 1];
     }
 
     /**
@@ -71,9 +71,18 @@ public final class JointAcquisition {
      * way, the caller must call {@link #onSucceeded} or {@link #onThrew}, and then release the {@link #holder()}.
      */
     public void acquire(Requester requester) throws InterruptedException {
-        int taken = tryTakeAll();
-        if (taken <= pools.length) {
-            awaitAll(taken, requester);
+        while (!tryTakeAll()) {
+            try {
+                if (blocked < pools.length) {
+                    awaitPool(pools[blocked], requester);
+                } else {
+                    awaitTokens(Objects.requireNonNull(rates), requester);
+                }
+            } finally {
+                if (lease != null) {
+                    lease.cancel();
+                }
+            }
         }
         for (PermitContext pool : pools) {
             pool.begin();
@@ -84,116 +93,101 @@ public final class JointAcquisition {
         if (rates != null) {
             rates.onSucceeded();
         }
-        for (int i = pools.length - 1; i >= 0; i--) {
-            pools[i].setSucceeded();
-            pools[i].end();
-        }
+        holder().setSucceeded();
+        holder().end();
     }
 
     public void onThrew() {
         if (rates != null) {
             rates.onThrew();
         }
-        for (int i = pools.length - 1; i >= 0; i--) {
-            pools[i].end();
-        }
+        holder().end();
     }
 
-    /** Returns how many limits were taken before one was unavailable. The rates count as the last limit, even if there are none. */
-    private int tryTakeAll() throws InterruptedException {
-        int taken = 0;
-        while (taken < pools.length && pools[taken].tryTake()) {
-            taken++;
+    private boolean tryTakeAll() throws InterruptedException {
+        blocked = 0;
+        while (blocked < pools.length && tryTake(pools[blocked])) {
+            blocked++;
         }
         Waiter.throwIfCancelled(context); // checked after taking: what made the permits free may have cancelled this thread
-        return taken == pools.length && (rates == null || rates.tryCharge()) ? taken + 1 : taken;
+        return blocked == pools.length && (rates == null || rates.tryCharge());
     }
 
-    private void awaitAll(int firstBlocked, Requester requester) throws InterruptedException {
-        long nanosReturning = 0;
-        for (int blocked = firstBlocked; blocked <= pools.length; blocked = tryTakeAll()) {
-            boolean returning = isReturningTo(blocked);
-            long leaseNanos = Math.max(nanosWorthKeeping(blocked), returning ? 1 + 2 * nanosReturning : 0);
-            Object lane = laneKey(blocked);
-            for (int i = 0; i < pools.length; i++) {
-                if (i != blocked && (leaseNanos == 0 || !mayReserve(i, blocked))) {
-                    pools[i].yieldFor(lane);
-                }
-                if (i > blocked) {
-                    pools[i].repayLoan();
-                }
-            }
-            long start = context.host().nanoTime();
-            if (leaseNanos == 0) {
-                await(blocked, requester);
-            } else {
-                awaitWithLease(blocked, lane, requester, leaseNanos);
-            }
-            nanosReturning += returning ? context.host().nanoTime() - start : 0;
+    private boolean tryTake(PermitContext next) {
+        return next.tryTake(next.weight() > 0 && next.pool().isQueued() ? PoolLanes.keysAt(next.pool(), limits()) : List.of());
+    }
+
+    private void awaitPool(PermitContext awaited, Requester requester) throws InterruptedException {
+        List<Object> limits = limits();
+        List<Object> keys = PoolLanes.keysAt(awaited.pool(), limits);
+        boolean returning = awaited.hasYielded();
+        // An attempt that a lane may hold back must not count as waiting for this pool. It would block others while the pool is free.
+        boolean usesLanes = !returning && (awaited.pool() == limits.getFirst() || awaited.pool().hasLane(keys));
+        yieldAll(usesLanes ? List.of(limits) : List.of(awaited.pool(), limits), returning ? 2 * nanosReturning : 0);
+        claims().forEach(RateClaim::startShortLease);
+        var entry = new QueueEntry(context, requester, awaited.weight());
+        entry.laneKeys = usesLanes ? keys : List.of();
+        entry.listener = this::reserveOtherPools;
+        long start = context.host().nanoTime();
+        awaited.await(entry);
+        long now = context.host().nanoTime();
+        if (entry.leaseEnd != null) {
+            nanosReturning = Math.max(nanosReturning, (entry.leaseEnd - now) / 2);
+        } else if (returning) {
+            nanosReturning += 1 + now - start;
+            pools[0].pool().extendLease(limits, now, 2 * (now - start));
         }
     }
 
-    private boolean isReturningTo(int limit) {
-        return limit < pools.length ? pools[limit].hasYielded() : Objects.requireNonNull(rates).isReturningToFront();
+    private void awaitTokens(RateAcquisition tokens, Requester requester) throws InterruptedException {
+        long start = context.host().nanoTime();
+        boolean returning = nanosReturning > 0 && tokens.isNext();
+        RateClaim awaited = tokens.bottleneck();
+        yieldAll(List.of(awaited.laneKey(), limits()), returning && awaited.expectedWait() < 2 * nanosReturning ? 2 * nanosReturning : 0);
+        tokens.awaitBottleneck(requester, () -> List.of(pools).forEach(PermitContext::leaveLanes));
+        nanosReturning += returning ? context.host().nanoTime() - start : 0;
     }
 
-    /** Returns the time that yielding would probably cost, or 0 if the wait for {@code limit} looks longer. */
-    private long nanosWorthKeeping(int limit) {
-        long nanos = 0;
+    private void yieldAll(List<Object> lanes, long leaseNanos) {
         for (int i = 0; i < pools.length; i++) {
-            if (mayReserve(i, limit) && pools[i].pool().free() < pools[i].weight()) {
-                nanos = Math.max(nanos, pools[i].pool().expectedTakeBackNanos());
+            boolean isOlder = blocked == pools.length || pools[i].pool().id() < pools[blocked].pool().id();
+            if (leaseNanos > 0 && isOlder && !pools[i].hasLostPermits()) {
+                pools[i].reserve();
+            } else {
+                pools[i].cancelReservation();
+            }
+            pools[i].yieldIn(lanes);
+            if (i > blocked) {
+                pools[i].repayLoan();
             }
         }
-        boolean isSoon = limit == pools.length
-                ? Objects.requireNonNull(rates).expectsTokensWithin(nanos)
-                : pools[limit].pool().waiting() < pools[limit].pool().total();
-        return isSoon ? nanos : 0;
-    }
-
-    private boolean mayReserve(int pool, int blocked) {
-        return !pools[pool].hasYielded() && (blocked == pools.length || pools[pool].pool().id() < pools[blocked].pool().id());
-    }
-
-    private Object laneKey(int limit) {
-        if (limit == pools.length) {
-            return Objects.requireNonNull(rates).bottleneck();
-        }
-        return pools[limit].hasYielded() ? pools[limit].pool().returnKey() : pools[limit].pool();
-    }
-
-    private void awaitWithLease(int blocked, Object lane, Requester requester, long nanos) throws InterruptedException {
-        Object current = new Object();
-        setLease(current);
-        Timer timer = context.host().schedule(nanos, () -> expire(current, blocked, lane));
-        try {
-            await(blocked, requester);
-        } finally {
-            setLease(null);
-            timer.cancel();
+        if (leaseNanos > 0) {
+            lease = context.host().schedule(leaseNanos, () -> List.of(pools).forEach(PermitContext::cancelReservation));
         }
     }
 
-    private synchronized void setLease(@Nullable Object current) {
-        lease = current;
-    }
-
-    private synchronized void expire(Object expired, int blocked, Object lane) {
-        for (int i = 0; i < pools.length && lease == expired; i++) {
+    /** Runs under the awaited pool's lock, so it must neither lock another pool nor allocate. */
+    private void reserveOtherPools() {
+        for (int i = 0; i < pools.length; i++) {
             if (i != blocked) {
-                pools[i].yieldFor(lane);
+                pools[i].reserve();
             }
         }
     }
 
-    private void await(int limit, Requester requester) throws InterruptedException {
-        if (limit == pools.length) {
-            Objects.requireNonNull(rates).awaitBottleneck(requester);
-            return;
+    /** Returns the pools and rates that the attempt may have to wait for, in order. */
+    private List<Object> limits() {
+        List<Object> limits = new ArrayList<>();
+        for (PermitContext pool : pools) {
+            if (pool.weight() > 0) {
+                limits.add(pool.pool());
+            }
         }
-        if (rates != null) {
-            rates.onBlockedByPool();
-        }
-        pools[limit].await(context, requester);
+        claims().forEach(claim -> limits.add(claim.laneKey()));
+        return limits;
+    }
+
+    private List<RateClaim> claims() {
+        return rates == null ? List.of() : List.of(rates.claims());
     }
 }

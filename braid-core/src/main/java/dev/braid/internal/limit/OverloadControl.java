@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * their deadlines.
  *
  * <p><b>Calls.</b> All attempts under one deadline succeed or fail together, whether they are the tasks of one run or the successive
- * queries of a request, with or without timeouts of their own. So they are admitted together: once one has been selected, the others are
- * never skipped, and under full pressure they move to the front of the queue. For the same reason, durations cover whole calls.
+ * queries of a request, with or without timeouts of their own. So they are admitted together: once one has been selected, no others
+ * are skipped, and under full pressure they move to the front of the queue. For the same reason, durations cover whole calls.
  */
 final class OverloadControl {
 
@@ -90,25 +90,17 @@ final class OverloadControl {
 
     /** Returns whether {@code entry} should be skipped, because it has too little time left. */
     synchronized boolean isHopeless(QueueEntry entry) {
-        if (entry.selected || !entry.hasDeadline() || callOf(entry).hasStarted()) {
-            return false;
-        }
-        CallState call = callOf(entry);
-        boolean hopeless = isTooLate(entry, call.history);
-        call.wasSkipped |= hopeless;
-        return hopeless;
+        return !entry.selected && entry.hasDeadline() && !callOf(entry).hasStarted() && isTooLate(entry, callOf(entry).history);
     }
 
-    /** Starts the call of a selected entry, unless it has started. Returns whether it has skipped entries that need to be restored. */
-    synchronized boolean startCall(QueueEntry entry) {
+    /** Starts the call of a selected entry, unless it has started. */
+    synchronized void startCall(QueueEntry entry) {
         CallState call = entry.hasDeadline() ? callOf(entry) : null;
-        if (call == null || call.hasStarted()) {
-            return false;
+        if (call != null && !call.hasStarted()) {
+            call.start(entry);
+            updateHistories(call, CallHistory::onStarted);
+            entry.context.deadlineOwner().watchExpiry(() -> onExpired(call));
         }
-        call.start(entry);
-        updateHistories(call, CallHistory::onStarted);
-        entry.context.deadlineOwner().watchExpiry(() -> onExpired(call));
-        return call.wasSkipped;
     }
 
     /** Starts an episode, so that started calls can be told from new ones the next time that the queue is full. */
@@ -130,15 +122,6 @@ final class OverloadControl {
     void onThrew(QueueEntry entry) {
         if (entry.hasDeadline() && entry.ticket != 0) { // rejected calls never queued, and would dilute the share that times out
             onFinished(entry, (long) (DEADLINE_TOLERANCE * entry.budget()));
-        }
-    }
-
-    /** Records that the attempt of {@code entry} has had to queue again, with a new entry. */
-    void onReplaced(QueueEntry entry) {
-        if (entry.call != null) {
-            synchronized (this) {
-                entry.call.removeAttempt();
-            }
         }
     }
 
@@ -191,10 +174,10 @@ final class OverloadControl {
     private boolean isTooLate(QueueEntry entry, CallHistory history) {
         long now = entry.host().nanoTime();
         long own = history.nanosNeeded(now, entry.budget(), pressure());
-        // The policy with the lowest threshold starves the others. So only what all policies need gets a margin, which gives those with
-        // similar durations the same threshold. A young policy's estimate is too noisy to ask for more than that.
+        // The policy with the lowest threshold starves the others. So the margin is large only for what all policies need, which gives
+        // those with similar durations the same threshold.
         long common = Math.min(own, historyOf(PolicyGroup.ALL_POLICIES).nanosNeeded(now, entry.budget(), pressure()));
-        long threshold = Math.max(history.isYoung() ? 0 : own, (long) (common * Math.min(2, 1 + 2 * missing.value())));
+        double threshold = Math.max(own * (1 + missing.value() / 8), common * Math.min(2, 1 + 2 * missing.value()));
         // Any call may spend a third of its slack in the queue. One with a tight deadline would otherwise be skipped in any queue.
         return entry.deadline() - now < threshold && now - entry.arrivedAt > (entry.budget() - history.median()) / 3;
     }

@@ -17,8 +17,8 @@ public final class PermitContext extends HoldingContext {
     private final PermitSource source;
     private final int weight;
 
-    /** All limits of the attempt; null if it needs only this pool. */
-    private final @Nullable LimitSet limits;
+    /** The same attempt's permits in the previous pool, which end and are released together with these; null if there are none. */
+    private final @Nullable PermitContext previous;
 
     /** Null unless the code is a part, which may borrow and lend its permits. */
     private final PermitLoans.@Nullable Account account;
@@ -26,13 +26,13 @@ public final class PermitContext extends HoldingContext {
     /** Null if the code did not have to wait. */
     private @Nullable QueueEntry entry;
 
-    /** The permits that the same attempt holds in the next pool; null if there are none. */
-    private @Nullable PermitContext inner;
-
     private Holding holding = Holding.NOTHING;
 
-    /** The key of the lane in which the permits were last yielded. */
-    private @Nullable Object lane;
+    /** The lanes in which the permits count while they are yielded. */
+    private List<Object> yieldedIn = List.of();
+
+    /** The weight while the permits are reserved, and otherwise 0. Written by any thread, under this object's lock. */
+    private volatile int reserved;
 
     private boolean isTimed;
     private long begunAt;
@@ -41,11 +41,11 @@ public final class PermitContext extends HoldingContext {
     /** What the pool learns from this code: how long it took, or a value that {@link AdaptiveLimit} has in place of that. */
     private long latency = AdaptiveLimit.CANCELLED;
 
-    PermitContext(ContextNode parent, PermitRequest request, PermitSource source, Object element, @Nullable LimitSet limits) {
-        super(parent);
+    PermitContext(ContextNode parent, PermitRequest request, PermitSource source, Object element, @Nullable PermitContext previous) {
+        super(previous == null ? parent : previous);
+        this.previous = previous;
         this.request = request;
         this.source = source;
-        this.limits = limits;
         this.weight = request.weightOf(element);
         this.account = element instanceof PermitLoans.Borrower part ? part.openAccount(this) : null;
     }
@@ -71,9 +71,9 @@ public final class PermitContext extends HoldingContext {
     /** Waits for the permits and takes them. Throws as {@link Waiter#await()} does, or if the queue is full; then it has taken none. */
     void acquire(ContextNode outer, Requester requester) throws InterruptedException {
         try {
-            if (!tryTake()) {
+            if (!tryTake(List.of())) {
                 Waiter.throwIfCancelled(outer); // a cancelled attempt must not be reported as rejected
-                await(outer, requester);
+                await(new QueueEntry(outer, requester, weight));
             }
             Waiter.throwIfCancelled(outer); // checked last: what made the permits free may have cancelled this thread
         } catch (Throwable thrown) {
@@ -86,31 +86,32 @@ public final class PermitContext extends HoldingContext {
     boolean tryAcquire(ContextNode outer) throws InterruptedException {
         Waiter.throwIfCancelled(outer);
         begin();
-        return tryTake();
+        return tryTake(List.of());
     }
 
     /** Takes the permits, or takes them back, if that needs no wait. Returns whether the attempt has them. */
-    boolean tryTake() {
+    boolean tryTake(List<Object> laneKeys) {
         if (weight == 0 || holding == Holding.OWN || holding == Holding.BORROWED) {
             return true;
         }
-        if (hasYielded() ? pool().tryTakeBack(weight, Objects.requireNonNull(lane)) : source.tryTake(weight, limits)) {
+        if (hasYielded()) {
+            synchronized (pool()) { // or others would count the permits as both held and yielded
+                if (pool().tryTakeBack(weight, reserved)) {
+                    leaveLanes();
+                    holding = Holding.OWN;
+                }
+            }
+        } else if (source.tryTake(weight, laneKeys)) {
             holding = Holding.OWN;
         }
         return holding == Holding.OWN;
     }
 
     /** Waits for the pool or for a loan, whichever comes first. This context must be released even if the wait throws. */
-    void await(ContextNode outer, Requester requester) throws InterruptedException {
-        var queued = new QueueEntry(outer, requester, weight);
+    void await(QueueEntry queued) throws InterruptedException {
         try {
             TaskWorker.beginWaitOfCaller(() -> request.describeWait(queued));
-            if (account != null && account.requestLoan(queued.waiter)) {
-                return;
-            }
-            if (hasYielded()) {
-                awaitReturn(queued);
-            } else {
+            if (account == null || !account.requestLoan(queued.waiter)) {
                 awaitTurn(queued);
             }
         } finally {
@@ -123,9 +124,10 @@ public final class PermitContext extends HoldingContext {
     }
 
     private void awaitTurn(QueueEntry queued) throws InterruptedException {
-        entry = queued;
-        queued.laneKeys = limits == null ? List.of() : limits.laneKeysAt(pool());
-        queued.displaceable = request.isBounded() && queued.hasDeadline();
+        leaveLanes();
+        queued.returning = hasYielded();
+        queued.displaceable = request.isBounded();
+        entry = queued.returning ? entry : queued;
         try {
             if (!source.tryEnqueue(queued, request.maxWaiting())) {
                 throw request.rejection(0);
@@ -145,29 +147,43 @@ public final class PermitContext extends HoldingContext {
         }
     }
 
-    private void awaitReturn(QueueEntry queued) throws InterruptedException {
-        queued.laneKeys = List.of(Objects.requireNonNull(lane));
-        long start = host().nanoTime();
-        try {
-            pool().requestBack(queued);
-            queued.waiter.await();
-        } finally {
-            if (pool().finishRequest(queued)) {
-                holding = Holding.OWN;
-            }
-            pool().recordTakeBack(host().nanoTime() - start);
+    /** Lets others use the attempt's own permits, if it has them, while it waits for another limit. They count in these lanes. */
+    void yieldIn(List<Object> lanes) {
+        if (holding == Holding.OWN || hasYielded()) {
+            pool().yieldPermits(weight, yieldedIn, lanes, hasYielded() ? 0 : weight);
+            holding = Holding.YIELDED;
+            yieldedIn = lanes;
         }
     }
 
-    /** Lets others use the attempt's own permits, if it has them, while it waits for another limit. */
-    void yieldFor(Object laneKey) {
-        if (holding == Holding.OWN) {
-            pool().yieldPermits(weight, laneKey);
-            holding = Holding.YIELDED;
-        } else if (holding == Holding.YIELDED) {
-            pool().changeLane(weight, Objects.requireNonNull(lane), laneKey);
+    /** Stops holding back any other attempts with yielded permits. */
+    void leaveLanes() {
+        if (hasYielded()) {
+            setReserved(0);
+            yieldIn(List.of());
         }
-        lane = laneKey;
+        cancelReservation();
+    }
+
+    /** Keeps others from taking the permits that the attempt has yielded, or is about to yield. */
+    void reserve() {
+        setReserved(holding == Holding.OWN || hasYielded() ? weight : 0);
+    }
+
+    void cancelReservation() {
+        if (reserved > 0) {
+            setReserved(0);
+            pool().serve();
+        }
+    }
+
+    private synchronized void setReserved(int permits) {
+        pool().addReserved(permits - reserved);
+        reserved = permits;
+    }
+
+    boolean hasLostPermits() {
+        return hasYielded() && reserved == 0;
     }
 
     boolean hasYielded() {
@@ -197,11 +213,6 @@ public final class PermitContext extends HoldingContext {
         succeeded = true;
     }
 
-    /** Makes this context responsible for the permits that the same attempt holds in the next pool. */
-    void adopt(PermitContext next) {
-        inner = next;
-    }
-
     /** The code has ended. Contexts that are still below this one are linked to the context around it. */
     public void end() {
         if (isTimed && !isCancelled()) {
@@ -215,6 +226,10 @@ public final class PermitContext extends HoldingContext {
             pool().overload().onSucceeded(entry);
         } else if (entry != null) {
             pool().overload().onThrew(entry);
+        }
+        if (previous != null) {
+            previous.succeeded = succeeded;
+            previous.end();
         }
     }
 
@@ -230,28 +245,27 @@ public final class PermitContext extends HoldingContext {
     /** Makes the finished attempt count as a failure, because a retry rule has rejected its result. */
     public void onResultRejected() {
         latency = AdaptiveLimit.FAILED;
-        if (inner != null) {
-            inner.onResultRejected();
+        if (previous != null) {
+            previous.onResultRejected();
         }
     }
 
     @Override
     public void release() {
-        if (inner != null) {
-            inner.release();
-        }
         if (account == null) {
             returnToPool();
         } else {
             account.close();
         }
+        if (previous != null) {
+            previous.release(); // last, so that whoever has been granted these permits can take back those too
+        }
     }
 
     void returnToPool() {
-        if (holding == Holding.OWN) {
-            source.release(weight, latency);
-        } else if (holding == Holding.YIELDED) {
-            source.forfeit(weight, Objects.requireNonNull(lane));
+        leaveLanes();
+        if (holding == Holding.OWN || hasYielded()) {
+            source.release(hasYielded() ? 0 : weight, latency);
         }
         holding = Holding.NOTHING;
     }

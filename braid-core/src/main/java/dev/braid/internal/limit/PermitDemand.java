@@ -2,6 +2,7 @@ package dev.braid.internal.limit;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +74,8 @@ public final class PermitDemand {
     public PermitDemand(PermitRequest request, LimitSet limits, Outlook outlook) {
         this.request = request;
         this.pool = request.pool();
-        this.laneKeys = limits.laneKeysAt(pool);
+        Stream<Object> pools = limits.permits().stream().map(PermitRequest::pool);
+        this.laneKeys = PoolLanes.keysAt(pool, Stream.concat(pools, limits.rates().stream().map(RateRequest::limiter)).toList());
         this.outlook = outlook;
     }
 
@@ -139,7 +141,9 @@ public final class PermitDemand {
                 int unannounced = arriving() - expected;
                 long totalWeight = weightOf(unannounced) + (long) self * weight;
                 if (pool.predictWaiting(unannounced + self, totalWeight, laneKeys) <= request.maxWaiting()) {
-                    return add(weight, concurrency);
+                    Forecast forecast = add(weight, concurrency);
+                    forecast.isAccepted = true;
+                    return forecast;
                 }
                 pool.countRejection();
                 ahead = pool.expected() + unannounced;
@@ -167,6 +171,9 @@ public final class PermitDemand {
 
         @GuardedBy("pool")
         private boolean isStarted;
+
+        /** Whether the submitter was told that the task fits, so that it must get its yielded permits back. */
+        private boolean isAccepted;
 
         private Forecast(DemandGroup group, int weight) {
             this.group = group;
@@ -219,9 +226,9 @@ public final class PermitDemand {
         }
 
         @Override
-        boolean tryTake(int weight, @Nullable LimitSet limits) {
+        boolean tryTake(int weight, List<Object> keys) {
             synchronized (pool) {
-                return arriveIf(pool.tryTake(weight, limits));
+                return arriveIf(pool.tryTake(weight, keys));
             }
         }
 
@@ -229,7 +236,9 @@ public final class PermitDemand {
         boolean tryEnqueue(QueueEntry entry, int maxWaiting) {
             synchronized (pool) {
                 entry.displaceable = false; // the executor has accepted the task
-                return arriveIf(pool.tryEnqueue(entry, maxWaiting));
+                return entry.returning
+                        ? pool.tryEnqueue(entry, forecast.isAccepted ? Integer.MAX_VALUE : maxWaiting)
+                        : arriveIf(pool.tryEnqueue(entry, maxWaiting));
             }
         }
 
@@ -237,14 +246,6 @@ public final class PermitDemand {
         void abandon(QueueEntry entry) {
             synchronized (pool) {
                 pool.abandon(entry);
-                leave();
-            }
-        }
-
-        @Override
-        void forfeit(int weight, Object lane) {
-            synchronized (pool) {
-                pool.forfeit(weight, lane);
                 leave();
             }
         }

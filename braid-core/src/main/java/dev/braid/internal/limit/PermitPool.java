@@ -1,7 +1,6 @@
 package dev.braid.internal.limit;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.braid.internal.host.IntrusiveList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +30,8 @@ public final class PermitPool extends PermitSource {
     /** See {@link #recordCombination}; 0 at first. Written by any thread, because a lost update only affects a heuristic. */
     private volatile long combination;
 
-    /** How long attempts have recently waited to take back their permits. Written by those attempts, also without a lock. */
-    private volatile long nanosToTakeBack;
+    /** The yielded permits that only their attempts may take. Changed by any thread, also under another pool's lock. */
+    private final AtomicLong reserved = new AtomicLong();
 
     /** Finds the size; null if users set it. Guarded by this. */
     private final @Nullable AdaptiveLimit adaptive;
@@ -52,9 +51,9 @@ public final class PermitPool extends PermitSource {
     @GuardedBy("this")
     private final PoolLanes lanes = new PoolLanes(waiting.main());
 
-    /** The attempts that wait to take back yielded permits. They go before the queue, and do not count toward its length. */
+    /** The attempts that wait to take back yielded permits. They go before the rest of the queue. */
     @GuardedBy("this")
-    private final IntrusiveList<QueueEntry> returning = new IntrusiveList<>();
+    private final WaitLine returning = new WaitLine();
 
     @GuardedBy("this")
     private long lastTicket;
@@ -102,11 +101,6 @@ public final class PermitPool extends PermitSource {
         return combination == hash;
     }
 
-    /** Returns the key of the lanes for attempts that wait to take back this pool's permits, rather than in its queue. */
-    Object returnKey() {
-        return id;
-    }
-
     OverloadControl overload() {
         return overload;
     }
@@ -125,6 +119,10 @@ public final class PermitPool extends PermitSource {
         return largest;
     }
 
+    boolean isQueued() {
+        return state.get() >= QUEUED;
+    }
+
     public int total() {
         return total;
     }
@@ -138,7 +136,15 @@ public final class PermitPool extends PermitSource {
     }
 
     public int free() {
-        return Math.max(0, total - held());
+        return (int) Math.max(0, total - taken());
+    }
+
+    public int inUse() {
+        return Math.max(held(), total - free());
+    }
+
+    private long taken() {
+        return held() + reserved.get();
     }
 
     public synchronized int waiting() {
@@ -157,6 +163,7 @@ public final class PermitPool extends PermitSource {
     public synchronized void resize(int permits) {
         total = permits;
         largest = Math.max(largest, permits);
+        lanes.onResized();
         serve();
     }
 
@@ -176,22 +183,21 @@ public final class PermitPool extends PermitSource {
     /** Returns the length of the queue once the expected attempts and these further ones have arrived; 0 if none of them has to wait. */
     synchronized long predictWaiting(int attempts, long weight, List<Object> laneKeys) {
         long arriving = expected + (long) attempts;
-        if (isAnyoneAhead(laneKeys)) {
-            return waiting.size() + arriving;
+        if (next() != null) {
+            return waiting() + arriving;
         }
-        long used = held() + lanes.yielded(laneKeys);
+        long used = unavailableTo(laneKeys);
         long served = arriving == 0 ? 0 : Math.clamp(arriving * (total - used) / (expectedWeight + weight), used == 0 ? 1 : 0, arriving);
-        return served == arriving ? 0 : waiting.size() + arriving - served;
+        return served == arriving ? 0 : waiting() + arriving - served;
     }
 
     @Override
-    boolean tryTake(int weight, @Nullable LimitSet limits) {
-        return tryTakeUnqueued(weight)
-                || (hasRoomFor(held(), weight) && tryPass(weight, limits == null ? List.of() : limits.laneKeysAt(this)));
+    boolean tryTake(int weight, List<Object> laneKeys) {
+        return tryAdd(weight, QUEUED) || (hasRoomFor(held(), weight) && tryPass(weight, laneKeys));
     }
 
-    private boolean tryTakeUnqueued(int weight) {
-        for (long now = state.get(); now < QUEUED && hasRoomFor(held(now), weight); now = state.get()) {
+    private boolean tryAdd(int weight, long stateLimit) {
+        for (long now = state.get(); now < stateLimit && hasRoomFor(held(now), weight); now = state.get()) {
             if (state.compareAndSet(now, now + weight)) {
                 return true;
             }
@@ -201,22 +207,25 @@ public final class PermitPool extends PermitSource {
 
     /** Takes permits that none of the waiting attempts can use. */
     private synchronized boolean tryPass(int weight, List<Object> laneKeys) {
-        if (state.get() < QUEUED) {
-            return tryTakeUnqueued(weight);
-        }
-        if (isAnyoneAhead(laneKeys) || !hasRoomFor(held() + lanes.yielded(laneKeys), weight)) {
-            return false;
-        }
-        state.getAndAdd(weight);
-        return true;
+        return next() == null && hasRoomFor(unavailableTo(laneKeys), weight) && tryAdd(weight, Long.MAX_VALUE);
+    }
+
+    @GuardedBy("this")
+    private long unavailableTo(List<Object> laneKeys) {
+        return held() + Math.max(reserved.get(), lanes.unavailableTo(laneKeys)); // reserved permits may count in these lanes too
+    }
+
+    /** Takes back yielded permits, of which {@code own} are reserved. They still count as yielded and reserved afterward. */
+    synchronized boolean tryTakeBack(int weight, int own) {
+        return (own > 0 || returning.first() == null) && hasRoomFor(taken() - own, weight) && tryAdd(weight, Long.MAX_VALUE);
     }
 
     @Override
     synchronized boolean tryEnqueue(QueueEntry entry, int maxWaiting) {
-        if (waiting.size() < maxWaiting) {
+        if (waiting() < maxWaiting) {
             enqueue(entry);
-        } else if (tryPass((int) entry.cost, entry.laneKeys)) { // permits may have been released meanwhile
-            entry.granted = true;
+        } else if (entry.returning ? tryTakeBack((int) entry.cost, 0) : tryPass((int) entry.cost, entry.laneKeys)) {
+            entry.granted = true; // permits were released meanwhile
             entry.waiter.signal();
         } else {
             rejected++;
@@ -224,7 +233,7 @@ public final class PermitPool extends PermitSource {
             if (victim == null) {
                 return false;
             }
-            waiting.remove(victim);
+            remove(victim);
             victim.displaced = true;
             victim.waiter.signal();
             enqueue(entry);
@@ -239,70 +248,43 @@ public final class PermitPool extends PermitSource {
     @GuardedBy("this")
     private @Nullable QueueEntry victimFor(QueueEntry entry, int maxWaiting) {
         overload.onQueueFull(entry);
-        return waiting.size() == maxWaiting && overload.continuesCall(entry, maxWaiting / 4)
-                ? lanes.last(other -> other.displaceable && !other.selected && !overload.hasStarted(other))
-                : null;
+        if (waiting() != maxWaiting || !(entry.returning || overload.continuesCall(entry, maxWaiting / 4))) {
+            return null;
+        }
+        return lanes.last(
+                other -> other.displaceable && !other.selected && (other.hasDeadline() ? !overload.hasStarted(other) : entry.returning));
     }
 
     @GuardedBy("this")
     private void enqueue(QueueEntry entry) {
         waiting.add(entry, ++lastTicket);
+        if (entry.returning) {
+            returning.place(entry);
+        }
         setQueued(QUEUED);
         serve(); // permits may have been released meanwhile
     }
 
-    /** Lets others use the permits of an attempt that waits for another limit. It must take them back or {@link #forfeit} them. */
-    synchronized void yieldPermits(int weight, Object lane) {
-        lanes.addYielded(lane, weight);
+    /** Returns whether any of these lanes is in use. */
+    synchronized boolean hasLane(List<Object> laneKeys) {
+        return lanes.unavailableTo(laneKeys) > 0;
+    }
+
+    /** Moves the {@code weight} of an attempt that waits for another limit between lanes, and releases the permits that it still holds. */
+    synchronized void yieldPermits(int weight, List<Object> from, List<Object> to, int held) {
+        lanes.moveYielded(weight, from, to);
         setQueued(QUEUED);
-        state.getAndAdd(-weight);
+        state.getAndAdd(-held);
         serve();
     }
 
-    /** Records that an attempt that has yielded its permits now waits for another limit. */
-    synchronized void changeLane(int weight, Object from, Object to) {
-        lanes.addYielded(to, weight);
-        forfeit(weight, from);
+    /** After a decrease, the caller must {@link #serve} the queue. */
+    void addReserved(int change) {
+        reserved.addAndGet(change);
     }
 
-    void recordTakeBack(long nanos) {
-        nanosToTakeBack = Math.max(nanos, nanosToTakeBack);
-    }
-
-    /** Returns how long it may take to get yielded permits back. The estimate decays with each use, unless it is confirmed. */
-    long expectedTakeBackNanos() {
-        long nanos = nanosToTakeBack;
-        nanosToTakeBack = nanos - Math.ceilDiv(nanos, 32);
-        return nanos;
-    }
-
-    synchronized boolean tryTakeBack(int weight, Object lane) {
-        if (!returning.isEmpty() || !hasRoomFor(held(), weight)) {
-            return false;
-        }
-        state.getAndAdd(weight);
-        forfeit(weight, lane);
-        return true;
-    }
-
-    /** Signals the waiter of {@code entry} once it has its yielded permits back. */
-    synchronized void requestBack(QueueEntry entry) {
-        returning.add(entry);
-        serve();
-    }
-
-    /** Finishes a {@link #requestBack}, and returns whether the attempt has its permits back. */
-    synchronized boolean finishRequest(QueueEntry entry) {
-        if (returning.remove(entry)) {
-            serve();
-        }
-        return entry.granted;
-    }
-
-    @Override
-    synchronized void forfeit(int weight, Object lane) {
-        lanes.removeYielded(lane, weight);
-        serve();
+    synchronized void extendLease(List<Object> limits, long now, long nanos) {
+        lanes.extendLease(limits, now, nanos);
     }
 
     @Override
@@ -317,7 +299,7 @@ public final class PermitPool extends PermitSource {
 
     private synchronized void releaseInOrder(int weight, long latency) {
         if (adaptive != null && latency != AdaptiveLimit.CANCELLED) {
-            adaptive.record(latency, weight, held(), next() == null ? 0 : waiting.size());
+            adaptive.record(latency, weight, held(), next() == null ? 0 : waiting());
             total = adaptive.permits();
         }
         state.getAndAdd(-weight);
@@ -326,44 +308,43 @@ public final class PermitPool extends PermitSource {
 
     @Override
     synchronized void abandon(QueueEntry entry) {
-        waiting.remove(entry);
+        remove(entry);
         if (entry.granted) {
             state.getAndAdd(-entry.cost);
         }
         serve(); // it may have blocked later waiters
     }
 
-    @GuardedBy("this")
-    private void serve() {
-        for (QueueEntry next = next(); next != null && hasRoomFor(held(), 1); next = next()) {
-            if (returning.isEmpty() && !waiting.trySelect(next)) {
+    synchronized void serve() {
+        for (QueueEntry next; hasRoomFor(taken(), 1) && (next = next()) != null; ) {
+            boolean selected = next.returning || waiting.trySelect(next);
+            lanes.onMoved(next);
+            if (!selected) {
                 continue;
             }
-            if (!hasRoomFor(held(), next.cost)) {
+            if (!hasRoomFor(taken(), next.cost)) {
                 break;
             }
             state.getAndAdd(next.cost);
-            if (returning.remove(next)) {
-                lanes.removeYielded(next.laneKeys.getFirst(), next.cost);
-            } else {
-                waiting.remove(next);
-            }
+            remove(next);
             next.granted = true;
+            next.listener.run();
             next.waiter.signal();
         }
-        if (waiting.size() == 0 && lanes.isEmpty()) {
+        if (waiting() == 0 && lanes.isEmpty()) {
             setQueued(0);
         }
     }
 
     @GuardedBy("this")
-    private @Nullable QueueEntry next() {
-        return returning.isEmpty() ? lanes.first(free(), total) : returning.first();
+    private void remove(QueueEntry entry) {
+        waiting.remove(entry);
+        lanes.onMoved(entry);
     }
 
     @GuardedBy("this")
-    private boolean isAnyoneAhead(List<Object> laneKeys) {
-        return next() != null || lanes.hasWaiters(laneKeys);
+    private @Nullable QueueEntry next() {
+        return returning.first() == null ? lanes.first(total, held(), reserved.get()) : returning.first();
     }
 
     @GuardedBy("this") // only the lock's holder changes this bit

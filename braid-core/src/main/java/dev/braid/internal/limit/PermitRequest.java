@@ -99,7 +99,7 @@ public record PermitRequest(PermitPool pool, Cost cost, String name, int maxWait
     }
 
     private String describe(int waiting) {
-        return (name.isEmpty() ? "permits" : name + " permits") + " (" + pool.held() + " in use, " + waiting + " waiting)";
+        return (name.isEmpty() ? "permits" : name + " permits") + " (" + pool.inUse() + " in use, " + waiting + " waiting)";
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.braid.internal.limit;
 
-import dev.braid.internal.host.IntrusiveList;
+import dev.braid.internal.host.IntrusiveHeap;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,30 +13,42 @@ import org.jspecify.annotations.Nullable;
  * Keeps the attempts that are delayed by another limit out of the way of a pool's other users. Guarded by its pool.
  *
  * <p>An attempt <em>yields</em> its permits while it waits for another limit. They are then free for everyone except the attempts that
- * need that limit too, and would only follow it there. Those wait in the <em>lane</em> for that limit, and other attempts pass them. So
- * they queue and are rejected as if the permits were still held. Without lanes, a whole backlog would move between two queues whenever the
- * bottleneck changed, and would escape a bound on the pool's queue.
+ * would only follow it there. Those wait in a <em>lane</em>, where they queue and are rejected as if the permits were still held, and other
+ * attempts pass them. Without lanes, a whole backlog would move to the other limit's queue, and would escape a bound on the pool's.
+ *
+ * <p>Yielded permits count in two lanes: one for all attempts that need the awaited limit, and one for those with exactly the same limits.
+ * So a lane holds back only attempts that could not start anyway, and cannot cause a deadlock. A waiter goes through its lanes in order
+ * and never back, so it cannot starve between two of them.
  */
 final class PoolLanes {
 
     private final WaitLine main;
 
-    /** The keys come from {@link LimitSet#laneKeysAt}. A lane exists while it has yielded permits or waiters. */
+    /** A lane exists while it has yielded permits or waiters. */
     private final Map<Object, PoolLane> lanes = new HashMap<>(0);
 
-    private final IntrusiveList<PoolLane> withWaiters = new IntrusiveList<>();
+    private final IntrusiveHeap<PoolLane> withWaiters = new IntrusiveHeap<>(PoolLane::precedes);
 
-    private static final class PoolLane extends IntrusiveList.Node<PoolLane> {
+    private static final class PoolLane extends IntrusiveHeap.HeapNode {
 
-        private final Object key;
         private final WaitLine line = new WaitLine();
         private long yielded;
+        private long lastPosition;
+        private @Nullable Long leaseEnd;
 
-        /** Whether the waiters differ in their other limits, so that the first may be held back by a lane that the next can ignore. */
-        private boolean mixed;
+        /** Whether the first waiter was found not to fit, and the lane has not changed since. */
+        private boolean full;
 
-        PoolLane(Object key) {
-            this.key = key;
+        boolean precedes(PoolLane other) {
+            return full == other.full ? WaitLine.firstOf(head(), other.head()) == head() : other.full;
+        }
+
+        QueueEntry head() {
+            return Objects.requireNonNull(line.first());
+        }
+
+        boolean fits(QueueEntry entry, long permits) {
+            return yielded == 0 || yielded + entry.cost <= permits;
         }
     }
 
@@ -43,109 +56,131 @@ final class PoolLanes {
         this.main = main;
     }
 
+    /** Returns the lanes that an attempt with these limits goes through: one per later limit and, at its first pool, one for them all. */
+    static List<Object> keysAt(PermitPool pool, List<Object> limits) {
+        List<Object> keys = new ArrayList<>(limits.subList(limits.indexOf(pool) + 1, limits.size()));
+        if (limits.getFirst() == pool) {
+            keys.add(limits);
+        }
+        return keys;
+    }
+
     boolean isEmpty() {
         return lanes.isEmpty();
     }
 
-    /** Returns the permits that are yielded in these lanes. */
-    long yielded(List<Object> keys) {
-        long sum = 0;
-        for (int i = 0; i < keys.size(); i++) {
-            PoolLane lane = lanes.get(keys.get(i));
-            sum += lane == null ? 0 : lane.yielded;
+    /** Returns how many free permits a new attempt with these lanes must leave alone: all of them, if one of its lanes has waiters. */
+    long unavailableTo(List<Object> keys) {
+        long most = 0;
+        for (Object key : keys) {
+            PoolLane lane = lanes.get(key);
+            most = Math.max(most, lane == null ? 0 : lane.line.first() == null ? lane.yielded : Integer.MAX_VALUE);
         }
-        return sum;
+        return most;
     }
 
-    boolean hasWaiters(List<Object> keys) {
-        return keys.stream().map(lanes::get).anyMatch(lane -> lane != null && lane.line.first() != null);
+    /** Moves yielded permits between lanes. Allocates nothing if {@code to} is empty. */
+    void moveYielded(long weight, List<Object> from, List<Object> to) {
+        for (int i = 0; i < to.size(); i++) { // first, so that nothing has been counted if memory runs out
+            withWaiters.reserve(lanes.size() + 1);
+            lanes.computeIfAbsent(to.get(i), _ -> new PoolLane());
+        }
+        for (int i = 0; i < to.size(); i++) {
+            update(to.get(i), weight);
+        }
+        for (int i = 0; i < from.size(); i++) {
+            update(from.get(i), -weight);
+        }
     }
 
-    void addYielded(Object key, long weight) {
-        lanes.computeIfAbsent(key, PoolLane::new).yielded += weight;
+    /** Passes a lease on to the waiting attempts with these limits. */
+    void extendLease(List<Object> limits, long now, long nanos) {
+        PoolLane lane = lanes.get(limits);
+        if (lane != null) {
+            lane.leaseEnd = now + Math.max(nanos, lane.leaseEnd == null ? 0 : lane.leaseEnd - now);
+        }
     }
 
-    void removeYielded(Object key, long weight) {
-        PoolLane lane = Objects.requireNonNull(lanes.get(key));
-        lane.yielded -= weight;
-        removeIfUnused(lane);
+    void onResized() {
+        List.copyOf(lanes.keySet()).forEach(key -> update(key, 0));
+    }
+
+    /** Must be called when {@code entry} has left its line, or has changed its place in it. */
+    void onMoved(QueueEntry entry) {
+        if (entry.lane >= 0) {
+            update(entry.laneKeys.get(entry.lane), 0);
+        }
     }
 
     /** Returns the entry to serve next; null if all that wait are held back by yielded permits. Allocates nothing. */
-    @Nullable QueueEntry first(int free, int total) {
-        if (lanes.isEmpty()) {
-            return main.first();
+    @Nullable QueueEntry first(int total, int held, long reserved) {
+        QueueEntry inMain = main.first();
+        while (inMain != null && tryMoveToNextLane(inMain, 0)) {
+            inMain = main.first();
         }
-        moveToLanes(main);
-        for (PoolLane lane = withWaiters.first(); lane != null; ) {
-            if (lane.mixed) {
-                moveToLanes(lane.line);
+        while (isOpen(0)) {
+            PoolLane lane = withWaiters.get(0);
+            QueueEntry head = lane.head();
+            // Behind an attempt with a lease, a second one would get none, and its batch would lose the permits to a competitor after all.
+            if (!lane.fits(head, inMain != null && reserved > 0 ? total - held - reserved : total)) {
+                withWaiters.remove(lane);
+                lane.full = true;
+                withWaiters.add(lane);
+            } else if (!tryMoveToNextLane(head, total)) {
+                head.leaseEnd = lane.leaseEnd;
+                // Competitors take every free permit. If their permits counted too, the lane would lose its share of the other limit.
+                return inMain != null || isOpen(1) || isOpen(2) || lane.fits(head, total - held) ? WaitLine.firstOf(head, inMain) : null;
             }
-            PoolLane next = withWaiters.next(lane);
-            removeIfUnused(lane);
-            lane = next;
         }
-        // Competing users take every free permit. A lane would then get one attempt into the other limit's queue, and lose its share there.
-        return firstWithin(free) == null ? null : firstWithin(total);
+        return inMain;
     }
 
     /** Returns a matching entry from the back of a line; null if there is none. */
     @Nullable QueueEntry last(Predicate<QueueEntry> condition) {
         QueueEntry found = main.last(condition);
-        for (PoolLane lane = withWaiters.first(); lane != null && found == null; lane = withWaiters.next(lane)) {
-            found = lane.line.last(condition);
+        for (int i = withWaiters.size() - 1; i >= 0 && found == null; i--) {
+            found = withWaiters.get(i).line.last(condition);
         }
         return found;
     }
 
-    /** Moves entries from the front of a line until the first one is where it belongs. */
-    private void moveToLanes(WaitLine from) {
-        for (QueueEntry entry = from.first(); entry != null; entry = from.first()) {
-            PoolLane lane = busiestLane(entry.laneKeys);
-            if (lane == null || lane.line == from) {
-                return;
-            }
-            QueueEntry other = lane.line.first();
-            if (other == null) {
-                withWaiters.remove(lane);
-                withWaiters.add(lane);
-            }
-            lane.mixed = other != null && (lane.mixed || !other.laneKeys.equals(entry.laneKeys));
-            lane.line.place(entry);
-        }
+    private boolean isOpen(int indexInHeap) {
+        return indexInHeap < withWaiters.size() && !withWaiters.get(indexInHeap).full;
     }
 
-    private @Nullable PoolLane busiestLane(List<Object> keys) {
-        PoolLane busiest = null;
-        for (int i = 0; i < keys.size(); i++) {
-            PoolLane lane = lanes.get(keys.get(i));
-            if (lane != null && (busiest == null || lane.yielded > busiest.yielded)) {
-                busiest = lane;
-            }
-        }
-        return busiest;
-    }
-
-    private @Nullable QueueEntry firstWithin(int permits) {
-        QueueEntry first = main.first();
-        for (PoolLane lane = withWaiters.first(); lane != null; lane = withWaiters.next(lane)) {
-            QueueEntry head = Objects.requireNonNull(lane.line.first());
-            if (fits(lane.yielded, head.cost, permits) && fits(yielded(head.laneKeys), head.cost, permits)) {
-                first = WaitLine.firstOf(head, first);
+    /**
+     * Moves {@code entry} to its next lane that has waiters, or in which it does not fit within {@code permits}. It skips a lane that is no
+     * fuller than its last one, so that the backlog of a single batch stays together.
+     */
+    private boolean tryMoveToNextLane(QueueEntry entry, int permits) {
+        for (int i = entry.lane + 1; i < entry.laneKeys.size(); i++) {
+            PoolLane next = lanes.get(entry.laneKeys.get(i));
+            PoolLane last = lanes.get(entry.laneKeys.getLast());
+            boolean matters = next != null && (next == last || last == null || next.yielded > last.yielded);
+            if (next != null && (next.line.first() != null || (matters && !next.fits(entry, permits)))) {
+                withWaiters.remove(next);
+                next.lastPosition = Math.max(next.lastPosition, entry.position);
+                entry.position = entry.lane < 0 ? entry.position : next.lastPosition; // its place by age would take a linear search
+                next.line.place(entry);
+                onMoved(entry);
+                entry.lane = i;
+                onMoved(entry);
+                return true;
             }
         }
-        return first;
+        return false;
     }
 
-    private static boolean fits(long yielded, long cost, int permits) {
-        return yielded == 0 || yielded + cost <= permits;
-    }
-
-    private void removeIfUnused(PoolLane lane) {
-        if (lane.line.first() == null) {
+    private void update(Object key, long change) {
+        PoolLane lane = lanes.get(key);
+        if (lane != null) {
             withWaiters.remove(lane);
-            if (lane.yielded == 0) {
-                lanes.remove(lane.key);
+            lane.yielded += change;
+            lane.full = false;
+            if (lane.line.first() != null) {
+                withWaiters.add(lane);
+            } else if (lane.yielded == 0) {
+                lanes.remove(key);
             }
         }
     }

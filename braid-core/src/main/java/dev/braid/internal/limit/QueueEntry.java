@@ -45,8 +45,16 @@ final class QueueEntry extends IntrusiveList.Node<QueueEntry> {
     /** Whether the attempt has further rates to check once this one has served it. */
     boolean needsOtherRates;
 
-    /** See {@link LimitSet#laneKeysAt}. For an attempt that waits to take back its permits, only the lane that they were yielded in. */
+    /** Runs under the limit's lock when a pool grants the permits, or when a rate finds that it cannot meet the deadline. */
+    Runnable listener = () -> {};
+
+    /** Whether the attempt waits to take back permits that it has yielded. */
+    boolean returning;
+
+    // The keys from PoolLanes.keysAt, the index of the lane that the entry has reached, and that lane's lease.
     List<Object> laneKeys = List.of();
+    int lane = -1;
+    @Nullable Long leaseEnd;
 
     // Whether a full queue may reject the entry in favor of a later one, and whether it has.
     boolean displaceable;

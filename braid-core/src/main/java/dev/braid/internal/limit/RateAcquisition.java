@@ -43,7 +43,6 @@ public final class RateAcquisition implements AttemptTokens {
 
     private long ticket = NO_TICKET;
     private @Nullable RateClaim bottleneck;
-    private boolean missedTurn;
 
     /**
      * Computes the costs of an attempt that runs in {@code context}.
@@ -92,7 +91,7 @@ public final class RateAcquisition implements AttemptTokens {
     public void acquire(Requester requester) throws InterruptedException {
         Waiter.throwIfCancelled(context);
         while (!tryCharge()) {
-            awaitBottleneck(requester);
+            awaitBottleneck(requester, () -> {});
             Waiter.throwIfCancelled(context); // it may have been cancelled at the moment of the signal
         }
     }
@@ -111,8 +110,8 @@ public final class RateAcquisition implements AttemptTokens {
     }
 
     /** Waits for a reservation at the rate that made {@link #tryCharge} fail. */
-    void awaitBottleneck(Requester requester) throws InterruptedException {
-        RateClaim awaited = Objects.requireNonNull(bottleneck);
+    void awaitBottleneck(Requester requester, Runnable onUnreachable) throws InterruptedException {
+        RateClaim awaited = bottleneck();
         for (RateClaim claim : claims) {
             if (claim != awaited) {
                 claim.startLease(awaited);
@@ -120,29 +119,18 @@ public final class RateAcquisition implements AttemptTokens {
         }
         var entry = new QueueEntry(context, requester, awaited.cost());
         entry.needsOtherRates = claims.length > 1;
+        entry.listener = onUnreachable;
         awaited.await(entry, ticket);
     }
 
-    /** Limits how long the attempt keeps its reservations while it waits for permits. */
-    void onBlockedByPool() {
-        missedTurn = ticket != NO_TICKET;
-        for (RateClaim claim : claims) {
-            claim.startShortLease();
-        }
+    /** Returns the claim that made {@link #tryCharge} fail. */
+    RateClaim bottleneck() {
+        return Objects.requireNonNull(bottleneck);
     }
 
-    /** Returns the rate that made {@link #tryCharge} fail. */
-    RateLimiter bottleneck() {
-        return Objects.requireNonNull(bottleneck).limiter;
-    }
-
-    boolean expectsTokensWithin(long nanos) {
-        return Objects.requireNonNull(bottleneck).expectedWait() < nanos && !bottleneck().isPaused(context.host());
-    }
-
-    /** Returns whether the attempt has missed a turn for lack of permits, and will be the next to get tokens. */
-    boolean isReturningToFront() {
-        return missedTurn && bottleneck().wouldServeNext(context.host(), ticket);
+    /** Returns whether the attempt will be the next to get tokens from the bottleneck. */
+    boolean isNext() {
+        return bottleneck().limiter.wouldServeNext(ticket);
     }
 
     /** Called when the function has returned. */

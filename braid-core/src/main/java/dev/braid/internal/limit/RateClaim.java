@@ -55,6 +55,11 @@ final class RateClaim {
         return expectedWait;
     }
 
+    /** Identifies what the attempt may have to wait for. A free attempt waits only for a pause, and not behind those that need tokens. */
+    Object laneKey() {
+        return cost > 0 ? limiter : limiter.algorithm();
+    }
+
     /** Returns 0 if this rate lets the attempt start now, and otherwise an estimate of the wait. */
     long check(long ticket) {
         checkedAt = limiter.now(host);
@@ -103,11 +108,9 @@ final class RateClaim {
                 next.waiter.awaitNanos(expectedWait); // only a pause delays a free attempt
                 return;
             }
+            next.call = entry == null ? null : entry.call; // an attempt counts once, however often it queues
             limiter.enqueue(next, ticket);
             withdraw(); // only now, or a later attempt could take the place of this one
-            if (entry != null) {
-                limiter.overload().onReplaced(entry);
-            }
             entry = next;
             next.waiter.await();
         } finally {
@@ -129,7 +132,7 @@ final class RateClaim {
         }
     }
 
-    /** Like {@link #startLease}, for a wait of unknown length. This lease costs the other users one token at most. */
+    /** Like {@link #startLease}, for a wait for permits. This lease costs the other users one token at most. */
     void startShortLease() {
         if (entry != null && lease == null) {
             reserveFor(limiter.nanosFor(1), entry);

@@ -208,14 +208,10 @@ public final class RateLimiter {
         }
     }
 
-    synchronized boolean isPaused(Host clock) {
-        return pauseNanosLeft(now(clock)) > 0;
-    }
-
-    /** Returns whether an attempt with this ticket would wait only for its own tokens, and not for other attempts or a pause. */
-    synchronized boolean wouldServeNext(Host clock, long ticket) {
+    /** Returns whether no other attempt is ahead of one with this ticket. */
+    synchronized boolean wouldServeNext(long ticket) {
         QueueEntry first = waiting.main().first();
-        return !isPaused(clock) && (first == null || first.rank() > ticket);
+        return first == null || first.rank() > ticket;
     }
 
     synchronized String describeWait(QueueEntry entry) {
@@ -236,6 +232,7 @@ public final class RateLimiter {
                 if (wait == 0) {
                     if (isUnreachable(next, now)) {
                         unreachable.place(next);
+                        next.listener.run();
                         continue;
                     }
                     if (!waiting.trySelect(next)) {

@@ -19,9 +19,9 @@ final class WaitLine {
     private final IntrusiveList<QueueEntry> hopeless = new IntrusiveList<>();
 
     /** Returns whichever entry is served first. */
-    static @Nullable QueueEntry firstOf(@Nullable QueueEntry a, @Nullable QueueEntry b) {
-        if (a == null || b == null) {
-            return a == null ? b : a;
+    static QueueEntry firstOf(QueueEntry a, @Nullable QueueEntry b) {
+        if (b == null) {
+            return a;
         }
         if (a.hopeless != b.hopeless) {
             return a.hopeless ? b : a;
@@ -56,19 +56,6 @@ final class WaitLine {
     void restoreAll() {
         for (QueueEntry entry = hopeless.last(); entry != null; entry = hopeless.last()) {
             restore(entry);
-        }
-    }
-
-    /** Gives the other attempts of a call that has just started their places back. */
-    void restoreSiblings(QueueEntry started) {
-        for (QueueEntry entry = hopeless.last(); entry != null; ) {
-            QueueEntry previous = hopeless.previous(entry);
-            if (entry.call == started.call) {
-                restore(entry);
-            } else if (entry.deadline() - started.deadline() < 0) {
-                return;
-            }
-            entry = previous;
         }
     }
 

@@ -39,10 +39,10 @@ final class WaitQueue {
     void add(QueueEntry entry, long ticket) {
         entry.ticket = ticket;
         entry.position = ticket;
-        if (!entry.hasDeadline()) {
+        if (!entry.hasDeadline() && !entry.returning) {
             highestTicketWithoutDeadline = Math.max(highestTicketWithoutDeadline, ticket);
         }
-        if (overload.isActive(entry.host()) && overload.onQueued(entry) && size > 0) {
+        if (!entry.returning && overload.isActive(entry.host()) && overload.onQueued(entry) && size > 0) {
             entry.position = Math.min(ticket, Math.max(highestSelectedPosition, highestTicketWithoutDeadline));
         }
         main.place(entry);
@@ -90,9 +90,7 @@ final class WaitQueue {
         }
         line.restore(first);
         markSelected(first);
-        if (overload.startCall(first)) {
-            line.restoreSiblings(first);
-        }
+        overload.startCall(first);
         return true;
     }
 

@@ -117,12 +117,13 @@ public final class JointStress {
 
         final @Nullable PermitContext tryTake(PermitPool pool) {
             var holder = new PermitContext(new ContextNode(host), PermitRequest.of(pool), pool, "task", null);
-            return holder.tryTake() ? holder : null;
+            return holder.tryTake(List.of()) ? holder : null;
         }
 
         final void report(IZ_Result r) {
             r.r1 = writes[0] + writes[1];
-            r.r2 = Stream.of(first, second).allMatch(pool -> pool.held() == 0 && pool.waiting() == 0 && pool.tryTake(1, limits));
+            r.r2 = Stream.of(first, second).allMatch(pool -> pool.inUse() == 0 && pool.waiting() == 0
+                    && pool.tryTake(1, List.of(first, second, List.of(first, second))));
         }
     }
 }
