@@ -1,5 +1,8 @@
 package dev.braid.benchmarks.overload;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /** Runs the grid on the version of Braid that is on the class path, and prints each workload's mean result on its own line. */
 public final class GridRunner {
 
@@ -9,11 +12,19 @@ public final class GridRunner {
 
     public static void main(String[] args) throws Exception {
         for (Workload workload : Workloads.all()) {
-            double sum = 0;
-            for (int seed = 1; seed <= SEEDS; seed++) {
-                sum += workload.run(seed);
-            }
-            System.out.println(sum / SEEDS);
+            System.out.println(measure(workload).toLine());
         }
+    }
+
+    private static Result measure(Workload workload) throws Exception {
+        List<Result> results = new ArrayList<>();
+        try {
+            for (int seed = 1; seed <= SEEDS; seed++) {
+                results.add(workload.run(seed));
+            }
+        } catch (NoSuchMethodError _) { // the oldest baseline has no Permits.withMaxWaiting
+            return Result.UNSUPPORTED;
+        }
+        return Result.meanOf(results);
     }
 }

@@ -10,35 +10,39 @@ import dev.braid.FanOut;
 import dev.braid.TaskRunnable;
 import dev.braid.TaskTimeoutException;
 import dev.braid.test.VirtualTime;
+import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 
-/** One run of a workload: generates its load and counts the answers. Needs no locks, because virtual time runs one thread at a time. */
+/** One run of a workload: generates its load and times the answers. Needs no locks, because virtual time runs one thread at a time. */
 final class Trial {
 
     private final long seed;
     private final Random random;
     private final Queue<FutureTask<?>> unfinished = new ArrayDeque<>();
+    private final List<Duration> latencies = new ArrayList<>();
 
     private int sources;
     private int sent;
-    private int answered;
 
     Trial(long seed) {
         this.seed = seed;
         this.random = new Random(seed);
     }
 
-    /** Waits for everything that has been started, and returns the percentage of the counted requests that were answered. */
-    double finish() throws InterruptedException, ExecutionException {
+    /** Waits for everything that has been started, and returns the result of the counted requests. */
+    Result finish() throws InterruptedException, ExecutionException {
         while (!unfinished.isEmpty()) {
             unfinished.remove().get();
         }
-        return 100.0 * answered / sent;
+        return new Result(100.0 * latencies.size() / sent, medianMillis());
     }
 
     // Load
@@ -118,8 +122,9 @@ final class Trial {
 
     private void count(TaskRunnable<Exception> request) throws Exception {
         sent++;
+        Duration sentAt = VirtualTime.elapsed();
         if (isAnswered(request)) {
-            answered++;
+            latencies.add(VirtualTime.elapsed().minus(sentAt));
         }
     }
 
@@ -127,8 +132,12 @@ final class Trial {
         try {
             request.run();
             return true;
-        } catch (DeadlineExceededException | TaskTimeoutException | TimeoutException | ExecutionException _) {
+        } catch (DeadlineExceededException | TaskTimeoutException | TimeoutException | ExecutionException | RejectedExecutionException _) {
             return false;
         }
+    }
+
+    private double medianMillis() {
+        return latencies.isEmpty() ? Double.NaN : latencies.stream().sorted().toList().get(latencies.size() / 2).toNanos() / 1e6;
     }
 }

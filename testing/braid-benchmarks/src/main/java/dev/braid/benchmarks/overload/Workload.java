@@ -10,8 +10,7 @@ import java.util.function.Consumer;
  */
 record Workload(String name, Consumer<Trial> setup) {
 
-    /** Returns the percentage of requests that are answered. */
-    double run(long seed) throws Exception {
+    Result run(long seed) throws Exception {
         return VirtualTime.withSeed(seed).call(() -> {
             var trial = new Trial(seed);
             setup.accept(trial);

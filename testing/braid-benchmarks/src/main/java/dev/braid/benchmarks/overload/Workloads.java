@@ -26,7 +26,10 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The workloads of the grid. They also run on the older versions that serve as baselines, so they must not use newer APIs. */
+/**
+ * The workloads of the grid. They also run on the older versions that serve as baselines, so they must not use newer classes. If a
+ * workload's setup calls a newer method, the baseline has no result for it.
+ */
 final class Workloads {
 
     private final List<Workload> added = new ArrayList<>();
@@ -36,6 +39,7 @@ final class Workloads {
     static Map<String, List<Workload>> bySection() {
         Map<String, List<Workload>> sections = new LinkedHashMap<>();
         sections.put("Uniform calls", collect(Workloads::uniform));
+        sections.put("Bounded queues", collect(Workloads::bounded));
         sections.put("Many policies on one pool", collect(Workloads::manyPolicies));
         sections.put("Requests with several steps", collect(Workloads::severalSteps));
         sections.put("Retries and hedges", collect(Workloads::retriesAndHedges));
@@ -63,6 +67,10 @@ final class Workloads {
             FanOut calls = timedPool(5);
             trial.send(60, () -> calls.run(() -> trial.exponential(100)));
         });
+        add("exponential, 2×", trial -> {
+            FanOut calls = timedPool(5);
+            trial.send(100, () -> calls.run(() -> trial.exponential(100)));
+        });
         add("exponential, 2 permits, 0.95×", trial -> {
             FanOut calls = timedPool(2);
             trial.send(19, 0, 200, () -> calls.run(() -> trial.exponential(100)));
@@ -84,6 +92,21 @@ final class Workloads {
         add("sliding window of 1 min, 30 s timeout, 1.1×", trial -> {
             FanOut calls = timeout(30).withRate(Rate.slidingWindow(60, ofMinutes(1)));
             trial.send(1.1, 0, 2000, () -> calls.run(() -> trial.logNormal(4000)));
+        });
+    }
+
+    private void bounded() {
+        add("constant, 2×, `withMaxWaiting(10)`", trial -> {
+            FanOut calls = timeout(1).withPermits(Permits.of(5).withMaxWaiting(10));
+            trial.send(100, () -> calls.run(() -> trial.constant(100)));
+        });
+        add("exponential, 2×, `withMaxWaiting(10)`", trial -> {
+            FanOut calls = timeout(1).withPermits(Permits.of(5).withMaxWaiting(10));
+            trial.send(100, () -> calls.run(() -> trial.exponential(100)));
+        });
+        add("exponential, 2 permits, 0.95×, `withMaxWaiting(4)`", trial -> {
+            FanOut calls = timeout(1).withPermits(Permits.of(2).withMaxWaiting(4));
+            trial.send(19, 0, 200, () -> calls.run(() -> trial.exponential(100)));
         });
     }
 
@@ -199,13 +222,15 @@ final class Workloads {
                 trial.send(mix.slow, () -> calls.run(() -> trial.constant(400)));
             });
         }
-        add("10 ms and 400 ms, two policies, 2×", trial -> {
-            Permits pool = Permits.of(20);
-            FanOut fast = timeout(1).withPermits(pool);
-            FanOut slow = timeout(1).withPermits(pool);
-            trial.send(50, () -> fast.run(() -> trial.constant(10)));
-            trial.send(100, () -> slow.run(() -> trial.constant(400)));
-        });
+        for (int perSecond : List.of(100, 250)) {
+            add("10 ms and 400 ms, two policies, " + load(perSecond), trial -> {
+                Permits pool = Permits.of(20);
+                FanOut fast = timeout(1).withPermits(pool);
+                FanOut slow = timeout(1).withPermits(pool);
+                trial.send(50, () -> fast.run(() -> trial.constant(10)));
+                trial.send(perSecond, () -> slow.run(() -> trial.constant(400)));
+            });
+        }
         add("10 ms with an ID in the policy name, and 400 ms, 2×", trial -> {
             FanOut calls = timedPool(20);
             trial.send(50, () -> calls.withName("order " + trial.random().nextInt()).run(() -> trial.constant(10)));

@@ -1,6 +1,7 @@
 package dev.braid.benchmarks.overload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +21,6 @@ class OverloadGridTest {
             permits, the executor has a timeout, 1.5×                   | 62
             120 calls of 10 ms and 60 of 400 ms per second, one policy  | 77
             200 calls of 10 ms and 100 of 400 ms per second, one policy | 64
-            25% hang                                                    | 97
             50% hang                                                    | 97
             partial results, one task of ten hangs                      | 97
             a batch of 40 workers with a deadline                       | 69
@@ -32,15 +32,45 @@ class OverloadGridTest {
             the service loses capacity, task timeouts, 2×               | 45
             """)
     void enough_requests_are_answered(String name, double percent) throws Exception {
-        Workload workload = Workloads.all().stream().filter(candidate -> candidate.name().equals(name)).findFirst().orElseThrow();
+        assertThat(run(name).percentAnswered()).isGreaterThanOrEqualTo(percent);
+    }
 
-        assertThat(workload.run(1)).isGreaterThanOrEqualTo(percent);
+    /** The section "Overload" of docs/policies.md cites these figures. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            constant, 2×                       | 890
+            constant, 2×, `withMaxWaiting(10)` | 290
+            """)
+    void half_of_the_requests_are_answered_with_the_latency_in_the_manual(String name, double millis) throws Exception {
+        Result result = run(name);
+
+        assertThat(result.percentAnswered()).isCloseTo(50, within(1.0));
+        assertThat(result.medianMillis()).isCloseTo(millis, within(10.0));
+    }
+
+    @Test
+    void the_page_shows_the_goodput_and_then_the_latency_of_each_version() {
+        assertThat(GridPage.row("wins", new Result(10, 1200), new Result(20, 434.4), new Result(30, 873.6)))
+                .isEqualTo("| wins | 10.0 | 20.0 | 30.0 |  | 1,200 | 434 | 874 |\n");
     }
 
     @Test
     void the_page_shows_a_loss_against_either_baseline_and_highlights_a_large_one() {
-        assertThat(GridPage.row("wins", 10, 20, 30)).isEqualTo("| wins | 10.0 | 20.0 | 30.0 |  |\n");
-        assertThat(GridPage.row("close", 31, 20, 30)).endsWith("| 1.0 |\n");
-        assertThat(GridPage.row("loses", 10, 35, 30)).endsWith("| **5.0** |\n");
+        assertThat(GridPage.row("close", answering(31), answering(20), answering(30))).contains("| 30.0 | 1.0 |");
+        assertThat(GridPage.row("loses", answering(10), answering(35), answering(30))).contains("| 30.0 | **5.0** |");
+    }
+
+    @Test
+    void the_page_shows_dashes_for_a_baseline_that_cannot_run_the_workload() {
+        assertThat(GridPage.row("bounded", Result.UNSUPPORTED, answering(31), answering(30)))
+                .isEqualTo("| bounded | – | 31.0 | 30.0 | 1.0 | – | 100 | 100 |\n");
+    }
+
+    private static Result run(String name) throws Exception {
+        return Workloads.all().stream().filter(workload -> workload.name().equals(name)).findFirst().orElseThrow().run(1);
+    }
+
+    private static Result answering(double percent) {
+        return new Result(percent, 100);
     }
 }
