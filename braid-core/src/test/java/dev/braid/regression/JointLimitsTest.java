@@ -196,6 +196,7 @@ class JointLimitsTest {
                 sleep(20);
 
                 assertThat(future.exceptionNow()).isInstanceOf(QueueFullException.class);
+                sleep(60); // otherwise close() would wait in real time
             }
 
             assertThat(simulation.notes()).containsExactly("command, cancelled: false at 61");
