@@ -16,11 +16,14 @@ import dev.braid.channel.ChannelClosedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -226,12 +229,19 @@ class SourcesTest {
         assertThat(lines.take(1).toList()).containsExactly("grün");
     }
 
-    @Test
-    void a_file_that_is_not_utf_8_fails_the_pipeline() throws Exception {
-        Path file = directory.resolve("bytes");
-        Files.write(file, new byte[] {'a', '\n', (byte) 0xff, '\n'});
+    @ParameterizedTest
+    @ValueSource(strings = {"ff0a", "41e40a42", "c3", "eda0800a", "f0908080ff"})
+    void the_lines_before_invalid_bytes_are_emitted_and_the_failure_names_their_line(String hex) throws Exception {
+        String valid = "a line with \uD800\uDC00 and \uFFFD\n";
+        Path file = Files.writeString(directory.resolve("bytes"), valid.repeat(1_999));
+        Files.write(file, HexFormat.of().parseHex(hex), StandardOpenOption.APPEND);
+        List<String> lines = new ArrayList<>();
 
-        assertThatThrownBy(() -> Pipeline.lines(file).count()).isInstanceOf(RuntimeException.class);
+        assertThatThrownBy(() -> Pipeline.lines(file).forEach(lines::add))
+                .hasMessageContaining(file + ": line 2000 is not valid UTF-8")
+                .hasRootCauseInstanceOf(CharacterCodingException.class);
+
+        assertThat(lines).hasSize(1_999).containsOnly(valid.strip());
     }
 
     @Test

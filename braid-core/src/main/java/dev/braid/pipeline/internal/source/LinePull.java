@@ -10,9 +10,7 @@ import dev.braid.pipeline.internal.graph.UserFunctions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -40,7 +38,7 @@ public final class LinePull extends SourcePull {
     public static Stage of(Path file) {
         return ResourcePull.of(
                 "lines of " + file,
-                () -> Files.newBufferedReader(file),
+                () -> new BufferedReader(new Utf8Reader(Files.newInputStream(file))),
                 reader -> Files.isRegularFile(file)
                         ? of(file.toString(), (BufferedReader) reader)
                         : of(file.toString(), (BufferedReader) reader, Trait.UNREPEATABLE),
@@ -49,7 +47,7 @@ public final class LinePull extends SourcePull {
 
     /** Returns a source for the lines of a stream, which is not closed. */
     public static Stage of(InputStream in) {
-        return of("input stream", new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8.newDecoder())), Trait.UNREPEATABLE);
+        return of("input stream", new BufferedReader(new Utf8Reader(in)), Trait.UNREPEATABLE);
     }
 
     @Override
@@ -59,7 +57,7 @@ public final class LinePull extends SourcePull {
         try {
             line = reader.readLine();
         } catch (CharacterCodingException e) {
-            throw new IOException(label + ": the text after line " + emitted() + " is not valid UTF-8 (" + e.getMessage() + ")", e);
+            throw new IOException(label + ": line " + (emitted() + 1) + " is not valid UTF-8; convert the text, for example with iconv", e);
         }
         return line == null ? Signal.END : emit(line);
     }
