@@ -31,6 +31,8 @@ public final class CancellationReports {
     /** The complete messages that libraries use to report an interrupt or a cancelled request in a generic exception type. */
     private static final String KNOWN_MESSAGES = CLOSED_BY_INTERRUPT
             + "|(?:sleep |operation |request |thread )?(?:interrupted|cancell?ed)\\.?" // HTTP clients, among others
+            + "|#block(?:Optional\\((?:timeout)?\\))? has been interrupted" // Reactor suppresses this in the exception for the interrupt
+            + "|#block terminated with an error" // and this in any other; it only shows the blocked stack
             + "|(?:ERROR: )?canceling statement due to user request(?:\\n  \\w.*)*" // PostgreSQL; the driver adds lines of details
             + "|Statement cancelled due to client request" // MySQL's driver
             + "|(?:\\(conn=\\d+\\) )?Query execution was interrupted" // MySQL and MariaDB
