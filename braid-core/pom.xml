@@ -18,8 +18,9 @@
     <test.forks>2</test.forks>
     <javadoc.modules>dev.braid</javadoc.modules>
     <osgi.exports>dev.braid.internal.host;x-friends:="braid-test";-noimport:=true, \
+      dev.braid.internal.text;x-friends:="braid-view";-noimport:=true, \
       dev.braid.internal.throttle;x-friends:="braid-view";-noimport:=true, !*.internal.*, *;-noimport:=true</osgi.exports>
-    <osgi.imports>java.sql;javax.sql;javax.management.*;jdk.jfr;org.jspecify.*;resolution:=optional</osgi.imports>
+    <osgi.imports>java.net.http;java.sql;javax.sql;javax.management.*;jdk.jfr;org.jspecify.*;resolution:=optional</osgi.imports>
   </properties>
   <dependencies>
     <!-- For @GuardedBy, which Error Prone checks. Users need it neither to compile nor to run. -->

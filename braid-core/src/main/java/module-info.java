@@ -3,6 +3,7 @@
 module dev.braid {
     requires static com.google.errorprone.annotations;
     requires static java.management; // only for dev.braid.observe.Diagnosis
+    requires static java.net.http; // only to show the status of a rejected response, if this module is present
     requires static java.sql; // only for dev.braid.jdbc
     requires static jdk.jfr; // for Flight Recorder events, if this module is present
     requires static org.jspecify;
@@ -15,6 +16,8 @@ module dev.braid {
     exports dev.braid.pipeline;
     exports dev.braid.internal.host to
             dev.braid.test;
+    exports dev.braid.internal.text to
+            dev.braid.view;
     exports dev.braid.internal.throttle to
             dev.braid.view;
 }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when a deadline passes before the work is done. The message reports how many tasks had finished, which tasks were still running
- * (for how long, and in which method), and how many had not started.
+ * (for how long, and in which method), and how many had not started. For a pipeline, it reports how many elements had been read and
+ * delivered, and what its stages were still running.
  */
 public final class DeadlineExceededException extends RuntimeException {
 
@@ -28,7 +29,7 @@ public final class DeadlineExceededException extends RuntimeException {
     /** Identifies the deadline: all exceptions about the same deadline share this object. */
     private final transient Object deadline;
 
-    /** Null in a serialized copy, which has an ordinary message. */
+    /** Null if the exception has an ordinary message, as a serialized copy does. */
     private final transient @Nullable DeferredMessage deferred;
 
     static {
@@ -55,6 +56,19 @@ public final class DeadlineExceededException extends RuntimeException {
         });
     }
 
+    /**
+     * Creates an exception that reports no tasks, for example for a test stub. It belongs to no deadline of Braid's, so a task that throws
+     * it has failed.
+     */
+    public DeadlineExceededException(String message) {
+        super(message);
+        this.deferred = null;
+        this.deadline = new Object();
+        this.done = 0;
+        this.running = new ArrayList<>();
+        this.waiting = -1;
+    }
+
     private DeadlineExceededException(DeadlineProgress progress, Object deadline) {
         super(null, null, true, false);
         this.deferred = progress.message();
@@ -78,19 +92,19 @@ public final class DeadlineExceededException extends RuntimeException {
         return deferred == null ? super.getMessage() : deferred.text();
     }
 
-    /** Returns the number of tasks that had finished at the deadline. */
+    /** Returns the number of tasks that had finished at the deadline or, for a pipeline, the number of elements it had delivered. */
     public long done() {
         return done;
     }
 
-    /** Returns the names of up to 16 tasks that were still running at the deadline, oldest first. */
+    /** Returns the names of up to 16 tasks that were still running at the deadline, oldest first. A pipeline lists them stage by stage. */
     public List<String> running() {
         return List.copyOf(running);
     }
 
     /**
      * Returns the number of tasks that had not started at the deadline, or empty if the number is unknown because the input iterator or
-     * stream was not exhausted. In a scope, only forks created before the deadline are counted.
+     * stream was not exhausted, or the run is a pipeline. In a scope, only forks created before the deadline are counted.
      */
     public OptionalLong waiting() {
         return waiting < 0 ? OptionalLong.empty() : OptionalLong.of(waiting);

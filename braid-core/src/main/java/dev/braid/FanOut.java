@@ -359,7 +359,7 @@ public sealed interface FanOut extends CallForms permits Policy {
      * Returns a policy with the given grace period for cancelled tasks. If a task is still running this long after it was cancelled, Braid
      * logs a warning and calls {@link Observer#taskStuck}. An {@linkplain #executor() executor} also logs a warning if its window blocks
      * submissions this long while no task finishes, and tasks stop waiting for a trace or report whose writer has been stalled this long.
-     * The default is five seconds.
+     * A deadlock between tasks and a static initializer is logged after this period too. The default is five seconds.
      *
      * @throws IllegalArgumentException if the period is not positive
      */
@@ -447,6 +447,8 @@ public sealed interface FanOut extends CallForms permits Policy {
      * <li>{@code quorum}, {@code firstSuccess}, {@code race} and {@code parts} ignore it, because they have their own rules.
      * <li>{@code call}, {@code run} and {@code all} ignore it, because they need every result.
      * </ul>
+     *
+     * <p>An {@link Error} is tolerated like any other failure, but the first one in a run is logged, except by {@code outcomes}.
      *
      * <p>This method, {@link #toleratingFraction} and {@link #toleratingAll} replace one another.
      *

@@ -123,6 +123,32 @@ public interface Observer {
         default void stageStarted(StageWaits waits) {}
 
         /**
+         * Called once if the run is a whole pipeline, which is observed through {@link dev.braid.pipeline.Pipeline#under}. Such a run has a
+         * single task, so its task counts say nothing about its elements. Runs after {@link Observer#observe} and on the same thread.
+         *
+         * @param progress the pipeline's counts; may be retained and read from any thread until the run finishes
+         */
+        default void pipelineStarted(PipelineProgress progress) {}
+
+        /**
+         * Called if the run is a whole pipeline, when an element fails in one of its stages but the stage continues, because a stage such
+         * as {@code dropFailed} follows or its policy tolerates the failure. Runs on the stage's thread, so calls may be concurrent.
+         *
+         * <p>An observer that is also part of a parallel stage's policy sees that stage's failures as tasks, and does not get them here.
+         *
+         * @param stage the stage's name, as in {@link StageCounts}
+         */
+        default void elementFailed(String stage, Throwable failure) {}
+
+        /**
+         * Like {@link #elementFailed}, for an element whose {@linkplain OfTask#exhausted retries are exhausted}, and whose rejected result
+         * is passed on. The default implementation delegates to that method.
+         */
+        default void elementExhausted(String stage, RetriesExhaustedException reason) {
+            elementFailed(stage, reason);
+        }
+
+        /**
          * Called when a task has been forked and is waiting for a thread and a slot. Runs on the forking thread, so calls may be
          * concurrent. It is always called before the task starts and before the run finishes.
          *
@@ -143,8 +169,8 @@ public interface Observer {
          * Returns the observer for a task that is starting, with access to its input element. The default implementation delegates to
          * {@link #taskStarted(Task)}, which is not called otherwise.
          *
-         * @param element the element passed to the task function. This is the entry if the input is a map, the callable itself if it takes
-         *     no argument, and the exception if a pipeline element failed in an earlier stage
+         * @param element the element passed to the task function. This is the entry if the input is a map, and the callable itself if it
+         *     takes no argument
          */
         default OfTask taskStarted(Task task, Object element) {
             return taskStarted(task);
@@ -180,7 +206,7 @@ public interface Observer {
         /**
          * Sets up thread state for the task function, such as the current span. Called just before each invocation of the function, after
          * all {@linkplain Propagator propagators} have been applied. If the policy retries or hedges, {@link OfAttempt#enter} is called
-         * instead.
+         * instead, and this method is called before a {@linkplain Retry#onRetry retry listener}.
          *
          * @return an action that restores the previous state; it runs on the same thread after the function returns or throws
          */
@@ -218,6 +244,13 @@ public interface Observer {
 
         /** Called when an attempt will be retried; see {@link Observer#taskRetried}. */
         default void retried(Outcome<?> attempt, Duration backOff) {}
+
+        /**
+         * Called just before {@link #ended} if the task returns a result that {@link Retry#onResult} rejected but could not retry. Its
+         * outcome is a success, although it has failed by the policy's own standard. With {@link Retry#failWhenExhausted}, the task fails
+         * instead and this method is not called.
+         */
+        default void exhausted(RetriesExhaustedException reason) {}
 
         /** Called when a hedge starts; see {@link Observer#taskHedged}. */
         default void hedged(Duration after) {}
@@ -259,7 +292,7 @@ public interface Observer {
         default void ended(Outcome<?> outcome) {}
     }
 
-    /** The total time that a parallel pipeline stage has spent waiting for its neighbors, including any wait in progress. */
+    /** The total time that a parallel pipeline stage has spent waiting, including any wait in progress. */
     interface StageWaits {
 
         /** Returns the pipeline's ID, which is shared by all of its stages and unique within this JVM. */
@@ -270,7 +303,44 @@ public interface Observer {
 
         /** Returns how long the stage has waited for the next stage or the sink to request a result. */
         Duration forOutput();
+
+        /**
+         * Returns how long the stage could start no task because its {@linkplain FanOut#withWindow window} was full of results that waited
+         * for a slow task before them (head-of-line blocking). Always zero for a stage that is unordered or has a per-key limit.
+         */
+        default Duration forWindow() {
+            return Duration.ZERO;
+        }
     }
+
+    /** The counts of a whole pipeline. They are approximate while it is running. */
+    interface PipelineProgress {
+
+        /** Returns the pipeline's ID, as in {@link StageWaits#pipeline}. */
+        long pipeline();
+
+        /** Returns how many elements the pipeline has read from its sources. */
+        long read();
+
+        /** Returns how many elements its last stage has emitted. */
+        long delivered();
+
+        /** Returns the counts of the stages that have started tasks or in which elements have failed. */
+        List<StageCounts> stages();
+    }
+
+    /**
+     * The counts of one pipeline stage. A sequential stage has no tasks, so it counts only failures.
+     *
+     * @param name the name given with {@link dev.braid.pipeline.Stages#named named} or to the stage's policy; stages with the same name
+     *     are counted together. Other stages are named after their method, as in {@code map}, {@code map #2} or {@code flatMap/map}
+     * @param running the number of running tasks
+     * @param succeeded the number of tasks that returned a result, except for those whose retries were exhausted
+     * @param exhausted the number of tasks whose {@linkplain OfTask#exhausted retries were exhausted}
+     * @param failed the number of tasks that failed or, in a sequential stage, of elements that failed without stopping it
+     * @param cancelled the number of tasks that were cancelled while running
+     */
+    record StageCounts(String name, long running, long succeeded, long exhausted, long failed, long cancelled) {}
 
     /**
      * Describes a run.
@@ -285,7 +355,8 @@ public interface Observer {
     /**
      * Describes a task within a run.
      *
-     * @param index the task's zero-based position in the input
+     * @param index the task's zero-based position in the input. In a pipeline stage, an element that failed upstream takes a position but
+     *     is not a task
      * @param waited how long the task waited to start, measured from the start of the run or from when it was forked. This is zero for
      *     elements of an iterator, stream or pipeline, because they are fetched only when a thread is available
      */
@@ -313,14 +384,14 @@ public interface Observer {
     /**
      * The task counts and outcome of a finished run.
      *
-     * @param succeeded the number of tasks that returned normally
+     * @param succeeded the number of tasks that returned normally, even if their {@linkplain OfTask#exhausted retries were exhausted}
      * @param failed the number of tasks that failed
      * @param cancelled the number of tasks that were cancelled while running and produced no result
      * @param notStarted the number of tasks that never started, if known
      * @param elapsed the time from the start of the run until its last task finished
      * @param end the reason the run finished
      * @param cause the cancellation cause, if any: the first failure, a deadline, an interrupt, cancellation of the enclosing context, or
-     *     having enough results
+     *     having enough results. If a collector's finisher or closing the input fails the call, it is that exception
      */
     record Summary(
             long succeeded,
@@ -340,7 +411,7 @@ public interface Observer {
         /** The run had enough results and cancelled its remaining tasks. */
         SATISFIED,
 
-        /** The run was cancelled by a failure. */
+        /** The run was cancelled by a failure, or its call failed in a collector's finisher or while closing the input. */
         FAILED,
 
         /** The run's deadline passed. */

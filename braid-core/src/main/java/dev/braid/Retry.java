@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  * <p>During backoff, a task keeps its slot but holds no permits, and it stops waiting if the run is cancelled. If the delay would outlast
  * the deadline, the task gives up immediately, as if its retries were exhausted.
  *
- * <p>Calls to {@code on}, {@code onCause}, {@code onTimeout}, {@code unless}, {@code unlessCause} and {@code delayFrom} are cumulative.
- * Every other method replaces the earlier setting.
+ * <p>Calls to {@code on}, {@code onCause}, {@code onTimeout}, {@code unless}, {@code unlessCause}, {@code delayFrom} and
+ * {@code onRetry} are cumulative. Every other method replaces the earlier setting.
  */
 public final class Retry {
 
@@ -48,6 +48,20 @@ public final class Retry {
     private static final int MAX_CAUSES = 100;
 
     private final RetryRule rule;
+
+    /** Receives a notification before each retry; see {@link #onRetry}. */
+    @FunctionalInterface
+    public interface Listener {
+
+        /**
+         * Called when an attempt will be retried.
+         *
+         * @param attempt the number of that attempt, starting at 1
+         * @param outcome its failure, or a success with the result that {@link Retry#onResult} rejected
+         * @param delay the backoff before the next attempt
+         */
+        void onRetry(int attempt, Outcome<?> outcome, Duration delay);
+    }
 
     static {
         AttemptAccess.RETRY.provide(retry -> retry.rule);
@@ -262,18 +276,50 @@ public final class Retry {
 
     /**
      * Returns a copy of this rule that also retries when the result, which may be null, matches {@code predicate}. Once the retries are
-     * exhausted, the last result is returned normally. If the predicate throws, the task fails with that exception and is not retried.
+     * exhausted, the last result is returned normally, unless you add {@link #failWhenExhausted}. If the predicate throws, the task fails
+     * with that exception and is not retried.
      *
-     * <p>{@linkplain Permits#adaptive Adaptive permits} count a matching result as a failure.
+     * <p>The result of the last permitted attempt is tested only if something needs the answer: {@code failWhenExhausted},
+     * {@linkplain Permits#adaptive adaptive permits}, which count a matching result as a failure, or an
+     * {@linkplain Observer.OfTask#exhausted observer}. If only an observer needs it and the predicate throws, the exception is logged and
+     * the result is returned. Because a matching result may still be returned, the predicate should not close it; use
+     * {@link FanOut#closingDiscarded} instead.
      */
     public Retry onResult(Predicate<@Nullable Object> predicate) {
         Objects.requireNonNull(predicate, "predicate");
         return new Retry(rule.withResults(predicate));
     }
 
+    /**
+     * Returns a copy of this rule that fails a task with a {@link RetriesExhaustedException} instead of returning a result that
+     * {@link #onResult} rejects. That happens when no retries are left, the {@linkplain #within budget} is spent, or the delay would
+     * outlast the deadline. The result is {@linkplain FanOut#handlingDiscarded discarded} before the exception is thrown.
+     *
+     * <p>A task whose last attempt threw still fails with that exception. If a cancelled task returns a rejected result, that is discarded
+     * too, and the task counts as cancelled.
+     */
+    public Retry failWhenExhausted() {
+        return new Retry(rule.failingWhenExhausted());
+    }
+
     /** Returns a copy of this rule that retries only while the given budget lasts. Several rules can share one budget. */
     public Retry within(RetryBudget shared) {
         return new Retry(rule.with(Objects.requireNonNull(shared, "budget").tokens()));
+    }
+
+    /**
+     * Returns a copy of this rule that calls {@code listener} before each backoff. It is not called for the last attempt.
+     *
+     * <pre>{@code
+     * retry.onRetry((attempt, outcome, delay) -> log.warn("attempt {} ended with {}; retrying in {}", attempt, outcome, delay))
+     * }</pre>
+     *
+     * <p>The listener runs on the task's thread and in its context, with the values that the policy {@linkplain FanOut#withPropagator
+     * propagates}. On a cluster, it runs at the caller. The attempt has released its permits by then, but a rejected result has not been
+     * discarded yet. Any exception that the listener throws is logged and otherwise ignored.
+     */
+    public Retry onRetry(Listener listener) {
+        return new Retry(rule.with(Objects.requireNonNull(listener, "listener")));
     }
 
     @Override

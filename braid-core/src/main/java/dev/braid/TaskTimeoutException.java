@@ -5,6 +5,7 @@ import dev.braid.internal.context.ExceptionAccess;
 import dev.braid.internal.context.Exceptions;
 import java.io.Serial;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ public final class TaskTimeoutException extends RuntimeException {
 
     private final Duration timeout;
 
-    /** Null in a serialized copy, which has an ordinary message. */
+    /** Null if the exception has an ordinary message, as a serialized copy does. */
     private final transient @Nullable DeferredMessage deferred;
 
     /** What the attempt threw before it was cancelled, if anything; written by its thread before it throws this exception. */
@@ -46,6 +47,11 @@ public final class TaskTimeoutException extends RuntimeException {
                 timeout.originalFailure = failure;
             }
         });
+    }
+
+    /** Creates an exception with the given message and {@link #timeout}, for example for a test stub. */
+    public TaskTimeoutException(String message, Duration timeout) {
+        this(message, null, Objects.requireNonNull(timeout, "timeout"));
     }
 
     private TaskTimeoutException(@Nullable String message, @Nullable DeferredMessage deferred, Duration timeout) {

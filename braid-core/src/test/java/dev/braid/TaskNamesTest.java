@@ -182,8 +182,7 @@ class TaskNamesTest {
         for (TaskCallable<?, InterruptedException> call : calls) {
             assertThatThrownBy(() -> host.call(call))
                     .isInstanceOf(DeadlineExceededException.class)
-                    .hasMessageContaining("fetch/0 (tea, 500 ms, in ")
-                    .hasMessageContaining(", called by " + ManualHost.class.getName() + ".advance)")
+                    .hasMessageContaining("fetch/0 (tea, 500 ms, in " + ManualHost.class.getName() + ".advance)")
                     .satisfies(thrown -> assertThat(((DeadlineExceededException) thrown).running()).containsExactly("fetch/0"));
         }
     }

@@ -11,6 +11,7 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.stream.PipelineMonitor;
 import dev.braid.internal.stream.PipelineRuns;
 import java.io.File;
 import java.io.InputStream;
@@ -189,7 +190,8 @@ class TimerThreadTest {
             }
         });
         RunPlan plan = PipelineRuns.planOf(observed);
-        withoutCarriers.run(() -> PipelineRuns.background(plan, PipelineRuns.capture(plan), "publisher", () -> 1, () -> {}).start());
+        var pipeline = new PipelineMonitor(plan, () -> 0, () -> 0);
+        withoutCarriers.run(() -> PipelineRuns.background(pipeline, PipelineRuns.capture(plan), "publisher", () -> 1, () -> {}).start());
 
         onTimerThread(() -> withoutCarriers.advance(ofSeconds(1)));
 

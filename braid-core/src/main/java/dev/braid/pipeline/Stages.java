@@ -62,7 +62,8 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     abstract <R> Pipeline<R> then(Stage stage);
 
     /**
-     * Sets the name shown for the last stage when the pipeline is printed.
+     * Sets the name of the last stage, which appears when the pipeline is printed, and in its metrics, reports and deadline message. To
+     * keep the cardinality of metrics low, do not derive it from the elements.
      *
      * @throws IllegalArgumentException if the name is blank
      */

@@ -61,11 +61,11 @@ class ArchitectureTest {
     /** The layers of {@code dev.braid.internal}: each uses those before it in this list, and no other. */
     private static final List<String> LAYERS =
             List.of(
-                    "host", "crew", "flight", "context", "observe", "fanin", "plan", "run", "limit", "attempt", "form", "executor",
-                    "stream", "jdbc", "wire", "member", "remote", "throttle");
+                    "host", "text", "crew", "flight", "context", "observe", "fanin", "plan", "run", "limit", "attempt", "form",
+                    "executor", "stream", "jdbc", "wire", "member", "remote", "throttle");
 
     /** The layers that do not use the public types of {@code dev.braid}. */
-    private static final Set<String> BELOW_THE_API = Set.of("host", "crew", "flight");
+    private static final Set<String> BELOW_THE_API = Set.of("host", "text", "crew", "flight");
 
     @ParameterizedTest
     @FieldSource("LAYERS")
@@ -130,7 +130,7 @@ class ArchitectureTest {
                 "ShieldedBlock.run", "UndeliveredResults.add", "WaitQueue.trySelect");
         List<String> reports = List.of(
                 "Failures.suppress", "PipelineSubscription.toSignalledFailure", "RunTermination.addThrownByCancelled",
-                "RunTermination.withFailures", "WorkerLoop.nameAfterTask");
+                "RunTermination.logIfOmittedError", "RunTermination.withFailures", "WorkerLoop.nameAfterTask");
 
         assertThat(CORE.stream()
                         .filter(type -> !type.getPackageName().matches(".*\\.(wire|member|remote)"))
@@ -297,7 +297,9 @@ class ArchitectureTest {
                 .as("an internal package is exported only to the one module that needs it")
                 .extracting(export -> export.source() + " to " + export.targets())
                 .containsExactlyInAnyOrder(
-                        "dev.braid.internal.host to [dev.braid.test]", "dev.braid.internal.throttle to [dev.braid.view]");
+                        "dev.braid.internal.host to [dev.braid.test]",
+                        "dev.braid.internal.text to [dev.braid.view]",
+                        "dev.braid.internal.throttle to [dev.braid.view]");
     }
 
     private static ModuleDescriptor descriptor() throws IOException {

@@ -86,6 +86,26 @@ class ObservedStagesTest {
     }
 
     @VirtualTimeTest
+    void a_stage_whose_results_wait_for_a_slow_task_is_blocked_on_its_window() throws Exception {
+        Pipeline.from(ELEMENTS).parallel(policy.withName("ordered"), element -> work(element, element % 40 == 0 ? 1_000 : 1)).count();
+
+        assertThat(tenths(stage("ordered").forWindow())).isEqualTo(10);
+        assertThat(tenths("ordered")).containsExactly(0L, 0L);
+    }
+
+    @VirtualTimeTest
+    void a_stage_is_not_blocked_on_its_window_if_it_is_unordered_or_waits_for_its_neighbors() throws Exception {
+        Pipeline.from(ELEMENTS)
+                .parallel(policy.withName("before"), element -> work(element, 1))
+                .parallelUnordered(policy.withName("unordered"), element -> work(element, element % 40 == 0 ? 1_000 : 1))
+                .parallelPer(_ -> "one key", policy.withName("keyed"), element -> work(element, 50))
+                .parallel(policy.withName("after"), element -> element)
+                .count();
+
+        assertThat(stages.values()).extracting(waits -> tenths(waits.forWindow())).containsExactly(0L, 0L, 0L, 0L);
+    }
+
+    @VirtualTimeTest
     void each_pipeline_has_its_own_number_and_a_plain_run_is_no_stage() throws Exception {
         Pipeline.from(List.of(1)).parallel(policy.withName("one"), element -> element).toList();
         Pipeline.from(List.of(1)).parallel(policy.withName("other"), element -> element).toList();

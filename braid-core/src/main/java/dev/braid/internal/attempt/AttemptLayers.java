@@ -12,6 +12,7 @@ import dev.braid.internal.plan.AttemptOptions;
 import dev.braid.internal.plan.PolicyIdentity;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.plan.SharedLimitOptions;
+import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.Wrapper;
 import java.util.ArrayList;
@@ -53,7 +54,8 @@ public final class AttemptLayers {
             layered = new HedgeLayer(AttemptAccess.HEDGE.get().apply(options.hedge()), layered);
         }
         if (options.retry() != null) {
-            layered = new RetryLayer(AttemptAccess.RETRY.get().apply(options.retry()), options.listener(), layered);
+            RetryRule retry = AttemptAccess.RETRY.get().apply(options.retry());
+            layered = new RetryLayer(retry, options.listener(), ContextSnapshot.around(function), layered);
         }
         return (TaskFunction<? super T, ? extends R, ?>) layered;
     }

@@ -1,6 +1,7 @@
 package dev.braid.internal.attempt;
 
 import dev.braid.Outcome;
+import dev.braid.RetriesExhaustedException;
 import dev.braid.Retry;
 import dev.braid.TaskFunction;
 import dev.braid.TaskTimeoutException;
@@ -9,11 +10,16 @@ import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.context.Waiter;
+import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.limit.PermitContext;
 import dev.braid.internal.observe.TaskObservation;
 import dev.braid.internal.plan.RetryListener;
+import dev.braid.internal.run.ContextSnapshot;
+import dev.braid.internal.run.ForkedTask;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.WorkerFunction;
+import dev.braid.internal.text.ResultText;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +35,15 @@ public final class RetryLayer extends WorkerFunction {
 
     private final RetryRule retry;
     private final RetryListener listener;
+    private final ContextSnapshot snapshot;
     private final TaskFunction<Object, @Nullable Object, Exception> function;
 
-    RetryLayer(RetryRule retry, RetryListener listener, TaskFunction<Object, @Nullable Object, Exception> function) {
+    /** Creates the layer for one run; {@code snapshot} has the values that it propagates, which the rule's listeners see too. */
+    RetryLayer(
+            RetryRule retry, RetryListener listener, ContextSnapshot snapshot, TaskFunction<Object, @Nullable Object, Exception> function) {
         this.retry = retry;
         this.listener = listener;
+        this.snapshot = snapshot;
         this.function = function;
     }
 
@@ -71,16 +81,13 @@ public final class RetryLayer extends WorkerFunction {
         long pause = 0;
         for (int number = 1; ; number++) {
             Outcome<@Nullable Object> attempt = number == 1 ? first : attempt(worker, task, number);
-            if (worker.isOver() || !shouldRetry(worker, attempt, earlier)) {
-                if (attempt instanceof Outcome.Success<?> && (retry.results() == null || number <= retry.times())) {
-                    listener.onSucceeded(worker.index());
-                }
-                if (attempt instanceof Outcome.Success<?> && !earlier.isEmpty()) {
-                    // Nothing else reports what the attempts threw when their timeout cancelled them, so log it here.
-                    List<Throwable> timeouts = earlier.stream().filter(TaskTimeoutException.class::isInstance).toList();
-                    Failures.logErrors(worker.plan().label(), timeouts, null);
-                }
-                return result(attempt, earlier);
+            if (worker.isOver() || number > retry.times()) {
+                return isLastResultRejected(worker, attempt, earlier)
+                        ? giveUp(worker, attempt, earlier, null)
+                        : accept(worker, attempt, earlier);
+            }
+            if (!isRejected(worker, attempt, earlier)) {
+                return accept(worker, attempt, earlier);
             }
             if (attempt instanceof Outcome.Failure(var exception, _) && earlier.size() < Failures.MAX_SUPPRESSED) {
                 earlier.add(exception);
@@ -89,10 +96,10 @@ public final class RetryLayer extends WorkerFunction {
             pause = ask(() -> retry.pauseNanos(attempt, previous, worker.context().host().random()), worker, attempt, earlier);
             String refusal = refusal(worker.context(), pause);
             if (refusal != null) {
-                earlier.add(new NoRetry("not retried after attempt " + number + ": " + refusal));
-                return result(attempt, earlier);
+                return giveUp(worker, attempt, earlier, refusal);
             }
             worker.endRecordedAttempt();
+            notifyListeners(worker, task, attempt, pause);
             if (worker.observation() != null) {
                 worker.observation().retried(attempt, Duration.ofNanos(pause));
             }
@@ -124,18 +131,79 @@ public final class RetryLayer extends WorkerFunction {
         return attempt;
     }
 
-    /** Asks the rule about {@code attempt}. A result that it rejects is a failure to an adaptive pool, even if no retry is left. */
-    private boolean shouldRetry(TaskWorker worker, Outcome<@Nullable Object> attempt, List<Throwable> earlier) {
-        boolean mayRetry = attempt.attempts() <= retry.times();
-        boolean isResult = attempt instanceof Outcome.Success<?>;
-        if (!mayRetry && !(isResult && PermitsLayer.needsVerdictOnResults(worker.plan().attempts()))) {
-            return false;
-        }
+    /** Asks the rule about {@code attempt}. A result that it rejects is a failure to an adaptive pool. */
+    private boolean isRejected(TaskWorker worker, Outcome<@Nullable Object> attempt, List<Throwable> earlier) {
         boolean rejected = ask(() -> retry.isRetried(attempt), worker, attempt, earlier);
-        if (rejected && isResult && worker.held() instanceof PermitContext permits) {
+        if (rejected && attempt instanceof Outcome.Success<?> && worker.held() instanceof PermitContext permits) {
             permits.onResultRejected();
         }
-        return rejected && mayRetry;
+        return rejected;
+    }
+
+    /** Asks the rule about a result that cannot be retried, but only if something needs the answer: the predicate may have side effects. */
+    private boolean isLastResultRejected(TaskWorker worker, Outcome<@Nullable Object> last, List<Throwable> earlier) {
+        if (retry.results() == null || !(last instanceof Outcome.Success<?>)) {
+            return false;
+        }
+        if (retry.failsWhenExhausted() || (!worker.isOver() && PermitsLayer.needsVerdictOnResults(worker.plan().attempts()))) {
+            return isRejected(worker, last, earlier);
+        }
+        try {
+            return !worker.isOver() && worker.run().reportsExhaustion() && retry.isRetried(last);
+        } catch (Throwable thrown) { // adding an observer must not fail a task
+            String task = worker.plan().taskName(worker.index());
+            BraidLog.log(Level.WARNING, "the Retry.onResult predicate failed for the last result of " + task + "; returning it", thrown);
+            return false;
+        }
+    }
+
+    /** Finishes a task with an outcome that the rule has not rejected. */
+    private @Nullable Object accept(TaskWorker worker, Outcome<@Nullable Object> last, List<Throwable> earlier) throws Exception {
+        if (last instanceof Outcome.Success<?> && (retry.results() == null || last.attempts() <= retry.times())) {
+            listener.onSucceeded(worker.index());
+        }
+        return result(worker, last, earlier);
+    }
+
+    /** Finishes a task with an outcome that the rule would retry; {@code refusal} says why it cannot, unless no retries are left. */
+    private @Nullable Object giveUp(TaskWorker worker, Outcome<@Nullable Object> last, List<Throwable> earlier, @Nullable String refusal)
+            throws Exception {
+        if (!(last instanceof Outcome.Success<?> rejected)) {
+            earlier.add(new NoRetry("not retried after attempt " + last.attempts() + ": " + refusal));
+        } else if (retry.failsWhenExhausted()) {
+            RetriesExhaustedException failure = exhausted(rejected, earlier, refusal);
+            if (worker.plan().discardHandler().handles(rejected.value())) {
+                worker.endRecordedAttempt(); // the handler may need the permits; otherwise they are held until the failure is recorded
+                discardResult(worker, last);
+            }
+            worker.context().throwIfCancelledWithoutYield(); // the result may only be the task's reaction to its cancellation
+            throw failure;
+        } else if (worker.run().reportsExhaustion()) {
+            worker.run().reportExhaustion(exhausted(rejected, earlier, refusal));
+        }
+        return result(worker, last, earlier);
+    }
+
+    private static RetriesExhaustedException exhausted(Outcome.Success<?> last, List<Throwable> earlier, @Nullable String refusal) {
+        String after = " after " + last.attempts() + (last.attempts() == 1 ? " attempt" : " attempts");
+        String why = refusal == null ? "retries exhausted" + after : "gave up" + after + " because " + refusal;
+        var exhausted = new RetriesExhaustedException(why + ": " + ResultText.of(last.value()), last.value(), last.attempts());
+        Failures.suppress(exhausted, earlier);
+        return exhausted;
+    }
+
+    private void notifyListeners(TaskWorker worker, Object task, Outcome<@Nullable Object> attempt, long pause) {
+        for (Retry.Listener each : retry.listeners()) {
+            try {
+                ContextSnapshot values = task instanceof ForkedTask fork ? fork.snapshot(snapshot) : snapshot;
+                values.<@Nullable Object, RuntimeException>call(() -> {
+                    each.onRetry(attempt.attempts(), attempt, Duration.ofNanos(pause));
+                    return null;
+                });
+            } catch (Throwable thrown) {
+                BraidLog.log(Level.WARNING, "a retry listener of " + worker.plan().label() + " failed", thrown);
+            }
+        }
     }
 
     /** Returns the outcome that observers receive: a failure counts as cancelled if the attempt was cancelled. */
@@ -171,10 +239,13 @@ public final class RetryLayer extends WorkerFunction {
     }
 
     /** Returns the last attempt's result, or throws its failure with the earlier failures suppressed. */
-    private static @Nullable Object result(Outcome<@Nullable Object> last, List<Throwable> earlier) throws Exception {
+    private static @Nullable Object result(TaskWorker worker, Outcome<@Nullable Object> last, List<Throwable> earlier) throws Exception {
         if (last instanceof Outcome.Failure(var exception, _)) {
             Failures.suppress(exception, earlier);
             throw Exceptions.<Exception>sneakyThrow(exception);
+        }
+        if (!earlier.isEmpty()) { // nothing else reports what the attempts threw when their timeout cancelled them
+            Failures.logErrors(worker.plan().label(), earlier.stream().filter(TaskTimeoutException.class::isInstance).toList(), null);
         }
         return ((Outcome.Success<@Nullable Object>) last).value();
     }

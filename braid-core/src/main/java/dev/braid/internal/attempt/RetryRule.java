@@ -7,6 +7,7 @@ import dev.braid.Retry;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Exceptions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.CancellationException;
@@ -14,6 +15,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param results selects the results that are retried; null for none
  * @param delayFrom returns the delay that an exception or a result asks for; null for none
  * @param budget null for none
+ * @param failsWhenExhausted whether a task fails if its last result is one that would be retried
  */
 public record RetryRule(
         int times,
@@ -35,44 +38,58 @@ public record RetryRule(
         @Nullable ExceptionFilter unless,
         @Nullable Predicate<@Nullable Object> results,
         @Nullable Function<@Nullable Object, Optional<Duration>> delayFrom,
-        @Nullable RetryTokens budget) {
+        @Nullable RetryTokens budget,
+        boolean failsWhenExhausted,
+        List<Retry.Listener> listeners) {
 
     public static RetryRule ofTimes(int times) {
-        return new RetryRule(times, Backoff.NONE, 0, null, null, null, null, null);
+        return new RetryRule(times, Backoff.NONE, 0, null, null, null, null, null, false, List.of());
     }
 
     public RetryRule with(Backoff another) {
-        return new RetryRule(times, another, jitter, on, unless, results, delayFrom, budget);
+        return new RetryRule(times, another, jitter, on, unless, results, delayFrom, budget, failsWhenExhausted, listeners);
     }
 
     public RetryRule withJitter(double fraction) {
-        return new RetryRule(times, backoff, fraction, on, unless, results, delayFrom, budget);
+        return new RetryRule(times, backoff, fraction, on, unless, results, delayFrom, budget, failsWhenExhausted, listeners);
     }
 
     /** Adds exceptions that are retried. */
     public RetryRule withOn(ExceptionFilter more) {
-        return new RetryRule(times, backoff, jitter, on == null ? more : on.or(more), unless, results, delayFrom, budget);
+        ExceptionFilter all = on == null ? more : on.or(more);
+        return new RetryRule(times, backoff, jitter, all, unless, results, delayFrom, budget, failsWhenExhausted, listeners);
     }
 
     /** Adds exceptions that are not retried. */
     public RetryRule withUnless(ExceptionFilter more) {
-        return new RetryRule(times, backoff, jitter, on, unless == null ? more : unless.or(more), results, delayFrom, budget);
+        ExceptionFilter all = unless == null ? more : unless.or(more);
+        return new RetryRule(times, backoff, jitter, on, all, results, delayFrom, budget, failsWhenExhausted, listeners);
     }
 
     public RetryRule withResults(Predicate<@Nullable Object> predicate) {
-        return new RetryRule(times, backoff, jitter, on, unless, predicate, delayFrom, budget);
+        return new RetryRule(times, backoff, jitter, on, unless, predicate, delayFrom, budget, failsWhenExhausted, listeners);
     }
 
     /** Adds a function, which is asked if the earlier ones return no delay. */
     public RetryRule withDelayFrom(Function<@Nullable Object, Optional<Duration>> another) {
         var earlier = delayFrom;
-        return new RetryRule(
-                times, backoff, jitter, on, unless, results,
-                earlier == null ? another : answer -> earlier.apply(answer).or(() -> another.apply(answer)), budget);
+        Function<@Nullable Object, Optional<Duration>> all =
+                earlier == null ? another : answer -> earlier.apply(answer).or(() -> another.apply(answer));
+        return new RetryRule(times, backoff, jitter, on, unless, results, all, budget, failsWhenExhausted, listeners);
     }
 
     public RetryRule with(RetryTokens shared) {
-        return new RetryRule(times, backoff, jitter, on, unless, results, delayFrom, shared);
+        return new RetryRule(times, backoff, jitter, on, unless, results, delayFrom, shared, failsWhenExhausted, listeners);
+    }
+
+    public RetryRule failingWhenExhausted() {
+        return new RetryRule(times, backoff, jitter, on, unless, results, delayFrom, budget, true, listeners);
+    }
+
+    /** Adds a listener, which is called after the earlier ones. */
+    public RetryRule with(Retry.Listener another) {
+        List<Retry.Listener> all = Stream.concat(listeners.stream(), Stream.of(another)).toList();
+        return new RetryRule(times, backoff, jitter, on, unless, results, delayFrom, budget, failsWhenExhausted, all);
     }
 
     /** Returns whether the rule asks for rejected attempts by type, rather than as part of a broader selection. */
@@ -150,6 +167,9 @@ public record RetryRule(
         }
         if (results != null) {
             text.add("on some results");
+        }
+        if (failsWhenExhausted) {
+            text.add("failing when exhausted");
         }
         if (delayFrom != null) {
             text.add("delays from responses");

@@ -60,6 +60,11 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         return false;
     }
 
+    /** Returns whether the failures that the run survives reach the caller or a later pipeline stage. */
+    public boolean deliversFailures() {
+        return false;
+    }
+
     /** Called when a task has failed and has no result, and the run continues. */
     protected void onTolerated(long index) {}
 

@@ -34,6 +34,11 @@ public final class OutcomesFanIn<R extends @Nullable Object> extends FanIn<R, Li
     }
 
     @Override
+    public boolean deliversFailures() {
+        return true;
+    }
+
+    @Override
     public void onCancelled(Object task, long index, Throwable cause, @Nullable Throwable thrown) {
         if (thrown != null) {
             outcomes.set(index, new StoppedTask(thrown, control().attempts()));

@@ -6,6 +6,7 @@ import dev.braid.Outcome;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.plan.DiscardHandler;
+import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.ForkedTask;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,6 +78,11 @@ public final class ForkTask<T, R extends @Nullable Object> implements Fork<R>, F
     @SuppressWarnings("NullAway") // set until the fork has finished
     private T task() {
         return task;
+    }
+
+    @Override
+    public ContextSnapshot snapshot(ContextSnapshot ofRun) {
+        return ContextSnapshot.around(Objects.requireNonNull(function));
     }
 
     @Override

@@ -226,20 +226,26 @@ public final class Forms {
             UndeliveredResults results,
             AnswerReader<A> reader)
             throws InterruptedException {
-        A answer;
+        LocalRun<A> run;
         try {
             Objects.requireNonNull(function, "function");
             ContextSnapshot snapshot = ContextSnapshot.capture(plan);
             ContextNode parent = plan.run().callerContext();
             var layered = Forms.<T, V>layered(function, plan, snapshot, parent, results);
-            LocalRun<A> run = LocalRun.<T, V, A>of(plan, form, parent, tasks.source(), layered, fanIn);
-            run.startAndFinish();
-            answer = reader.read(run);
+            run = LocalRun.<T, V, A>of(plan, form, parent, tasks.source(), layered, fanIn).reportingEndLater();
         } catch (Throwable thrown) {
             tasks.closeAfter(thrown);
             throw thrown;
         }
-        tasks.closing().run();
+        A answer;
+        try {
+            run.startAndFinish();
+            answer = reader.read(run);
+        } catch (Throwable thrown) {
+            tasks.closeAfter(run, thrown);
+            throw thrown;
+        }
+        tasks.closeAfter(run);
         return answer;
     }
 

@@ -2,6 +2,7 @@ package dev.braid.internal.observe;
 
 import dev.braid.Observer;
 import dev.braid.Observer.OfRun;
+import dev.braid.Observer.PipelineProgress;
 import dev.braid.Observer.Run;
 import dev.braid.Observer.StageWaits;
 import dev.braid.Observer.Summary;
@@ -16,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +39,8 @@ public final class RunObservation extends ObserverCaller {
     /** Returns the running tasks; written before the run has a task. */
     private Supplier<List<TaskObservation>> runningTasks = List::of;
 
-    /** Null unless the run is a stage of a pipeline; written before the run begins. */
-    private @Nullable StageWaits stageWaits;
+    /** Null unless the run is a pipeline or one of its stages; written before the run begins. */
+    private @Nullable Consumer<OfRun> introduction;
 
     /** The observers' state that is set on the thread while the run's start is reported. */
     private final ObserverSnapshot snapshot;
@@ -102,7 +104,12 @@ public final class RunObservation extends ObserverCaller {
 
     /** Makes the run a stage of a pipeline, before it begins. */
     public void setStageWaits(StageWaits waits) {
-        stageWaits = waits;
+        introduction = listener -> listener.stageStarted(waits);
+    }
+
+    /** Makes the run a whole pipeline, before it begins. */
+    public void setPipelineProgress(PipelineProgress progress) {
+        introduction = listener -> listener.pipelineStarted(progress);
     }
 
     /** Reports the start of the run. {@code tasks} returns the tasks that are running when it is called, for the watchdog. */
@@ -112,9 +119,8 @@ public final class RunObservation extends ObserverCaller {
         if (listeners == null) {
             listeners = observe();
         }
-        StageWaits waits = stageWaits;
-        if (waits != null) {
-            callEach(listeners, listener -> listener.stageStarted(waits));
+        if (introduction != null) {
+            callEach(listeners, introduction);
         }
     }
 
@@ -160,10 +166,26 @@ public final class RunObservation extends ObserverCaller {
         }
     }
 
-    /** Reports a fork. Several threads may fork at once, so each uses a caller of its own and waits for no other. */
     public void taskForked() {
+        reportConcurrently(List.of(), OfRun::taskForked);
+    }
+
+    /**
+     * Reports an event that several threads may report at once, so each uses a caller of its own and waits for no other.
+     *
+     * @param except the observers to leave out, which may have been added to another policy
+     */
+    public void reportConcurrently(List<GuardedObserver> except, Consumer<OfRun> event) {
         ObserverCaller caller = new ObserverCaller(observers(), run.name());
-        caller.runWatched(() -> caller.callEach(listeners(), OfRun::taskForked));
+        caller.runWatched(() -> {
+            for (int i = 0; i < observers().length; i++) {
+                Observer observer = observers()[i].observer();
+                OfRun listener = listeners()[i];
+                if (except.isEmpty() || except.stream().noneMatch(other -> other.observer() == observer)) {
+                    caller.callIfEnabled(i, () -> event.accept(listener));
+                }
+            }
+        });
     }
 
     /** Returns the observation of a task that is about to begin. */

@@ -8,6 +8,7 @@ import dev.braid.Observer.OfTask;
 import dev.braid.Observer.Task;
 import dev.braid.Outcome;
 import dev.braid.Propagator.Restore;
+import dev.braid.RetriesExhaustedException;
 import dev.braid.TaskCallable;
 import java.time.Duration;
 import java.util.Arrays;
@@ -30,6 +31,9 @@ public final class TaskObservation extends ObserverCaller {
 
     /** How the current attempt has ended; null until then. */
     private @Nullable Outcome<?> attemptOutcome;
+
+    /** Null unless the task returns a result that its retry rule has rejected. */
+    private @Nullable RetriesExhaustedException exhaustion;
 
     private final StuckReporter stuckReporter;
 
@@ -61,6 +65,11 @@ public final class TaskObservation extends ObserverCaller {
         callEach(listeners, listener -> listener.retried(outcome, backOff));
     }
 
+    /** Records that the task's result was rejected. Observers learn it with the end of the task, once it has released its permits. */
+    public void recordExhaustion(RetriesExhaustedException reason) {
+        exhaustion = reason;
+    }
+
     public void optional() {
         callEach(listeners, OfTask::optional);
     }
@@ -84,6 +93,11 @@ public final class TaskObservation extends ObserverCaller {
      */
     public void ended(Outcome<?> outcome, Duration elapsed) {
         endAttempt();
+        RetriesExhaustedException reason = exhaustion;
+        if (reason != null) {
+            exhaustion = null; // it holds the result
+            callEach(listeners, listener -> listener.exhausted(reason));
+        }
         if (!maySeveralSetState()) {
             callEach(listeners, listener -> listener.ended(outcome, elapsed));
             return;

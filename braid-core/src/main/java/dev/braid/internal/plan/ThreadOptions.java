@@ -14,6 +14,10 @@ public record ThreadOptions(boolean threadPerTask, boolean computing, Propagatio
         return new ThreadOptions(false, false, Propagation.NONE, interruption);
     }
 
+    public ThreadOptions with(Propagation other) {
+        return new ThreadOptions(threadPerTask, computing, other, interruption);
+    }
+
     ThreadOptions withThreadPerTask() {
         return new ThreadOptions(true, computing, propagation, interruption);
     }

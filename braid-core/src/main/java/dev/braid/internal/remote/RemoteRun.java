@@ -8,6 +8,7 @@ import dev.braid.internal.attempt.AttemptAccess;
 import dev.braid.internal.attempt.HedgeSource;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.crew.ElementSource;
+import dev.braid.internal.plan.Propagation;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.stream.SourceLimit;
@@ -27,6 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntToLongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A run whose tasks run on the members of a cluster. */
@@ -181,7 +183,17 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
                 .with(plan.failures())
                 .with(defersByOwner() ? plan.elements().withLimitPerKey(affinity.limitPerOwner(plan)) : plan.elements())
                 .with(plan.attempts().atRemoteCaller(retrySlots))
-                .with(plan.threads().forWaiting());
+                .with(plan.threads().forWaiting().with(propagationAtCaller()));
+    }
+
+    /** Only retry listeners need the propagated values at the caller. */
+    private Propagation propagationAtCaller() {
+        Retry retry = plan.attempts().retry();
+        if (retry == null || AttemptAccess.RETRY.get().apply(retry).listeners().isEmpty()) {
+            return Propagation.NONE;
+        }
+        List<ScopedValue<?>> values = options.scopedValues().stream().<ScopedValue<?>>map(Supplier::get).toList();
+        return new Propagation(values, plan.threads().propagation().propagators());
     }
 
     /**

@@ -171,7 +171,21 @@ public final class ContextSnapshot {
 
     /** Wraps a function so that it sees the captured values in each task; returns the function itself if nothing was captured. */
     public <T, R extends @Nullable Object, X extends Exception> TaskFunction<T, R, X> wrap(TaskFunction<T, R, X> function) {
-        return this == NOTHING ? function : task -> call(() -> function.apply(task));
+        return this == NOTHING ? function : new PropagatingFunction<>(this, function);
+    }
+
+    /** Returns the snapshot that has {@linkplain #wrap wrapped} {@code function}, or an empty one. */
+    public static ContextSnapshot around(TaskFunction<?, ?, ?> function) {
+        return function instanceof PropagatingFunction<?, ?, ?> propagating ? propagating.snapshot : NOTHING;
+    }
+
+    private record PropagatingFunction<T, R extends @Nullable Object, X extends Exception>(
+            ContextSnapshot snapshot, TaskFunction<T, R, X> function) implements TaskFunction<T, R, X> {
+
+        @Override
+        public R apply(T task) throws X, InterruptedException {
+            return snapshot.<R, X>call(() -> function.apply(task));
+        }
     }
 
     /** Calls {@code block} with the captured values set in the calling thread, and restores the thread afterward. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The state of a run at its deadline, recorded just before the cancellation, and the message that describes it.
@@ -19,10 +20,10 @@ import java.util.function.Supplier;
  * location comes from the JDK exception that its interrupt causes, and is omitted if there is none. Stuck-task reports about runnable
  * virtual threads, which may only lack a carrier, wait for the same budget.
  */
-final class DeadlineReport implements DeferredMessage {
+public final class DeadlineReport implements DeferredMessage {
 
     /** The maximum number of running tasks to list. The message shows the age and location of {@link #MAX_DETAILED} of them. */
-    static final int MAX_NAMES = 16;
+    public static final int MAX_NAMES = 16;
 
     private static final int MAX_DETAILED = 2;
 
@@ -57,7 +58,7 @@ final class DeadlineReport implements DeferredMessage {
         }
         this.run = run.plan().label();
         this.deadline = deadline;
-        this.size = run.size();
+        this.size = counts.withoutSkipped(run.size());
         this.running = found;
         this.progress = new DeadlineProgress(this, counts.done(), names, run.waiting(counts.ended() + found));
     }
@@ -73,7 +74,7 @@ final class DeadlineReport implements DeferredMessage {
         }
     }
 
-    DeadlineProgress progress() {
+    public DeadlineProgress progress() {
         return progress;
     }
 
@@ -96,15 +97,8 @@ final class DeadlineReport implements DeferredMessage {
     @Override
     public String text() {
         var message = new StringBuilder(run + ": " + deadline.get() + " passed with " + progress.done())
-                .append(size.isPresent() ? " of " + size.getAsLong() + " tasks done" : " tasks done");
-        String separator = "; still running: ";
-        for (LateTask task : detailed) {
-            message.append(separator).append(task);
-            separator = ", ";
-        }
-        if (running > MAX_DETAILED) {
-            message.append(" and ").append(running - MAX_DETAILED).append(" more");
-        }
+                .append(size.isPresent() ? " of " + size.getAsLong() + " tasks done" : " tasks done")
+                .append(running == 0 ? "" : "; " + describeRunning());
         OptionalLong waiting = progress.waiting();
         if (waiting.isEmpty()) {
             message.append("; the rest not started");
@@ -112,5 +106,11 @@ final class DeadlineReport implements DeferredMessage {
             message.append("; ").append(waiting.getAsLong()).append(" not started");
         }
         return message.toString();
+    }
+
+    /** Returns text such as {@code still running: fetch/7 (…), fetch/9 (…) and 2 more}. */
+    public String describeRunning() {
+        String others = running > MAX_DETAILED ? " and " + (running - MAX_DETAILED) + " more" : "";
+        return detailed.stream().map(LateTask::toString).collect(Collectors.joining(", ", "still running: ", others));
     }
 }

@@ -1,5 +1,6 @@
 package dev.braid.internal.run;
 
+import dev.braid.RetriesExhaustedException;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.crew.Source;
 import dev.braid.internal.crew.Worker;
@@ -44,6 +45,12 @@ public interface EnclosingRun {
 
     /** Called when the current task backs off between attempts. */
     void onBackoff();
+
+    /** Returns whether an observer, of this run or of its pipeline, needs to know that a task returns a rejected result. */
+    boolean reportsExhaustion();
+
+    /** Reports that the calling task is about to return a result that its retry rule has rejected. */
+    void reportExhaustion(RetriesExhaustedException reason);
 
     /** Registers the result that the run's only task is building, to be dropped if it fills the heap. */
     void setPartialResult(PartialResult<?> result);

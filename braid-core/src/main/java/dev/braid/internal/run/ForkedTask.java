@@ -34,6 +34,11 @@ public interface ForkedTask extends Wrapper {
         return runContext;
     }
 
+    /** Returns the values that are propagated to this task, which a scope captures for each fork. */
+    default ContextSnapshot snapshot(ContextSnapshot ofRun) {
+        return ofRun;
+    }
+
     /** Returns {@code options} for a run of such tasks, whose elements are their arguments. */
     static ElementOptions applyTo(ElementOptions options) {
         return options.foundBy(fork -> ((ForkedTask) fork).argument());

@@ -1,5 +1,7 @@
 package dev.braid.internal.run;
 
+import dev.braid.Observer;
+import dev.braid.RetriesExhaustedException;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Durations;
@@ -23,6 +25,7 @@ import dev.braid.internal.host.PartialResult;
 import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.observe.ObserverSnapshot;
 import dev.braid.internal.observe.RunObservation;
+import dev.braid.internal.observe.TaskObservation;
 import dev.braid.internal.plan.Interruption;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.plan.ThreadOptions;
@@ -73,6 +76,15 @@ public final class LocalRun<A extends @Nullable Object> {
 
     /** Runs when no task is running and none will start; null if the owner is waiting for that anyway. Written before the run is shared. */
     private @Nullable Runnable afterTasks;
+
+    /** Null unless the run is a parallel stage of an observed pipeline. Written before the run starts. */
+    private @Nullable StageListener stage;
+
+    /** Whether the owner reports the run's end to observers. Written before the run is shared. */
+    private boolean ownerReportsEnd;
+
+    /** The summary that the owner has yet to report; used by the thread that concludes the run. */
+    private Observer.@Nullable Summary unreported;
 
     /** The caller's interrupt, if there was one while it waited; used by the caller only. */
     private @Nullable InterruptedException interrupt;
@@ -191,6 +203,24 @@ public final class LocalRun<A extends @Nullable Object> {
         return whenTasksEnd(() -> SystemHost.runOffTimer(finish)); // the timer closes a run that expires before its first task
     }
 
+    /** Prepares a run whose call can still fail after it has been concluded. The thread that concludes it must call {@link #reportEnd}. */
+    public LocalRun<A> reportingEndLater() {
+        ownerReportsEnd = true;
+        return this;
+    }
+
+    /** Prepares the run of a whole pipeline. */
+    public LocalRun<A> asPipeline(PipelineReporter reporter) {
+        context.setPipeline(reporter);
+        return this;
+    }
+
+    /** Prepares the run of a parallel stage; {@code listener} is null unless its pipeline is observed. */
+    public LocalRun<A> asStage(@Nullable StageListener listener) {
+        stage = listener;
+        return this;
+    }
+
     /**
      * Starts the run. Never throws: if the run cannot start, it fails and this method returns false. It is then joined like any other run.
      */
@@ -252,6 +282,11 @@ public final class LocalRun<A extends @Nullable Object> {
 
     public LiveRun live() {
         return context.live();
+    }
+
+    /** Records the state of a pipeline's stage when the pipeline's deadline has passed. The stage's own exception shares the report. */
+    public DeadlineReport reportAtDeadline() {
+        return context.shareReport();
     }
 
     /** Starts threads for tasks that were added to the source. Does not block. */
@@ -359,9 +394,25 @@ public final class LocalRun<A extends @Nullable Object> {
             reportIfPartial();
         }
         if (observation != null) {
-            observation.end(termination.summary());
+            unreported = termination.summary();
+        }
+        if (!ownerReportsEnd || termination.failure() != null || interrupt != null) { // the call can no longer fail in another way
+            reportEnd(null);
         }
         return true;
+    }
+
+    /**
+     * Tells the observers how the run has finished, unless that has been done or the run has not been concluded.
+     *
+     * @param thrown what the call is about to throw, or null
+     */
+    public void reportEnd(@Nullable Throwable thrown) {
+        Observer.Summary summary = unreported;
+        if (observation != null && summary != null) {
+            unreported = null;
+            observation.end(thrown == null ? summary : termination.summaryAfter(summary, thrown));
+        }
     }
 
     /** Tells the observers if the result is partial. Called before the run's end is reported, for a form that can return such a result. */
@@ -489,6 +540,32 @@ public final class LocalRun<A extends @Nullable Object> {
             TimeoutWatchdog watchdog = timeouts;
             if (watchdog != null) {
                 watchdog.onBackoff();
+            }
+        }
+
+        @Override
+        public boolean reportsExhaustion() {
+            return observesTasks() || stage != null;
+        }
+
+        @Override
+        public void reportExhaustion(RetriesExhaustedException reason) {
+            TaskWorker worker = TaskWorker.requireCurrent();
+            TaskObservation task = worker.observation();
+            if (task != null) {
+                task.recordExhaustion(reason);
+            }
+            if (stage != null) {
+                worker.releaseHeld(); // an observer may need the permits
+                stage.onExhausted(reason);
+            }
+        }
+
+        @Override
+        public void onFailureSurvived(Throwable failure) {
+            termination.logIfOmittedError(failure);
+            if (stage != null) {
+                stage.onFailed(failure);
             }
         }
 

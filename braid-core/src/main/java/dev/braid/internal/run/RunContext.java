@@ -1,5 +1,6 @@
 package dev.braid.internal.run;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.DeadlineExceededException;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.DeadlineProgress;
@@ -28,6 +29,16 @@ final class RunContext extends ContextNode implements LiveRun.Member {
 
     /** What the run's collector or sink is building, if anything. Written before the threads that produce its elements start. */
     private @Nullable PartialResult<?> partialResult;
+
+    /** Null unless the run is a whole pipeline; written before the run starts. */
+    private @Nullable PipelineReporter pipeline;
+
+    /** The state of a pipeline's stage at the deadline, shared with the pipeline's message; set once, under the lock. */
+    private volatile @Nullable DeadlineReport sharedReport;
+
+    /** Whether an error that did not stop this run, or one of its parts, has been logged. */
+    @GuardedBy("this")
+    private boolean hasLoggedError;
 
     /**
      * Creates the context of a run that starts now.
@@ -77,6 +88,26 @@ final class RunContext extends ContextNode implements LiveRun.Member {
         }
     }
 
+    /** Returns the report that this run's own cause will have once the enclosing deadline, which has passed, cancels it. */
+    DeadlineReport shareReport() {
+        DeadlineReport own = deadlineReport();
+        return own == null ? share(recordReport()) : own;
+    }
+
+    private synchronized DeadlineReport share(DeadlineReport report) {
+        DeadlineReport first = Objects.requireNonNullElse(sharedReport, report);
+        sharedReport = first;
+        return first;
+    }
+
+    void setPipeline(PipelineReporter reporter) {
+        pipeline = reporter;
+    }
+
+    @Nullable PipelineReporter pipeline() {
+        return pipeline;
+    }
+
     void setPartialResult(PartialResult<?> result) {
         partialResult = result;
     }
@@ -91,6 +122,25 @@ final class RunContext extends ContextNode implements LiveRun.Member {
                 return;
             }
         }
+    }
+
+    /** Returns true only once for the call that this run belongs to, which may have a nested run for each hedge or element. */
+    boolean isFirstOmittedError() {
+        ContextNode node = this;
+        while (node != null && !(node instanceof RunContext run && run.isCall())) {
+            node = node.around();
+        }
+        return (node == null ? this : (RunContext) node).markErrorLogged();
+    }
+
+    private boolean isCall() {
+        return !isPart && progress.plan().taskNames().addsNotes(); // the attempts of a hedge add none, because they are one task
+    }
+
+    private synchronized boolean markErrorLogged() {
+        boolean isFirst = !hasLoggedError;
+        hasLoggedError = true;
+        return isFirst;
     }
 
     LiveRun live() {
@@ -136,7 +186,12 @@ final class RunContext extends ContextNode implements LiveRun.Member {
     }
 
     private DeadlineProgress report() {
-        return new DeadlineReport(progress, describeDeadline(), host()).progress();
+        return pipeline == null ? recordReport().progress() : pipeline.reportAtDeadline(progress, describeDeadline(), host());
+    }
+
+    private DeadlineReport recordReport() {
+        DeadlineReport shared = sharedReport;
+        return shared == null ? new DeadlineReport(progress, describeDeadline(), host()) : shared;
     }
 
     private Supplier<String> describeDeadline() {

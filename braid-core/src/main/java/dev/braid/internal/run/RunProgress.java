@@ -6,6 +6,7 @@ import dev.braid.internal.crew.KeyedSource.KeyedTask;
 import dev.braid.internal.crew.Roster;
 import dev.braid.internal.crew.Source;
 import dev.braid.internal.crew.Worker;
+import dev.braid.internal.crew.WorkerSnapshot;
 import dev.braid.internal.observe.TaskObservation;
 import dev.braid.internal.plan.RunPlan;
 import java.lang.invoke.VarHandle;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** A view of a run's progress, for reports. Any thread may query it at any time; the values are exact once the run has been joined. */
@@ -41,7 +43,7 @@ public final class RunProgress {
         this.hasElements = tasks instanceof ElementSource;
     }
 
-    RunPlan plan() {
+    public RunPlan plan() {
         return plan;
     }
 
@@ -106,6 +108,25 @@ public final class RunProgress {
     /** Returns whether no task will ever be claimed again. */
     public boolean isExhausted() {
         return source.exhausted();
+    }
+
+    /** Returns the threads that run a task. */
+    public List<Thread> taskThreads() {
+        return threads(task -> !task.claims());
+    }
+
+    /** Returns the threads that are fetching a task. */
+    public List<Thread> fetchingThreads() {
+        return threads(WorkerSnapshot::claims);
+    }
+
+    private List<Thread> threads(Predicate<WorkerSnapshot> wanted) {
+        return workers().stream().map(Worker::snapshot).filter(Objects::nonNull).filter(wanted).map(WorkerSnapshot::thread).toList();
+    }
+
+    /** Records where one of this run's threads is executing; see {@link StackFrames#recordPlaceOutsideBraid}. */
+    public Supplier<String> placeOutsideBraid(Thread thread) {
+        return StackFrames.recordPlaceOutsideBraid(thread, roster);
     }
 
     List<TaskWorker> workers() {

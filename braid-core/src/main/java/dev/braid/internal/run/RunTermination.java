@@ -14,9 +14,11 @@ import dev.braid.internal.context.SafeText;
 import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.fanin.RacingFanIn;
 import dev.braid.internal.fanin.Tolerance;
+import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.FullHeap;
 import dev.braid.internal.host.Interrupts;
 import dev.braid.internal.plan.RunPlan;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +58,9 @@ public final class RunTermination implements FanIn.Control {
 
     /** The failure that stopped the run; written by the thread that won, or by one that was unable to cancel the context. */
     private volatile @Nullable Throwable failure;
+
+    /** A failure that holds an error, of a race that may still succeed; written by any task's thread, read after the join. */
+    private volatile @Nullable Throwable outracedError;
 
     // Used by the caller's thread only: whether the failure shows the call site, and whether an exception shows the later failures.
     private boolean showsCallSite;
@@ -155,6 +160,32 @@ public final class RunTermination implements FanIn.Control {
             logErrors(List.of(thrown));
         }
         return isError;
+    }
+
+    /**
+     * Logs the first error that the run tolerates or outraces, because nothing else would reveal a missing class or a failed assertion. A
+     * race may still throw it, so that is logged only {@linkplain #logErrors() at the end}. Other runs may be endless.
+     */
+    void logIfOmittedError(Throwable thrown) {
+        try {
+            if (fanIn.deliversFailures() || outracedError != null || !Failures.holdsError(thrown, null) || laterErrors.has(thrown)) {
+                return;
+            }
+            if (fanIn instanceof RacingFanIn) {
+                outracedError = thrown;
+            } else {
+                logOmittedError(thrown);
+            }
+        } catch (OutOfMemoryError full) {
+            // The failure is tolerated all the same.
+        }
+    }
+
+    private void logOmittedError(Throwable thrown) {
+        if (context.isFirstOmittedError()) {
+            String text = plan.label() + ": a task threw an error that does not stop the run; only the first of a run is logged";
+            BraidLog.log(Level.WARNING, text, thrown);
+        }
     }
 
     @Override
@@ -274,6 +305,20 @@ public final class RunTermination implements FanIn.Control {
                 Optional.ofNullable(cause()));
     }
 
+    /** Returns the summary of a call that went on to throw {@code thrown}, given its summary when the last task had finished. */
+    Observer.Summary summaryAfter(Observer.Summary tasks, Throwable thrown) {
+        return reported // the call throws the run's own exception
+                ? tasks
+                : new Observer.Summary(
+                        tasks.succeeded(),
+                        tasks.failed(),
+                        tasks.cancelled(),
+                        tasks.notStarted(),
+                        tasks.elapsed(),
+                        Observer.End.FAILED,
+                        Optional.of(thrown));
+    }
+
     private Observer.End end() {
         Throwable cause = cause();
         if (cause == null) {
@@ -370,9 +415,17 @@ public final class RunTermination implements FanIn.Control {
             context.resolveNames();
             return Exceptions.copyOf((DeadlineExceededException) cause);
         }
-        OptionalLong size = progress.size();
-        String done = progress.counts().done() + (size.isPresent() ? " of " + size.getAsLong() : "");
-        return Exceptions.cancelledBy(plan.label() + " was cancelled with " + done + " tasks done: " + SafeText.of(cause), cause);
+        return Exceptions.cancelledBy(plan.label() + " was cancelled with " + describeCounts() + ": " + SafeText.of(cause), cause);
+    }
+
+    private String describeCounts() {
+        PipelineReporter pipeline = context.pipeline();
+        if (pipeline != null) {
+            return pipeline.describeCounts();
+        }
+        TaskCounts counts = progress.counts();
+        OptionalLong size = counts.withoutSkipped(progress.size());
+        return counts.done() + (size.isPresent() ? " of " + size.getAsLong() : "") + " tasks done";
     }
 
     /** Returns whether the caller gets partial results: the deadline cancelled the run, and the plan allows them. */
@@ -404,10 +457,14 @@ public final class RunTermination implements FanIn.Control {
         return exceeded;
     }
 
-    /** Logs the errors of cancelled tasks, unless an exception has reported them. Called after the join. */
+    /** Logs the errors of cancelled tasks and of a race's losers, unless an exception has reported them. Called after the join. */
     public void logErrors() {
         if (!reported && !laterErrors.all().isEmpty()) {
             logErrors(laterErrors.all());
+        }
+        Throwable outraced = outracedError;
+        if (!reported && outraced != null) {
+            logOmittedError(outraced);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.braid.internal.crew.Roster;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -27,9 +28,27 @@ public final class StackFrames {
         if (elsewhere != null) {
             return () -> ", " + elsewhere;
         }
-        List<StackTraceElement[]> others =
-                mayAwaitInitializer(stack) ? run.threads().stream().limit(MAX_OTHERS).map(Thread::getStackTrace).toList() : List.of();
+        List<StackTraceElement[]> others = otherStacks(stack, run);
         return () -> place(stack, others.stream());
+    }
+
+    /** As {@link #recordPlace}, but the result is also empty if the thread is only moving elements or waiting for another stage. */
+    static Supplier<String> recordPlaceOutsideBraid(Thread thread, Roster run) {
+        StackTraceElement[] stack = thread.getStackTrace();
+        List<StackTraceElement[]> others = otherStacks(stack, run);
+        return () -> {
+            boolean isInBraid = Arrays.stream(stack).filter(frame -> !isJdkInternal(frame)).limit(1).allMatch(StackFrames::isBraidInternal)
+                    && Arrays.stream(stack).noneMatch(StackFrames::isUserFrame);
+            return isInBraid && initializerIn(others.stream()).isEmpty() ? "" : place(stack, others.stream());
+        };
+    }
+
+    private static List<StackTraceElement[]> otherStacks(StackTraceElement[] stack, Roster run) {
+        return mayAwaitInitializer(stack) ? run.threads().stream().limit(MAX_OTHERS).map(Thread::getStackTrace).toList() : List.of();
+    }
+
+    private static Optional<StackTraceElement> initializerIn(Stream<StackTraceElement[]> stacks) {
+        return stacks.flatMap(Arrays::stream).filter(frame -> frame.getMethodName().equals("<clinit>")).findFirst();
     }
 
     private static boolean mayAwaitInitializer(StackTraceElement[] stack) {
@@ -48,9 +67,7 @@ public final class StackFrames {
             return "";
         }
         if (mayAwaitInitializer(stack)) {
-            var initializer = others.flatMap(Arrays::stream)
-                    .filter(frame -> frame.getMethodName().equals("<clinit>"))
-                    .findFirst();
+            Optional<StackTraceElement> initializer = initializerIn(others);
             if (initializer.isPresent()) {
                 return ", waiting for " + method(initializer.get());
             }
@@ -75,8 +92,9 @@ public final class StackFrames {
     /** Returns whether this is one of the JDK's own frames above the blocking method. */
     private static boolean isJdkInternal(StackTraceElement frame) {
         String type = frame.getClassName();
+        String method = frame.getMethodName();
         return type.startsWith("java.lang.VirtualThread")
-                || (type.equals("java.lang.Thread") && frame.getMethodName().startsWith("sleepNanos"))
+                || (type.equals("java.lang.Thread") && (method.startsWith("sleepNanos") || method.equals("getStackTrace")))
                 || type.startsWith("java.lang.System$")
                 || type.startsWith("java.util.concurrent.locks.")
                 || type.startsWith("jdk.internal.")

@@ -2,6 +2,7 @@ package dev.braid.internal.run;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.OptionalLong;
 
 /** One worker's counts of ended tasks. Other threads may read them at any time: exact after the join, a little late before. */
 public final class TaskCounts {
@@ -28,6 +29,9 @@ public final class TaskCounts {
     /** How many of the failed and cancelled tasks the fan-in has accepted. Read only after the join. */
     private long reportedWithoutResult;
 
+    /** How many of the successes were {@link SkippedElement}s. Other threads may see a change before the success that it offsets. */
+    private long skipped;
+
     void addSuccess() {
         SUCCEEDED.setOpaque(this, succeeded + 1);
     }
@@ -40,6 +44,10 @@ public final class TaskCounts {
         CANCELLED.setOpaque(this, cancelled + 1);
     }
 
+    void addSkipped() {
+        skipped++;
+    }
+
     void addReportedWithoutResult() {
         reportedWithoutResult++;
     }
@@ -50,30 +58,37 @@ public final class TaskCounts {
     }
 
     /** Adds the counts of another worker. */
-    void add(TaskCounts other) {
+    public void add(TaskCounts other) {
         succeeded += (long) SUCCEEDED.getOpaque(other);
         failed += (long) FAILED.getOpaque(other);
         cancelled += (long) CANCELLED.getOpaque(other);
+        skipped += other.skipped;
         reportedWithoutResult += other.reportedWithoutResult;
     }
 
-    long succeeded() {
-        return succeeded;
+    public long succeeded() {
+        return Math.max(0, succeeded - skipped);
     }
 
-    long failed() {
+    public long failed() {
         return failed;
     }
 
-    long cancelled() {
+    public long cancelled() {
         return cancelled;
     }
 
     /** Returns how many tasks succeeded or failed. */
     long done() {
-        return succeeded + failed;
+        return succeeded() + failed;
     }
 
+    /** Returns how many of a run's {@code elements} are tasks, as far as that is known. */
+    OptionalLong withoutSkipped(OptionalLong elements) {
+        return elements.isPresent() ? OptionalLong.of(elements.getAsLong() - skipped) : elements;
+    }
+
+    /** Returns how many tasks and skipped elements have finished. */
     public long ended() {
         return succeeded + failed + cancelled;
     }

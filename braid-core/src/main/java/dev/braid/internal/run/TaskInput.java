@@ -95,6 +95,23 @@ public record TaskInput<T>(ElementSource source, Runnable closing) {
         }
     }
 
+    /** Closes the stream, and then {@linkplain LocalRun#reportEnd reports the end} of its run, which has failed if closing does. */
+    public void closeAfter(LocalRun<?> run) {
+        try {
+            closing.run();
+        } catch (Throwable thrown) {
+            run.reportEnd(thrown);
+            throw thrown;
+        }
+        run.reportEnd(null);
+    }
+
+    /** As {@link #closeAfter(LocalRun)}, while {@code thrown} propagates to the caller. */
+    public void closeAfter(LocalRun<?> run, Throwable thrown) {
+        closeAfter(thrown);
+        run.reportEnd(thrown);
+    }
+
     /** Closes the stream while {@code thrown} propagates to the caller. A failure to close must not mask it, and is suppressed. */
     public void closeAfter(Throwable thrown) {
         try {

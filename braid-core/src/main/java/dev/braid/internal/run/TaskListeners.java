@@ -39,6 +39,10 @@ final class TaskListeners {
 
         @Override
         public void taskStarted(TaskWorker worker, Object task, long index) {
+            if (task instanceof SkippedElement) {
+                worker.setObservation(null);
+                return;
+            }
             long now = clock.host.nanoTime();
             worker.recordStart(index, now);
             TaskObservation ofTask = observation.observeTask(index, clock.waitedNanos(task, now));
@@ -85,7 +89,9 @@ final class TaskListeners {
         @Override
         public void taskStarted(TaskWorker worker, Object task, long index) {
             next.taskStarted(worker, task, index);
-            worker.setFlightEvent(recorder.begin(clock.waitedNanos(task, clock.host.nanoTime())));
+            if (!(task instanceof SkippedElement)) {
+                worker.setFlightEvent(recorder.begin(clock.waitedNanos(task, clock.host.nanoTime())));
+            }
         }
 
         @Override

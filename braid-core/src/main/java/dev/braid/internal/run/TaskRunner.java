@@ -35,6 +35,9 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         @Override
         RunContext context();
 
+        /** Called when a task's failure has been recorded and has not stopped the run. */
+        void onFailureSurvived(Throwable failure);
+
         /** As {@link Work#onStuck}. */
         void onStuck(TaskWorker worker, long epoch, Thread thread, long lateNanos);
     }
@@ -206,6 +209,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     private void onFailed(TaskWorker worker, Object task, long index, Throwable failure) {
         worker.counts().addFailure();
         Object element = Wrapper.unwrap(task); // unwrap now, because a fork drops its element when it finishes
+        boolean isOptional = termination.isOptional(task);
         ContextNode call = task instanceof ForkedTask fork ? fork.callContext(context) : context;
         termination.adoptNotes(failure, call); // before the fan-in, which may hand the exception to another thread
         fanIn.onFailed(task, index, failure);
@@ -213,6 +217,9 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         termination.nameTask(failure, call, index, element);
         worker.releaseHeld(); // any cancellation that the failure causes has started, so no other task starts with these permits
         listener.taskAborted(worker, index, new Outcome.Failure<>(failure, worker.attempts()));
+        if (isOptional && termination.failure() != failure) {
+            run.onFailureSurvived(failure);
+        }
     }
 
     private void onCancelled(TaskWorker worker, Object task, long index, Throwable thrown) {

@@ -11,8 +11,8 @@ public final class GroupRun extends NestedRun {
 
     private final ForkSource blocks;
 
-    GroupRun(String name, Function<ContextNode, LocalRun<?>> factory, ForkSource blocks) {
-        super(name, factory);
+    GroupRun(PipelineMonitor pipeline, String name, Function<ContextNode, LocalRun<?>> factory, ForkSource blocks) {
+        super(pipeline, name, factory);
         this.blocks = blocks;
     }
 

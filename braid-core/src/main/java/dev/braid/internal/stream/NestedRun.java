@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class NestedRun permits GroupRun, ParallelRun {
 
+    private final PipelineMonitor pipeline;
     private final String name;
     private final Function<ContextNode, LocalRun<?>> factory;
 
@@ -26,13 +27,15 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
      *
      * @param factory creates the run under the given parent context
      */
-    NestedRun(String name, Function<ContextNode, LocalRun<?>> factory) {
+    NestedRun(PipelineMonitor pipeline, String name, Function<ContextNode, LocalRun<?>> factory) {
+        this.pipeline = pipeline;
         this.name = name;
         this.factory = factory;
     }
 
     /** Starts the run under the caller's context. Does not block. */
     public final void start() {
+        pipeline.onStarting(this);
         LocalRun<?> created = factory.apply(CurrentContext.node());
         run = created;
         if (!created.start()) {
@@ -51,6 +54,7 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
      */
     public final void finish() throws Exception {
         if (run().finish()) {
+            pipeline.onFinished(this);
             run().answer();
         }
     }
@@ -63,9 +67,12 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
     public final List<Throwable> close() {
         LocalRun<?> started = run;
         if (started == null || started.isConcluded()) {
+            pipeline.onFinished(this);
             return List.of();
         }
+        started.context().applyOverdueCancellation(); // the pipeline's deadline, if that is the cause, may not have reached this run yet
         started.abort(Exceptions.cancelled(name, ": no more results are needed"));
+        pipeline.onFinished(this);
         return started.termination().failures();
     }
 
@@ -79,6 +86,11 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
     final boolean hasDeferredTasks() {
         LocalRun<?> started = run;
         return started != null && started.progress().hasDeferredTasks();
+    }
+
+    /** Returns the underlying run; null until it is about to start. */
+    final @Nullable LocalRun<?> runIfStarted() {
+        return run;
     }
 
     final LocalRun<?> run() {

@@ -36,6 +36,11 @@ final class ParallelFanIn extends BufferingFanIn<Object> {
     }
 
     @Override
+    public boolean deliversFailures() {
+        return arrival != null;
+    }
+
+    @Override
     public void onFailed(Object task, long index, Throwable failure) {
         var withTask = stage.withTask();
         if (arrival != null) {

@@ -3,6 +3,7 @@ package dev.braid.internal.stream;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.crew.IteratorSource;
 import dev.braid.internal.run.LocalRun;
+import dev.braid.internal.run.TaskCounts;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -15,13 +16,17 @@ public final class ParallelRun extends NestedRun {
     /** Null if the stage has no observers. */
     private final @Nullable StageTimer timer;
 
+    private final ParallelStageSpec stage;
+
     ParallelRun(
+            ParallelStageSpec stage,
             String name,
             Function<ContextNode, LocalRun<?>> factory,
             ParallelFanIn results,
             IteratorSource tasks,
             @Nullable StageTimer timer) {
-        super(name, factory);
+        super(stage.pipeline(), name, factory);
+        this.stage = stage;
         this.timer = timer;
         this.results = results;
         this.tasks = tasks;
@@ -38,7 +43,15 @@ public final class ParallelRun extends NestedRun {
             return results.take(beforeWaiting, afterWaiting);
         }
         timer.onReaderArrived();
-        Object result = results.take(beforeWaiting, afterWaiting);
+        Object result = results.take(
+                () -> {
+                    beforeWaiting.run();
+                    timer.onReaderWaiting();
+                },
+                () -> {
+                    timer.onReaderWoken();
+                    afterWaiting.run();
+                });
         timer.onReaderLeft();
         return result;
     }
@@ -63,6 +76,25 @@ public final class ParallelRun extends NestedRun {
     public boolean isBlockedOnReader() {
         // The order of the checks matters: a full window stays full while the reader waits, so no new task can start.
         return !tasks.hasRoom() && !holdsTasks() && runningCount() == 0 && !run().progress().isExhausted();
+    }
+
+    @Nullable StageMonitor monitor() {
+        return stage.monitor();
+    }
+
+    String title() {
+        return stage.title().get();
+    }
+
+    /** Returns how many tasks are running, not counting a thread that pulls from upstream. */
+    int runningTasks() {
+        LocalRun<?> started = runIfStarted();
+        return started == null ? 0 : started.progress().runningTasks();
+    }
+
+    TaskCounts counts() {
+        LocalRun<?> started = runIfStarted();
+        return started == null ? new TaskCounts() : started.progress().counts();
     }
 
     /** Returns whether any task is deferred until others finish, or has been pulled and is about to start. */

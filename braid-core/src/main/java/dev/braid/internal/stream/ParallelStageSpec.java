@@ -5,14 +5,15 @@ import dev.braid.TaskFunction;
 import dev.braid.internal.plan.DiscardHandler;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a parallel stage of a pipeline to its run.
  *
- * @param pipeline the number of the pipeline, for observers
+ * @param pipeline the pipeline that the stage belongs to
+ * @param monitor counts the stage's tasks for the pipeline's observers; null if there are none
+ * @param title returns the stage's name in the pipeline's deadline message; runs no user code
  * @param name the name of the run, if its policy has none
  * @param tasks returns the next element from upstream, null at the end; called by one thread at a time; may block
  * @param limit limits how many tasks are taken at a time, besides the policy
@@ -23,11 +24,12 @@ import org.jspecify.annotations.Nullable;
  *     tolerates; null for a reader that needs no tasks
  * @param idle called when no task is running at the moment
  * @param ended called by any thread when no task runs, none will, and nothing is being pulled
- * @param isTask returns whether an element is a task for the policy, or passes through unchanged
  * @param results tracks the stage's inputs and results for the discard handlers
  */
 public record ParallelStageSpec(
-        long pipeline,
+        PipelineMonitor pipeline,
+        @Nullable StageMonitor monitor,
+        Supplier<String> title,
         String name,
         Upstream tasks,
         SourceLimit limit,
@@ -38,7 +40,6 @@ public record ParallelStageSpec(
         @Nullable BiFunction<Object, Outcome<Object>, Object> withTask,
         Runnable idle,
         Runnable ended,
-        Predicate<Object> isTask,
         ResultTracking results) {
 
     /** Gives the elements from upstream. */

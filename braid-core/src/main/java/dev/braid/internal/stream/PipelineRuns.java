@@ -22,6 +22,7 @@ import dev.braid.internal.plan.Policy;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.LocalRun;
+import dev.braid.internal.run.SkippedElement;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.UndeliveredResults;
@@ -81,13 +82,17 @@ public final class PipelineRuns {
      *
      * @param form the name of the method that was called
      */
-    public static <R extends @Nullable Object> R call(RunPlan pipeline, ContextSnapshot captured, String form, Callable<R> body)
+    public static <R extends @Nullable Object> R call(PipelineMonitor pipeline, ContextSnapshot captured, String form, Callable<R> body)
             throws InterruptedException {
         Source source = sourceOf(body);
         TaskFunction<Callable<R>, R, Exception> call = Callable::call;
         try {
-            ContextNode parent = pipeline.run().callerContext();
-            return LocalRun.of(pipeline, form, parent, source, captured.wrap(call), ListFanIn.<R>of(source.size())).call().getFirst();
+            ContextNode parent = pipeline.plan().run().callerContext();
+            ListFanIn<R, R> fanIn = ListFanIn.<R>of(source.size());
+            return LocalRun.observedAs(pipeline.plan(), form, parent, source, captured.wrap(call), fanIn, pipeline.observe())
+                    .asPipeline(pipeline)
+                    .call()
+                    .getFirst();
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
@@ -107,8 +112,9 @@ public final class PipelineRuns {
      *
      * @param finished called once, when the run has finished, by the thread that concluded it; must not block
      */
-    public static LocalRun<?> background(RunPlan pipeline, ContextSnapshot captured, String form, Callable<?> body, Runnable finished) {
-        return runOf(pipeline, captured, form, pipeline.run().callerContext(), sourceOf(body)).finishWhenTasksEnd(finished);
+    public static LocalRun<?> background(
+            PipelineMonitor pipeline, ContextSnapshot captured, String form, Callable<?> body, Runnable finished) {
+        return runOf(pipeline, captured, form, pipeline.plan().run().callerContext(), sourceOf(body)).finishWhenTasksEnd(finished);
     }
 
     /**
@@ -119,17 +125,17 @@ public final class PipelineRuns {
      *     reader is abandoned; also called if the run never started, unless its reader is abandoned
      */
     public static StreamRun read(
-            RunPlan pipeline,
+            PipelineMonitor pipeline,
             ContextSnapshot captured,
             ReaderForm reader,
             Callable<?> body,
             ResultSource results,
             Runnable closed,
             Runnable closing) {
-        ContextNode parent = pipeline.run().callerContext();
+        ContextNode parent = pipeline.plan().run().callerContext();
         ElementSource source = sourceOf(body);
         Supplier<LocalRun<?>> factory = () -> runOf(pipeline, captured, reader.name(), parent, source).whenTasksEnd(closed);
-        return new StreamRun(pipeline.label(), reader, results, factory, new TaskInput<>(source, closing));
+        return new StreamRun(pipeline.plan().label(), reader, results, factory, new TaskInput<>(source, closing));
     }
 
     /**
@@ -138,17 +144,17 @@ public final class PipelineRuns {
      * @param closed called once, by the last thread, when all blocks have finished
      */
     public static GroupRun group(
-            RunPlan pipeline, ContextSnapshot captured, String name, List<? extends Callable<?>> blocks, Runnable closed) {
-        RunPlan plan = RunPlan.insideOf(pipeline, name);
+            PipelineMonitor pipeline, ContextSnapshot captured, String name, List<? extends Callable<?>> blocks, Runnable closed) {
+        RunPlan plan = RunPlan.insideOf(pipeline.plan(), name);
         var source = new ForkSource(_ -> {});
         blocks.forEach(source::add);
         source.seal(); // only a running block can add more
         Function<ContextNode, LocalRun<?>> factory = parent -> {
-            var function = captured.withObserversOf(pipeline).wrap(CALL_BLOCK); // evaluated by the task that starts the run
+            var function = captured.withObserversOf(pipeline.plan()).wrap(CALL_BLOCK); // evaluated by the task that starts the run
             return LocalRun.<Callable<?>, @Nullable Object, @Nullable Object>observedAs(
                     plan, "", parent, source, function, new NoResultFanIn(), null).whenTasksEnd(closed);
         };
-        return new GroupRun(name, factory, source);
+        return new GroupRun(pipeline, name, factory, source);
     }
 
     /**
@@ -159,27 +165,26 @@ public final class PipelineRuns {
     public static ParallelRun parallel(RunPlan policy, ParallelStageSpec stage) {
         RunPlan plan = planOfStage(policy, stage);
         ContextSnapshot captured = capture(policy);
-        StageTimer timer = plan.hasObservers() ? new StageTimer(stage.pipeline(), CurrentContext.node().host()) : null;
+        StageTimer timer = plan.hasObservers() ? new StageTimer(stage.pipeline().pipeline(), CurrentContext.node().host()) : null;
         Supplier<@Nullable Object> tasks = timer == null ? stage.tasks() : () -> timer.pull(stage.tasks());
         var source = new IteratorSource(tasks, plan.threads().computing() ? stage.tasks()::isRepeatable : null, stage.tasks()::isExhausted);
+        if (timer != null && stage.ordered() && plan.elements().limitPerKey() == null) { // otherwise it fills for other reasons
+            timer.watchWindow(() -> !source.exhausted() && !source.hasRoom());
+        }
         Source limited = stage.limit().limit(source);
         var fanIn = new ParallelFanIn(plan.newWindow(), stage);
         Function<ContextNode, LocalRun<?>> factory = parent -> {
             RunPlan handled = plan.with(stage.results().start());
-            var function = ofTasks(stage, Forms.<Object, Object>layered(stage.function(), plan, captured, parent, UndeliveredResults.NONE));
+            var function = ofTasks(Forms.<Object, Object>layered(stage.function(), plan, captured, parent, UndeliveredResults.NONE));
             RunObservation observation = plan.observation(source.size(), captured.observerSnapshot());
             if (observation != null && timer != null) {
                 observation.setStageWaits(timer);
             }
             return LocalRun.<Object, Object, @Nullable Object>observedAs(handled, "", parent, limited, function, fanIn, observation)
+                    .asStage(stage.monitor() == null ? null : stage.monitor().listenerBesides(plan.run().observers()))
                     .whenTasksEnd(stage.ended());
         };
-        return new ParallelRun(plan.label(), factory, fanIn, source, timer);
-    }
-
-    /** Returns a unique ID for a new pipeline run. */
-    public static long nextId() {
-        return RunObservation.nextId();
+        return new ParallelRun(stage, plan.label(), factory, fanIn, source, timer);
     }
 
     private static RunPlan planOfStage(RunPlan policy, ParallelStageSpec stage) {
@@ -191,25 +196,26 @@ public final class PipelineRuns {
                 .with(policy.run())
                 .with(policy.limits())
                 .with(new FailureOptions(policy.failures().tolerance(), false))
-                .with(elements.foundBy(element -> stage.isTask().test(element) ? Wrapper.unwrap(element) : null))
+                .with(elements.foundBy(element -> element instanceof SkippedElement ? null : Wrapper.unwrap(element)))
                 .with(policy.attempts());
     }
 
     /** Returns a function that applies {@code function} to tasks. Other elements pass through unchanged and bypass the policy. */
-    private static TaskFunction<Object, Object, Exception> ofTasks(
-            ParallelStageSpec stage, TaskFunction<? super Object, ? extends Object, ?> function) {
+    private static TaskFunction<Object, Object, Exception> ofTasks(TaskFunction<? super Object, ? extends Object, ?> function) {
         return element -> {
-            if (stage.isTask().test(element)) {
-                return function.apply(element);
+            if (element instanceof SkippedElement) {
+                TaskWorker.requireCurrent().countSkipped();
+                return element;
             }
-            TaskWorker.requireCurrent().beginAttempt(1); // for observers
-            return element;
+            return function.apply(element);
         };
     }
 
-    private static LocalRun<?> runOf(RunPlan pipeline, ContextSnapshot captured, String form, ContextNode parent, Source body) {
+    private static LocalRun<?> runOf(PipelineMonitor pipeline, ContextSnapshot captured, String form, ContextNode parent, Source body) {
         var function = captured.<Callable<?>, @Nullable Object, Exception>wrap(CALL_BLOCK);
-        return LocalRun.<Callable<?>, @Nullable Object, @Nullable Object>of(pipeline, form, parent, body, function, new NoResultFanIn());
+        return LocalRun.<Callable<?>, @Nullable Object, @Nullable Object>observedAs(
+                        pipeline.plan(), form, parent, body, function, new NoResultFanIn(), pipeline.observe())
+                .asPipeline(pipeline);
     }
 
     private static ElementSource sourceOf(Callable<?> body) {

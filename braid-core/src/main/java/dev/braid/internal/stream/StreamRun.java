@@ -97,7 +97,7 @@ public final class StreamRun {
 
     private synchronized @Nullable LocalRun<?> start() {
         if (run == null && !closedUnstarted) {
-            LocalRun<?> created = factory.get();
+            LocalRun<?> created = factory.get().reportingEndLater();
             created.start();
             run = created; // results can be read from here on
         }
@@ -112,10 +112,10 @@ public final class StreamRun {
             throwFailure(started);
         } catch (Throwable thrown) {
             FailureNote.handOver(thrown, started.context(), CurrentContext.node());
-            tasks.closeAfter(thrown);
+            tasks.closeAfter(started, thrown);
             throw thrown;
         }
-        tasks.closing().run();
+        tasks.closeAfter(started);
     }
 
     private void throwFailure(LocalRun<?> finished) {
@@ -137,9 +137,9 @@ public final class StreamRun {
             started.termination().logErrors();
             started.termination().forwardToCancelledCaller();
         } catch (Throwable thrown) {
-            tasks.closeAfter(thrown);
+            tasks.closeAfter(started, thrown);
             throw thrown;
         }
-        tasks.closing().run();
+        tasks.closeAfter(started);
     }
 }

@@ -26,9 +26,9 @@ public record BufferStage(Stage input, int capacity) implements Stage {
     static Pull openForLane(OpeningContext opening, Stage stage) {
         // Avoid helper calls here: stages are opened recursively, so extra frames add up in a long chain.
         if (!(stage.unnamed() instanceof BufferStage(Stage input, int capacity))) {
-            return opening.register(stage, stage.open(opening));
+            return opening.register(stage, stage.open(opening.forStage(stage)));
         }
-        Pull pull = input.unnamed().open(opening, capacity);
+        Pull pull = input.unnamed().open(opening.forStage(input), capacity);
         return opening.register(stage, opening.register(input, pull));
     }
 

@@ -6,6 +6,7 @@ import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.FailureNote;
 import dev.braid.internal.context.SafeText;
 import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.stream.StageMonitor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,39 +20,50 @@ public final class ElementFailures {
 
     private final String stage;
     private final StageCounters upstream;
-    private final boolean handled;
+    private final FailureHandling handling;
+
+    /** Null if the pipeline has no observers. In an inner pipeline, it is not looked up until the first failure. */
+    private @Nullable StageMonitor monitor;
 
     /**
      * Creates a handler for one opened stage.
      *
      * @param stage the name of the stage, for messages
      * @param upstream counts the elements passed to the function, up to and including the current one
-     * @param handled whether a stage downstream handles failed elements
      */
-    public ElementFailures(String stage, StageCounters upstream, boolean handled) {
+    public ElementFailures(String stage, StageCounters upstream, FailureHandling handling) {
         this.stage = stage;
         this.upstream = upstream;
-        this.handled = handled;
+        this.handling = handling;
+        if (handling.observed() != null && handling.observed().outer() == null) {
+            monitor = handling.observed().monitor(); // now, so that observers list the stages in order
+        }
     }
 
     /** Creates a handler for a sink. */
     public static ElementFailures ofSink(String sink, Pull last) {
-        return new ElementFailures(sink, last, false);
+        return new ElementFailures(sink, last, FailureHandling.NONE);
     }
 
     /**
-     * Converts an exception thrown by the function to a failed element.
+     * Converts an exception thrown by the function to a failed element, and reports it to the pipeline's observers.
      *
      * @param received the function's input: the latest element from upstream, or a failed element or the end signal if the function accepts
      *     signals
      * @throws Exception {@code thrown}, if no stage handles failed elements, or if the calling code is cancelled
      */
     public Signal toSignal(Throwable thrown, Object received) throws Exception {
-        if (!handled || StageFailures.isCancelled()) {
+        if (!handling.isHandled() || StageFailures.isCancelled()) {
             throw rethrow(thrown, received);
         }
         Throwable failure = thrown instanceof InterruptedException ? Exceptions.foreignInterrupt("a stage", thrown) : thrown;
         nameElement(failure, received);
+        if (monitor == null && handling.observed() != null) {
+            monitor = handling.observed().monitor();
+        }
+        if (monitor != null && !Signal.isFailed(received)) { // an element counts once, even if a stage such as recover rethrows
+            monitor.onFailed(failure);
+        }
         return Signal.failed(failure, received instanceof Signal signal ? signal.element() : received);
     }
 

@@ -26,18 +26,14 @@ public record FusedStage(String label, Stage input, boolean handlesFailures, Pul
     @FunctionalInterface
     public interface PullFactory {
 
-        /**
-         * Creates a stage that pulls from {@code upstream}.
-         *
-         * @param handled whether a stage downstream handles failed elements
-         */
-        Pull create(Pull upstream, boolean handled);
+        /** Creates a stage that pulls from {@code upstream}. */
+        Pull create(Pull upstream, FailureHandling handling);
     }
 
     @Override
     public Pull open(OpeningContext opening) {
         OpeningContext upstream = handlesFailures ? opening.handlingFailures() : opening;
-        return factory.create(upstream.open(input), opening.areFailuresHandled());
+        return factory.create(upstream.open(input), opening.failureHandling(this));
     }
 
     @Override

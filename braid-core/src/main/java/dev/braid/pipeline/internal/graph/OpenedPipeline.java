@@ -2,6 +2,7 @@ package dev.braid.pipeline.internal.graph;
 
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
+import dev.braid.internal.stream.PipelineMonitor;
 import org.jspecify.annotations.Nullable;
 
 /** A pipeline opened for a run that outlives the calling method, as with a stream or a publisher. */
@@ -30,6 +31,10 @@ public final class OpenedPipeline {
     /** Returns the plan of the whole pipeline. */
     public RunPlan plan() {
         return run.plan();
+    }
+
+    public PipelineMonitor monitor() {
+        return run.monitor();
     }
 
     /** Returns the values that the policy propagates from the thread that called the sink to the pipeline's threads. */

@@ -1,5 +1,6 @@
 package dev.braid.pipeline.internal.graph;
 
+import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.result.DiscardScope;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,9 @@ public final class OpeningContext {
     /** The stages opened for one element's inner pipeline; null while opening the top-level pipeline, whose run tracks its stages. */
     private final @Nullable List<Pull> inner;
 
+    /** The stage that is being opened; null in the inner pipelines of elements, unless the pipeline has observers. */
+    private final @Nullable StagePosition position;
+
     private DiscardScope discards;
 
     /**
@@ -43,6 +47,7 @@ public final class OpeningContext {
             @Nullable Split split,
             @Nullable UnreadBranches unread,
             @Nullable List<Pull> inner,
+            @Nullable StagePosition position,
             DiscardScope discards) {
         this.run = run;
         this.failuresHandled = failuresHandled;
@@ -50,22 +55,24 @@ public final class OpeningContext {
         this.split = split;
         this.unread = unread;
         this.inner = inner;
+        this.position = position;
         this.discards = discards;
     }
 
     /** Returns the context for the last stage of a run. */
-    static OpeningContext of(PipelineRun run) {
-        return new OpeningContext(run, false, new Segment(run.deadlocks()), null, null, null, run.discards());
+    static OpeningContext of(PipelineRun run, Stage last) {
+        var position = new StagePosition(run, null, last, last.unnamed());
+        return new OpeningContext(run, false, new Segment(run.deadlocks()), null, null, null, position, run.discards());
     }
 
     /** Opens a stage and all stages upstream. */
     public Pull open(Stage stage) {
-        return register(stage, stage.open(this));
+        return register(stage, stage.open(forStage(stage)));
     }
 
     /** Like {@link #open(Stage)}, but sets the capacity of the stage's output buffers, if it has any. */
     public Pull open(Stage stage, int capacity) {
-        return register(stage, stage.unnamed().open(this, capacity));
+        return register(stage, stage.unnamed().open(forStage(stage), capacity));
     }
 
     /** Opens several stages and all stages upstream. */
@@ -77,10 +84,28 @@ public final class OpeningContext {
         return opened;
     }
 
+    /** Returns the context for opening {@code stage} by other means than {@link #open(Stage)}. */
+    public OpeningContext forStage(Stage stage) {
+        // A copy for each source and fused stage would slow flatMap down. Sources report nothing, and fused stages identify themselves.
+        Stage plain = stage.unnamed();
+        if (position == null || plain instanceof FusedStage || (plain.inputs().isEmpty() && !plain.has(Trait.READS_LATER))) {
+            return this;
+        }
+        return new OpeningContext(run, failuresHandled, segment, split, unread, inner, position.at(plain), discards());
+    }
+
+    /** Returns the position of the stage that is being opened, if it is tracked. */
+    public @Nullable StagePosition position() {
+        return position;
+    }
+
     /** Records a stage that was opened by other means than {@link #open(Stage)}, and returns it. */
     public <C extends StageCounters> C register(Stage stage, C counters) {
-        if (stage.unnamed().has(Stage.Trait.UNREPEATABLE)) {
+        if (stage.unnamed().has(Trait.UNREPEATABLE)) {
             run.setUnrepeatable();
+        }
+        if (position != null && position.isBesideSources() && stage.inputs().isEmpty() && !stage.unnamed().has(Trait.READS_LATER)) {
+            run.addSource(counters);
         }
         if (inner == null) {
             run.register(stage, counters);
@@ -103,7 +128,8 @@ public final class OpeningContext {
     private Pull openInner(Stage stage, BiFunction<OpeningContext, Stage, Pull> open) {
         List<Pull> opened = new ArrayList<>();
         try {
-            var opening = new OpeningContext(run, failuresHandled, segment, split, unread, opened, discards());
+            StagePosition inside = position == null ? null : position.inside(stage);
+            var opening = new OpeningContext(run, failuresHandled, segment, split, unread, opened, inside, discards());
             opening.needsNestedScope = true;
             return open.apply(opening, stage);
         } catch (Throwable thrown) {
@@ -119,14 +145,28 @@ public final class OpeningContext {
         return failuresHandled;
     }
 
+    /** Returns what happens to the elements that fail in the stage that is being opened. */
+    public FailureHandling failureHandling() {
+        return failureHandling(position == null ? null : position.stage());
+    }
+
+    FailureHandling failureHandling(@Nullable Stage stage) {
+        if (!failuresHandled) {
+            return FailureHandling.NONE;
+        }
+        return position == null || stage == null || !run.plan().hasObservers()
+                ? FailureHandling.UNOBSERVED
+                : new FailureHandling(true, position.at(stage));
+    }
+
     /** Returns the context for the inputs of a stage that handles failed elements. */
     public OpeningContext handlingFailures() {
-        return new OpeningContext(run, true, segment, split, unread, inner, discards());
+        return new OpeningContext(run, true, segment, split, unread, inner, position, discards());
     }
 
     /** Returns the context for stages that the threads of another segment pull. */
     public OpeningContext withSegment(Segment other) {
-        return new OpeningContext(run, failuresHandled, other, split, unread, inner, discards());
+        return new OpeningContext(run, failuresHandled, other, split, unread, inner, position, discards());
     }
 
     /** Creates a segment for stages that will be pulled by threads which this segment's thread starts. */
@@ -149,7 +189,7 @@ public final class OpeningContext {
     }
 
     public OpeningContext withDiscards(DiscardScope other) {
-        return other == discards() ? this : new OpeningContext(run, failuresHandled, segment, split, unread, inner, other);
+        return other == discards() ? this : new OpeningContext(run, failuresHandled, segment, split, unread, inner, position, other);
     }
 
     public PipelineRun run() {
@@ -160,12 +200,12 @@ public final class OpeningContext {
     public OpeningContext withBranches(SplitterStage splitter, Branches branches) {
         run.deadlocks().enable();
         DiscardScope ofBranches = branches.sharesElements() ? discards().inBroadcast() : discards();
-        return new OpeningContext(run, failuresHandled, segment, new Split(splitter, branches, split), unread, inner, ofBranches);
+        return new OpeningContext(run, failuresHandled, segment, new Split(splitter, branches, split), unread, inner, position, ofBranches);
     }
 
     /** Returns the context for stages whose functions may read branches during the run. {@code closer} closes any that stay unread. */
     public OpeningContext withUnreadBranches(UnreadBranches.Closer closer) {
-        return new OpeningContext(run, failuresHandled, segment, split, new UnreadBranches(closer, unread), inner, discards());
+        return new OpeningContext(run, failuresHandled, segment, split, new UnreadBranches(closer, unread), inner, position, discards());
     }
 
     /** Returns the branches that functions may read during the run, as set by {@link #withUnreadBranches}. */

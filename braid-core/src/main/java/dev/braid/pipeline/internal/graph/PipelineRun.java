@@ -5,6 +5,7 @@ import dev.braid.internal.plan.Policy;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.stream.GroupRun;
+import dev.braid.internal.stream.PipelineMonitor;
 import dev.braid.internal.stream.PipelineRuns;
 import dev.braid.pipeline.internal.result.DiscardScope;
 import dev.braid.pipeline.internal.result.ResultTracker;
@@ -12,7 +13,9 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +25,7 @@ public final class PipelineRun {
 
     private final RunPlan plan;
     private final ContextSnapshot contextSnapshot;
-    private final long id = PipelineRuns.nextId();
+    private final PipelineMonitor monitor;
     private final GraphPrinter printer;
     private final ResultTracker results = new ResultTracker();
     private final DiscardScope discards;
@@ -36,16 +39,23 @@ public final class PipelineRun {
 
     private final IdentityHashMap<Stage, StageCounters> counters = new IdentityHashMap<>();
 
+    /** The opened sources; added by the threads that open them, read by any. */
+    private final Queue<StageCounters> sources = new ConcurrentLinkedQueue<>();
+
     private PipelineRun(FanOut policy, Stage last) {
         this.plan = PipelineRuns.planOf(policy);
         this.printer = new GraphPrinter(last);
+        this.monitor = new PipelineMonitor(plan, this::readCount, () -> counters(last).emitted());
         this.discards = DiscardScope.of(results, Policy.planOf(policy).discardHandler());
         this.contextSnapshot = PipelineRuns.capture(plan);
     }
 
-    /** Returns the ID that identifies this run to observers. */
-    public long id() {
-        return id;
+    public PipelineMonitor monitor() {
+        return monitor;
+    }
+
+    private long readCount() {
+        return sources.stream().mapToLong(StageCounters::emitted).sum();
     }
 
     /** The loop of a sink, which pulls from the last stage. */
@@ -75,10 +85,10 @@ public final class PipelineRun {
 
     private <A extends @Nullable Object> A call(Consumer<PipelineRun> watcher, String form, Stage last, Loop<A> loop)
             throws InterruptedException {
-        OpeningContext opening = OpeningContext.of(this);
+        OpeningContext opening = OpeningContext.of(this, last);
         Pull pull = open(opening, last, OpeningContext::open, watcher);
         try {
-            A answer = PipelineRuns.call(plan, contextSnapshot, form, () -> runAndClose(pull, opening.segment(), loop));
+            A answer = PipelineRuns.call(monitor, contextSnapshot, form, () -> runAndClose(pull, opening.segment(), loop));
             results.deliverReturned();
             return answer;
         } catch (Throwable thrown) {
@@ -93,7 +103,7 @@ public final class PipelineRun {
     /** Opens a pipeline for a run that outlives the calling method. */
     static OpenedPipeline open(PipelineDescription pipeline, BiFunction<OpeningContext, Stage, Pull> opener) {
         PipelineRun run = new PipelineRun(pipeline.policy(), pipeline.last());
-        OpeningContext opening = OpeningContext.of(run);
+        OpeningContext opening = OpeningContext.of(run, pipeline.last());
         Pull last = run.open(opening, pipeline.last(), opener, pipeline.watcher());
         return new OpenedPipeline(run, opening, last);
     }
@@ -129,6 +139,10 @@ public final class PipelineRun {
         if (stageCounters instanceof Pull pull) {
             opened.add(pull);
         }
+    }
+
+    void addSource(StageCounters source) {
+        sources.add(source);
     }
 
     void setUnrepeatable() {
@@ -184,6 +198,6 @@ public final class PipelineRun {
      * @param closed called by the last thread when all tasks have finished
      */
     GroupRun newGroup(String name, List<? extends Callable<?>> bodies, Runnable closed) {
-        return PipelineRuns.group(plan, contextSnapshot, name, bodies, closed);
+        return PipelineRuns.group(monitor, contextSnapshot, name, bodies, closed);
     }
 }

@@ -1,11 +1,11 @@
 package dev.braid.pipeline.internal.graph;
 
-import dev.braid.internal.run.Wrapper;
+import dev.braid.internal.run.SkippedElement;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Stands in the stream in place of an element: the end, or a failed element on its way to the stage that handles it. */
-public final class Signal implements Wrapper {
+public final class Signal implements SkippedElement {
 
     /** No more elements follow. */
     public static final Signal END = new Signal(null, null);
@@ -30,12 +30,6 @@ public final class Signal implements Wrapper {
     /** Whether {@code next} is a failed element. */
     public static boolean isFailed(Object next) {
         return next instanceof Signal signal && signal != END;
-    }
-
-    /** Returns the failure, which observers of a parallel stage receive in place of the element that passes through it. */
-    @Override
-    public Object wrapped() {
-        return this == END ? this : failure();
     }
 
     /** Returns why the element has failed. Must not be called on {@link #END}. */

@@ -31,6 +31,11 @@ public interface Stage {
     /** Returns the name printed in diagrams and messages; empty for a stage that is not shown. */
     String label();
 
+    /** Returns the stage's name for observers and deadline messages; unlike the label, it omits the settings of a parallel stage. */
+    default String name() {
+        return label();
+    }
+
     default boolean has(Trait trait) {
         return false;
     }
@@ -56,6 +61,12 @@ public interface Stage {
 
         /** The stage's function may read other pipelines during the run, including branches and groups that it was given. */
         READS_LATER,
+
+        /** The stage runs tasks under a policy. */
+        PARALLEL,
+
+        /** The user chose the stage's {@link Stage#name}. */
+        NAMED,
 
         /** A task of the run fills the stage's buffers, so that the stages before and after them run concurrently. */
         FILLED_BY_TASK,

@@ -26,6 +26,7 @@ public final class StageDescription implements Stage {
     private final Opener opener;
 
     // Optional properties, which few stages need. Each is set by a with… method, before the description is shared.
+    private @Nullable String name;
     private @Nullable Opener outcomesOpener;
     private @Nullable Consumer<PipelineCloser> discardAction;
     private @Nullable Stage alsoOpened;
@@ -50,8 +51,9 @@ public final class StageDescription implements Stage {
         return new StageDescription(label, inputs, opener, traits);
     }
 
-    /** Makes this a parallel stage, which can return the outcomes of its tasks. */
-    public StageDescription withOutcomes(Opener outcomesOpener) {
+    /** Makes this a parallel stage, which has the name of its run and can return the outcomes of its tasks. */
+    public StageDescription asParallel(String name, Opener outcomesOpener) {
+        this.name = name;
         this.outcomesOpener = outcomesOpener;
         return this;
     }
@@ -111,6 +113,11 @@ public final class StageDescription implements Stage {
     @Override
     public String label() {
         return label;
+    }
+
+    @Override
+    public String name() {
+        return name == null ? label : name;
     }
 
     @Override

@@ -51,7 +51,7 @@ final class Outlet {
 
     /** Creates an unstarted run that is read through {@code results}. */
     StreamRun newRun(ReaderForm form, ResultSource results) {
-        return PipelineRuns.read(opened.plan(), opened.contextSnapshot(), form, this::fill, results, lane::end, this::closeRest);
+        return PipelineRuns.read(opened.monitor(), opened.contextSnapshot(), form, this::fill, results, lane::end, this::closeRest);
     }
 
     // The reader

@@ -94,7 +94,7 @@ public final class PipelineSubscription implements Flow.Subscription {
         this.start = start;
         this.subscriber = subscriber;
         this.lastSignal = new LastSignal(subscriber);
-        this.run = PipelineRuns.background(opened.plan(), opened.contextSnapshot(), "publisher", this::serve, this::onRunClosed);
+        this.run = PipelineRuns.background(opened.monitor(), opened.contextSnapshot(), "publisher", this::serve, this::onRunClosed);
     }
 
     @SuppressWarnings("unchecked") // the pipeline's elements have the subscriber's element type

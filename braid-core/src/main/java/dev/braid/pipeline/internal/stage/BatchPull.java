@@ -18,8 +18,8 @@ public final class BatchPull extends FusedPull {
     }
 
     public static Stage of(Stage input, BatchSize size) {
-        return new FusedStage(size.label(), input, (upstream, handled) ->
-                new BatchPull(upstream, new BatchBuffer(size, new ElementFailures(size.method(), upstream, handled))));
+        return new FusedStage(size.label(), input, (upstream, handling) ->
+                new BatchPull(upstream, new BatchBuffer(size, new ElementFailures(size.method(), upstream, handling))));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.braid.pipeline.internal.stage;
 
 import dev.braid.pipeline.internal.graph.ElementFailures;
+import dev.braid.pipeline.internal.graph.FailureHandling;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
 import dev.braid.pipeline.internal.graph.Ownership;
@@ -23,14 +24,14 @@ public final class CollectPull<A extends @Nullable Object> extends FusedPull {
     /** The collector's container, which may itself be null. */
     private record Container<A extends @Nullable Object>(A value) {}
 
-    private CollectPull(Pull upstream, boolean handled, Collector<?, A, ?> collector) {
+    private CollectPull(Pull upstream, FailureHandling handling, Collector<?, A, ?> collector) {
         super(upstream);
         this.collector = collector;
-        this.failures = new ElementFailures("collecting", upstream, handled);
+        this.failures = new ElementFailures("collecting", upstream, handling);
     }
 
     public static <A extends @Nullable Object> Stage of(Stage input, Collector<?, A, ?> collector) {
-        return new FusedStage("collecting", input, (upstream, handled) -> new CollectPull<>(upstream, handled, collector));
+        return new FusedStage("collecting", input, (upstream, handling) -> new CollectPull<>(upstream, handling, collector));
     }
 
     @Override

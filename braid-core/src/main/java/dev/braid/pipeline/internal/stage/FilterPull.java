@@ -41,7 +41,7 @@ public final class FilterPull extends FusedPull {
     }
 
     private static PullFactory factory(String name, Supplier<Test> testFactory) {
-        return (upstream, handled) -> new FilterPull(upstream, testFactory.get(), new ElementFailures(name, upstream, handled));
+        return (upstream, handling) -> new FilterPull(upstream, testFactory.get(), new ElementFailures(name, upstream, handling));
     }
 
     /** Passes the elements that {@code predicate} accepts. */
@@ -105,7 +105,7 @@ public final class FilterPull extends FusedPull {
         return StageDescription.of(label, input, (opening, _) -> {
             KeptResults kept = opening.discards().newKeptResults();
             Pull upstream = opening.withDiscards(opening.discards().upstreamOf(kept)).open(input);
-            return new FilterPull(upstream, memory.apply(kept)::add, new ElementFailures(name, upstream, opening.areFailuresHandled()));
+            return new FilterPull(upstream, memory.apply(kept)::add, new ElementFailures(name, upstream, opening.failureHandling()));
         });
     }
 

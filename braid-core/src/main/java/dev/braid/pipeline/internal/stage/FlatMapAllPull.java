@@ -2,6 +2,7 @@ package dev.braid.pipeline.internal.stage;
 
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.internal.graph.ElementFailures;
+import dev.braid.pipeline.internal.graph.FailureHandling;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
@@ -24,15 +25,15 @@ public final class FlatMapAllPull extends FusedPull {
     /** The element of which {@link #inner} was made; the end if there is none. */
     private Object outer = Signal.END;
 
-    private FlatMapAllPull(Pull upstream, boolean handled, TaskFunction<Object, Object, Exception> function) {
+    private FlatMapAllPull(Pull upstream, FailureHandling handling, TaskFunction<Object, Object, Exception> function) {
         super(upstream);
         this.function = function;
-        this.failures = new ElementFailures("flatMapAll", upstream, handled);
+        this.failures = new ElementFailures("flatMapAll", upstream, handling);
     }
 
     public static Stage of(Stage input, TaskFunction<?, ? extends Collection<?>, ?> function) {
         var untyped = UserFunctions.untyped(function);
-        return new FusedStage("flatMapAll", input, (upstream, handled) -> new FlatMapAllPull(upstream, handled, untyped));
+        return new FusedStage("flatMapAll", input, (upstream, handling) -> new FlatMapAllPull(upstream, handling, untyped));
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class FlatMapPull extends FusedPull {
     private FlatMapPull(Pull upstream, OpeningContext opening, TaskFunction<Object, Stage, Exception> function) {
         super(upstream);
         this.opening = opening;
-        this.failures = new ElementFailures("flatMap", upstream, opening.areFailuresHandled());
+        this.failures = new ElementFailures("flatMap", upstream, opening.failureHandling());
         this.function = function;
         this.reader = opening.newLateReader();
     }

@@ -2,6 +2,7 @@ package dev.braid.pipeline.internal.stage;
 
 import dev.braid.pipeline.internal.graph.DeferredSignal;
 import dev.braid.pipeline.internal.graph.ElementFailures;
+import dev.braid.pipeline.internal.graph.FailureHandling;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
 import dev.braid.pipeline.internal.graph.PipelineCloser;
@@ -34,16 +35,16 @@ public final class GatherPull<A extends @Nullable Object> extends FusedPull impl
     /** The gatherer's state, which may itself be null. */
     private record State<A extends @Nullable Object>(A value) {}
 
-    private GatherPull(Pull upstream, boolean handled, Gatherer<Object, A, Object> gatherer) {
+    private GatherPull(Pull upstream, FailureHandling handling, Gatherer<Object, A, Object> gatherer) {
         super(upstream);
-        this.failures = new ElementFailures("gather", upstream, handled);
+        this.failures = new ElementFailures("gather", upstream, handling);
         this.gatherer = gatherer;
     }
 
     @SuppressWarnings("unchecked") // the compiler has checked the types where the gatherer was passed to the public API
     public static <A extends @Nullable Object> Stage of(Stage input, Gatherer<?, A, ?> gatherer) {
         return new FusedStage(
-                "gather", input, (upstream, handled) -> new GatherPull<>(upstream, handled, (Gatherer<Object, A, Object>) gatherer));
+                "gather", input, (upstream, handling) -> new GatherPull<>(upstream, handling, (Gatherer<Object, A, Object>) gatherer));
     }
 
     @Override

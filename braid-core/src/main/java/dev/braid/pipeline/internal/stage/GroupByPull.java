@@ -83,7 +83,7 @@ public final class GroupByPull extends Pull {
         this.opening = opening;
         this.inputSegment = opening.newSegment();
         this.input = opening.withSegment(inputSegment).open(upstream);
-        this.failures = new ElementFailures("groupBy", input, opening.areFailuresHandled());
+        this.failures = new ElementFailures("groupBy", input, opening.failureHandling());
         this.merger = new LaneMerger(opening, "groupBy", capacity);
         this.perGroup = opening.withSegment(inputSegment).newLateReader();
         merger.add(this::dispatch, inputSegment);

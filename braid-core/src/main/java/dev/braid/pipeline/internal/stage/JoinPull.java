@@ -36,7 +36,7 @@ final class JoinPull extends Pull {
      */
     static Stage of(SplitterStage splitter, List<String> edges, BranchesFactory factory, Stage joined, boolean areAllRead) {
         StageDescription.Opener opener = (opening, capacity) -> {
-            Branches branches = opening.register(splitter, factory.open(opening, edges));
+            Branches branches = opening.register(splitter, factory.open(opening.forStage(splitter), edges));
             OpeningContext inner = opening.withBranches(splitter, branches);
             if (!areAllRead) {
                 inner = inner.withUnreadBranches(branches);

@@ -3,6 +3,7 @@ package dev.braid.pipeline.internal.stage;
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.internal.graph.Downstream;
 import dev.braid.pipeline.internal.graph.ElementFailures;
+import dev.braid.pipeline.internal.graph.FailureHandling;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
 import dev.braid.pipeline.internal.graph.Ownership;
@@ -17,15 +18,15 @@ public final class MapPull extends FusedPull {
     private final TaskFunction<Object, Object, Exception> function;
     private final ElementFailures failures;
 
-    private MapPull(Pull upstream, boolean handled, TaskFunction<Object, Object, Exception> function) {
+    private MapPull(Pull upstream, FailureHandling handling, TaskFunction<Object, Object, Exception> function) {
         super(upstream);
         this.function = function;
-        this.failures = new ElementFailures("map", upstream, handled);
+        this.failures = new ElementFailures("map", upstream, handling);
     }
 
     public static Stage of(Stage input, TaskFunction<?, ?, ?> function) {
         var untyped = UserFunctions.untyped(function);
-        return new FusedStage("map", input, (upstream, handled) -> new MapPull(upstream, handled, untyped));
+        return new FusedStage("map", input, (upstream, handling) -> new MapPull(upstream, handling, untyped));
     }
 
     @Override

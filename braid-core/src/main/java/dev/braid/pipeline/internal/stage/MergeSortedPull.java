@@ -36,7 +36,7 @@ public final class MergeSortedPull extends Pull {
 
     private MergeSortedPull(OpeningContext opening, List<Stage> stages, Comparator<Object> order) {
         for (Pull pull : opening.openAll(stages)) {
-            inputs.add(new SortedInput(inputs.size(), pull, new ElementFailures("mergeSorted", pull, opening.areFailuresHandled())));
+            inputs.add(new SortedInput(inputs.size(), pull, new ElementFailures("mergeSorted", pull, opening.failureHandling())));
         }
         this.unread = new ArrayDeque<>(inputs);
         this.lastFirst = Comparator.comparing((Head head) -> Ownership.valueOf(head.element), order)

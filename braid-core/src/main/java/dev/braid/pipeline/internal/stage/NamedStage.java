@@ -25,6 +25,11 @@ public record NamedStage(Stage stage, String name) implements Stage {
     }
 
     @Override
+    public boolean has(Trait trait) {
+        return trait == Trait.NAMED;
+    }
+
+    @Override
     public Stage unnamed() {
         return stage.unnamed();
     }

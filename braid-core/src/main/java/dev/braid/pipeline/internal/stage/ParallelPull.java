@@ -5,6 +5,7 @@ import dev.braid.TaskFunction;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.Policy;
+import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.stream.ParallelRun;
 import dev.braid.internal.stream.ParallelStageSpec;
 import dev.braid.internal.stream.PipelineRuns;
@@ -16,7 +17,9 @@ import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Segment;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
+import dev.braid.pipeline.internal.graph.StagePosition;
 import dev.braid.pipeline.internal.graph.UpstreamSource;
 import dev.braid.pipeline.internal.graph.UserFunctions;
 import dev.braid.pipeline.internal.graph.Wait;
@@ -60,8 +63,11 @@ public final class ParallelPull extends Pull {
         StageFunction.Prepared prepared = stage.function.preparation().prepare();
         afterTasks = prepared.closing();
         tasks = new UpstreamSource(opening.run(), prepared.plan(), upstream, held);
+        StagePosition position = opening.position();
         ParallelStageSpec spec = new ParallelStageSpec(
-                opening.run().id(),
+                opening.run().monitor(),
+                position == null ? null : position.monitor(),
+                position == null ? () -> prepared.plan().orNamed(name).name() : position::name,
                 name,
                 tasks,
                 prepared.limit(),
@@ -72,7 +78,6 @@ public final class ParallelPull extends Pull {
                 stage.order == Order.NONE ? EndedTask::new : null,
                 inputSegment::onIdle,
                 inputSegment::end,
-                element -> !(element instanceof Signal),
                 results);
         try {
             run = PipelineRuns.parallel(prepared.plan(), spec);
@@ -118,8 +123,10 @@ public final class ParallelPull extends Pull {
         var stage = new Parallelism(input, order, key, function);
         StageDescription.Opener results =
                 (opening, _) -> new ParallelPull(opening, stage, opening.areFailuresHandled() ? ArrivalMapping.SIGNALS : null);
-        return StageDescription.of(order.label + " " + Policy.planOf(function.policy()).describe(), input, results)
-                .withOutcomes((opening, _) -> new ParallelPull(opening, stage, ArrivalMapping.OUTCOMES));
+        RunPlan policy = Policy.planOf(function.policy());
+        Trait[] traits = policy.name().isEmpty() ? new Trait[] {Trait.PARALLEL} : new Trait[] {Trait.PARALLEL, Trait.NAMED};
+        return StageDescription.of(order.label + " " + policy.describe(), input, results, traits)
+                .asParallel(policy.orNamed(order.label).name(), (opening, _) -> new ParallelPull(opening, stage, ArrivalMapping.OUTCOMES));
     }
 
     private record Parallelism(Stage input, Order order, @Nullable TaskFunction<Object, Object, Exception> key, StageFunction function) {}

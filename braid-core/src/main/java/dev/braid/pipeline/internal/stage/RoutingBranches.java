@@ -4,6 +4,7 @@ import dev.braid.TaskFunction;
 import dev.braid.pipeline.internal.graph.BranchStage;
 import dev.braid.pipeline.internal.graph.Branches;
 import dev.braid.pipeline.internal.graph.ElementFailures;
+import dev.braid.pipeline.internal.graph.FailureHandling;
 import dev.braid.pipeline.internal.graph.Gate;
 import dev.braid.pipeline.internal.graph.Lane;
 import dev.braid.pipeline.internal.graph.LanePull;
@@ -35,6 +36,9 @@ final class RoutingBranches implements Branches {
     /** Whether all branches that receive failed elements handle them. */
     private boolean handled = true;
 
+    /** Applies if they do. */
+    private final FailureHandling handling;
+
     private final List<Lane> lanes = new ArrayList<>();
     private final List<Gate> gates = new ArrayList<>();
     private final List<LanePull> branches = new CopyOnWriteArrayList<>();
@@ -50,6 +54,7 @@ final class RoutingBranches implements Branches {
     private @Nullable Throwable pending;
 
     private RoutingBranches(OpeningContext opening, String label, List<String> edges, Routing routing) {
+        this.handling = opening.handlingFailures().failureHandling();
         this.label = label;
         this.routing = routing;
         this.inputSegment = opening.newSegment();
@@ -113,7 +118,7 @@ final class RoutingBranches implements Branches {
 
     private boolean feed() throws Exception {
         Pull from = Objects.requireNonNull(input);
-        ElementFailures failures = new ElementFailures(label, from, handled);
+        ElementFailures failures = new ElementFailures(label, from, handled ? handling : FailureHandling.NONE);
         try {
             for (Object next = from.next(); next != Signal.END; next = from.next()) {
                 if (!isWanted()) {

@@ -3,6 +3,7 @@ package dev.braid.pipeline.internal.stage;
 import dev.braid.Combiner.Of2;
 import dev.braid.pipeline.internal.graph.Downstream;
 import dev.braid.pipeline.internal.graph.ElementFailures;
+import dev.braid.pipeline.internal.graph.FailureHandling;
 import dev.braid.pipeline.internal.graph.FusedPull;
 import dev.braid.pipeline.internal.graph.FusedStage;
 import dev.braid.pipeline.internal.graph.Ownership;
@@ -21,17 +22,17 @@ public final class ScanPull extends FusedPull {
     /** If the function has passed a tracked element on, the stage keeps a copy, because the function may return it again. */
     private Object state;
 
-    private ScanPull(Pull upstream, boolean handled, Object first, Of2<Object, Object, Object, Exception> function) {
+    private ScanPull(Pull upstream, FailureHandling handling, Object first, Of2<Object, Object, Object, Exception> function) {
         super(upstream);
         this.state = first;
         this.function = function;
-        this.failures = new ElementFailures("scan", upstream, handled);
+        this.failures = new ElementFailures("scan", upstream, handling);
     }
 
     @SuppressWarnings("unchecked") // the compiler has checked the types where the function was passed to the public API
     public static Stage of(Stage input, Object first, Of2<?, ?, ?, ?> function) {
         var untyped = (Of2<Object, Object, Object, Exception>) function;
-        return new FusedStage("scan", input, (upstream, handled) -> new ScanPull(upstream, handled, first, untyped));
+        return new FusedStage("scan", input, (upstream, handling) -> new ScanPull(upstream, handling, first, untyped));
     }
 
     @Override

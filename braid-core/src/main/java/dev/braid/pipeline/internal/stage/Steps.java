@@ -4,6 +4,7 @@ import dev.braid.Outcome;
 import dev.braid.TaskConsumer;
 import dev.braid.TaskFunction;
 import dev.braid.pipeline.internal.graph.ElementFailures;
+import dev.braid.pipeline.internal.graph.FailureHandling;
 import dev.braid.pipeline.internal.graph.FusedStage;
 import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.Ownership;
@@ -77,14 +78,14 @@ public final class Steps {
     public static Stage outcomes(Stage input) {
         return StageDescription.of("outcomes", input, (opening, _) -> {
             OpeningContext handling = opening.handlingFailures();
-            Pull parallel = input.unnamed().openOutcomes(handling); // a parallel stage knows the number of attempts
+            Pull parallel = input.unnamed().openOutcomes(handling.forStage(input)); // a parallel stage knows the number of attempts
             if (parallel != null) {
                 return handling.register(input, parallel);
             }
             Pull upstream = handling.open(input);
             return new StepPull(
                     upstream,
-                    new ElementFailures("outcomes", upstream, false),
+                    new ElementFailures("outcomes", upstream, FailureHandling.NONE),
                     element -> ArrivalMapping.OUTCOMES.mapSuccess(element, 1),
                     failed -> ArrivalMapping.OUTCOMES.mapFailure(failed, failed.failure(), 1));
         });
@@ -92,13 +93,13 @@ public final class Steps {
 
     /** Describes a stage that applies a step to regular elements and passes failed elements through. */
     private static Stage forElements(String name, Stage input, ElementStep<Object> step) {
-        return new FusedStage(name, input, (upstream, handled) ->
-                new StepPull(upstream, new ElementFailures(name, upstream, handled), step, failed -> failed));
+        return new FusedStage(name, input, (upstream, handling) ->
+                new StepPull(upstream, new ElementFailures(name, upstream, handling), step, failed -> failed));
     }
 
     /** Describes a stage that applies a step to failed elements and passes all others through. */
     private static Stage forFailures(String name, Stage input, ElementStep<Signal> step) {
-        return FusedStage.handlingFailures(name, input, (upstream, handled) ->
-                new StepPull(upstream, new ElementFailures(name, upstream, handled), element -> element, step));
+        return FusedStage.handlingFailures(name, input, (upstream, handling) ->
+                new StepPull(upstream, new ElementFailures(name, upstream, handling), element -> element, step));
     }
 }

@@ -19,8 +19,7 @@ public final class TimedBatchPull extends PrefetchingPull {
 
     private TimedBatchPull(OpeningContext opening, Stage input, BatchSize size, long maxNanos) {
         super(opening, "batch", input);
-        this.batch = new BatchBuffer(
-                size, new ElementFailures(size.method(), ElementFailures.UNCOUNTED, opening.areFailuresHandled()));
+        this.batch = new BatchBuffer(size, new ElementFailures(size.method(), ElementFailures.UNCOUNTED, opening.failureHandling()));
         this.maxNanos = maxNanos;
     }
 

@@ -28,7 +28,7 @@ public final class ZipPull extends Pull {
     private ZipPull(OpeningContext opening, Stage first, Stage second, Of2<Object, Object, Object, Exception> function) {
         this.left = opening.open(first);
         this.right = opening.open(second);
-        this.failures = new ElementFailures("zip", left, opening.areFailuresHandled());
+        this.failures = new ElementFailures("zip", left, opening.failureHandling());
         this.function = function;
     }
 

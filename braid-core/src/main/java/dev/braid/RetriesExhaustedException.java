@@ -1,0 +1,39 @@
+package dev.braid;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Signals that a task ran out of retries while {@link Retry#onResult} still rejected its result. It is thrown if the rule has
+ * {@link Retry#failWhenExhausted}. Otherwise the task returns that result, and only {@linkplain Observer.OfTask#exhausted observers}
+ * receive this exception.
+ *
+ * <p>Exceptions from earlier attempts are attached as suppressed exceptions. The message shows the status of an {@code HttpResponse}, but
+ * no result that could contain a secret.
+ */
+public final class RetriesExhaustedException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient @Nullable Object lastResult;
+    private final int attempts;
+
+    /** Creates an exception for a task that returned {@code lastResult} from the last of its {@code attempts}. */
+    public RetriesExhaustedException(String message, @Nullable Object lastResult, int attempts) {
+        super(message);
+        this.lastResult = lastResult;
+        this.attempts = attempts;
+    }
+
+    /**
+     * Returns the rejected result of the last attempt, or null if this exception has been serialized. If the policy
+     * {@linkplain FanOut#handlingDiscarded handles discarded results}, the handler has already received it, so it may be closed.
+     */
+    public @Nullable Object lastResult() {
+        return lastResult;
+    }
+
+    /** Returns the number of attempts, excluding hedges. */
+    public int attempts() {
+        return attempts;
+    }
+}

@@ -1,0 +1,15 @@
+package dev.braid.internal.run;
+
+import dev.braid.internal.context.DeadlineProgress;
+import dev.braid.internal.host.Host;
+import java.util.function.Supplier;
+
+/** Describes the progress of a whole pipeline in the messages of its run, whose only task would always make it "0 of 1 tasks done". */
+public interface PipelineReporter {
+
+    /** Returns text such as {@code 10 elements read and 9 results delivered}. */
+    String describeCounts();
+
+    /** Records the state of the pipeline now, just before its deadline cancels it. Runs no user code. */
+    DeadlineProgress reportAtDeadline(RunProgress run, Supplier<String> deadline, Host host);
+}

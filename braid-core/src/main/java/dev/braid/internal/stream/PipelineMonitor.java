@@ -1,0 +1,127 @@
+package dev.braid.internal.stream;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.braid.Observer.PipelineProgress;
+import dev.braid.Observer.StageCounts;
+import dev.braid.internal.context.DeadlineProgress;
+import dev.braid.internal.host.Host;
+import dev.braid.internal.observe.ObserverSnapshot;
+import dev.braid.internal.observe.RunObservation;
+import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.PipelineReporter;
+import dev.braid.internal.run.RunProgress;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows what the stages of one pipeline run are doing, for its observers and its messages. It reads the counters that the stages keep
+ * anyway, so an element that does not fail costs nothing.
+ */
+public final class PipelineMonitor implements PipelineProgress, PipelineReporter {
+
+    /** Bounds the memory of an endless run whose inner stages are named after its elements. */
+    private static final int MAX_STAGES = 1_000;
+
+    private final long id = RunObservation.nextId();
+    private final RunPlan plan;
+    private final LongSupplier read;
+    private final LongSupplier delivered;
+
+    /** The stages of an observed pipeline, by name. Stages share an entry if they share a name, as those of inner pipelines do. */
+    @GuardedBy("this")
+    private final Map<String, StageMonitor> stages = new LinkedHashMap<>();
+
+    /** Null if nothing observes the pipeline; written before the run starts. */
+    private @Nullable RunObservation observation;
+
+    /** The nested runs that have started and not finished. A stage starts after those downstream of it. */
+    @GuardedBy("this")
+    private final Set<NestedRun> running = new LinkedHashSet<>(4);
+
+    /** Creates the monitor of a pipeline with this plan. The suppliers return its counts, and may be called by any thread. */
+    public PipelineMonitor(RunPlan plan, LongSupplier read, LongSupplier delivered) {
+        this.plan = plan;
+        this.read = read;
+        this.delivered = delivered;
+    }
+
+    /** Returns the monitor of the stages with this name. The pipeline must have observers. */
+    public synchronized StageMonitor stage(String name) {
+        String key = stages.size() < MAX_STAGES || stages.containsKey(name) ? name : "other stages";
+        return stages.computeIfAbsent(key, _ -> new StageMonitor(this, key));
+    }
+
+    RunPlan plan() {
+        return plan;
+    }
+
+    /** Creates the observation of the pipeline's run; null if nothing needs one. */
+    @Nullable RunObservation observe() {
+        RunObservation created = plan.observation(OptionalLong.of(1), ObserverSnapshot.NONE);
+        if (created != null) {
+            created.setPipelineProgress(this);
+        }
+        observation = created;
+        return created;
+    }
+
+    @Nullable RunObservation observation() {
+        return observation;
+    }
+
+    synchronized void onStarting(NestedRun run) {
+        running.add(run);
+    }
+
+    synchronized void onFinished(NestedRun run) {
+        if (running.remove(run) && run instanceof ParallelRun parallel && parallel.monitor() != null) {
+            parallel.monitor().addFinished(parallel);
+        }
+    }
+
+    // For observers
+
+    @Override
+    public long pipeline() {
+        return id;
+    }
+
+    @Override
+    public long read() {
+        return read.getAsLong();
+    }
+
+    @Override
+    public long delivered() {
+        return delivered.getAsLong();
+    }
+
+    @Override
+    public synchronized List<StageCounts> stages() {
+        List<ParallelRun> parallel = running.stream().filter(ParallelRun.class::isInstance).map(ParallelRun.class::cast).toList();
+        return stages.values().stream().flatMap(stage -> stage.counts(parallel).stream()).toList();
+    }
+
+    // For messages
+
+    @Override
+    public String describeCounts() {
+        return PipelineDeadlineReport.describeCounts(read(), delivered());
+    }
+
+    @Override
+    public DeadlineProgress reportAtDeadline(RunProgress run, Supplier<String> deadline, Host host) {
+        List<NestedRun> nested;
+        synchronized (this) {
+            nested = List.copyOf(running).reversed();
+        }
+        return new PipelineDeadlineReport(this, run, nested, deadline, host).progress();
+    }
+}

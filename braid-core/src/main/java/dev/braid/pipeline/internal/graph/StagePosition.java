@@ -1,0 +1,48 @@
+package dev.braid.pipeline.internal.graph;
+
+import dev.braid.internal.stream.StageMonitor;
+import dev.braid.pipeline.internal.graph.GraphPrinter.NumberedStage;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where an opened stage is in its run, from which its name follows. The name is computed only when needed, because an inner pipeline is
+ * opened for each element.
+ *
+ * @param outer the stage whose inner pipeline this one belongs to; null at the top level
+ * @param last the last stage of the pipeline that this one belongs to
+ * @param stage the stage, {@linkplain Stage#unnamed() without its name}
+ */
+public record StagePosition(PipelineRun run, @Nullable StagePosition outer, Stage last, Stage stage) {
+
+    StagePosition at(Stage other) {
+        return new StagePosition(run, outer, last, other);
+    }
+
+    /** Returns the position of the last stage of this stage's inner pipeline; null if that belongs to an element and is not observed. */
+    @Nullable StagePosition inside(Stage inner) {
+        return run.plan().hasObservers() || stage.inputs().isEmpty() ? new StagePosition(run, this, inner, inner.unnamed()) : null;
+    }
+
+    /** Returns whether the sources next to this stage are the run's own, even if a source such as {@code using} wraps them. */
+    boolean isBesideSources() {
+        return outer == null || (outer.stage.inputs().isEmpty() && outer.isBesideSources());
+    }
+
+    /** Returns the stage's monitor; null if the pipeline has no observers. */
+    public @Nullable StageMonitor monitor() {
+        return run.plan().hasObservers() ? run.monitor().stage(name()) : null;
+    }
+
+    /** Returns the name that the user gave the stage, or else one like {@code map}, {@code map #2} or {@code flatMap/map}. */
+    public String name() {
+        List<Stage> all = (outer == null ? run.printer() : new GraphPrinter(last)).nodes().stream().map(NumberedStage::stage).toList();
+        Stage shown = all.stream().filter(other -> other.unnamed() == stage).findFirst().orElse(stage);
+        String name = shown.name();
+        if (shown.has(Stage.Trait.NAMED)) {
+            return name;
+        }
+        long earlier = all.stream().takeWhile(other -> other != shown).filter(other -> other.name().equals(name)).count();
+        return (outer == null ? "" : outer.name() + "/") + name + (earlier == 0 ? "" : " #" + (earlier + 1));
+    }
+}
