@@ -7,6 +7,7 @@ import dev.braid.RunInfo.PullInfo;
 import dev.braid.RunInfo.TaskInfo;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.crew.WorkerSnapshot;
+import dev.braid.internal.host.Host;
 import dev.braid.internal.host.IntrusiveList;
 import dev.braid.internal.observe.RunObservation;
 import dev.braid.internal.plan.RunPlan;
@@ -14,8 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The entry of a run in {@link LiveRuns}. It costs little more than a list node until someone asks for its details. */
@@ -36,8 +39,8 @@ public final class LiveRun extends IntrusiveList.Node<LiveRun> {
     private final String form;
     private final @Nullable RunObservation observation;
 
-    /** Chooses the list that holds this entry, so that threads rarely contend for the same one. */
-    final int stripe = (int) Thread.currentThread().threadId();
+    /** The thread that created the run. It also chooses the list that holds this entry, so that threads rarely contend for the same one. */
+    final Thread caller = Thread.currentThread();
 
     /** 0 until the first request. */
     @GuardedBy("this")
@@ -61,6 +64,24 @@ public final class LiveRun extends IntrusiveList.Node<LiveRun> {
     /** Returns whether the run was called in {@code other}, or in a context nested in it. */
     boolean isCalledIn(Context other) {
         return context != other && context.isWithin(other);
+    }
+
+    /** Returns whether {@code other} is this run, or is nested in it. */
+    boolean encloses(LiveRun other) {
+        return other.context.isWithin(context);
+    }
+
+    Host host() {
+        return context.host();
+    }
+
+    RunProgress progress() {
+        return progress;
+    }
+
+    /** Returns the threads of the run's workers. */
+    Stream<Thread> threads() {
+        return progress.workers().stream().map(TaskWorker::thread).filter(Objects::nonNull);
     }
 
     boolean cancel(Throwable cause) {

@@ -93,7 +93,7 @@ public final class LiveRuns {
     }
 
     private static Stripe stripeOf(LiveRun run) {
-        return ALL[run.stripe & (STRIPES - 1)];
+        return ALL[(int) run.caller.threadId() & (STRIPES - 1)];
     }
 
     private static List<RunInfo> describe(List<LiveRun> runs) {
@@ -101,7 +101,7 @@ public final class LiveRuns {
     }
 
     /** Returns all live runs. Not an atomic snapshot. */
-    private static List<LiveRun> all() {
+    static List<LiveRun> all() {
         List<LiveRun> all = new ArrayList<>();
         for (Stripe stripe : ALL) {
             synchronized (stripe) {

@@ -228,6 +228,7 @@ public final class LocalRun<A extends @Nullable Object> {
         try {
             progress.setStartedAt(context.host().nanoTime());
             LiveRuns.add(context.live()); // register the run before it can finish
+            InitializerWatchdog.watch(context.host());
             if (observation != null) {
                 observation.begin(progress::observedTasks);
             }

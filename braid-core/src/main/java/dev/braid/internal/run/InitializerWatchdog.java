@@ -1,0 +1,170 @@
+package dev.braid.internal.run;
+
+import dev.braid.internal.context.Durations;
+import dev.braid.internal.host.BraidLog;
+import dev.braid.internal.host.FullHeap;
+import dev.braid.internal.host.Host;
+import dev.braid.internal.host.SystemHost;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Logs a warning when a static initializer deadlocks with tasks. This class decides when to look for an {@link InitializerDeadlock}.
+ *
+ * <p>One timer serves the whole JVM while any run is live, so a call pays for one volatile read. This is not a {@code Watchdog}, whose
+ * checks run on the timer thread: capturing a stack can block, so these run on a callback thread, one after another.
+ *
+ * <p>A thread that waits for a class is {@code RUNNABLE}, and its stack looks like that of a tight loop. Only CPU time tells the two apart,
+ * and {@code java.base} measures it only for the whole process. So a check draws no conclusion unless the process has been idle since the
+ * previous one. It then notes the <em>stalled</em> threads: the workers that appear to be running, and an empty virtual thread, the probe,
+ * if it got no carrier. Healthy programs rarely have any. All stacks are captured only if a run has outlasted its grace period and a thread
+ * has stayed stalled for half of that; the other half allows for the JIT compiler, which keeps a new JVM busy. Each further capture waits
+ * twice as long, so an initializer that is merely slow causes few of them.
+ */
+final class InitializerWatchdog implements Runnable {
+
+    /** Long enough to measure CPU time, which advances in steps of 10 to 16 ms. */
+    private static final long MIN_PERIOD_NANOS = 500_000_000;
+
+    private static final long MAX_PERIOD_NANOS = 5_000_000_000L;
+
+    /** Between these bounds, the period is a tenth of the oldest run's age, plus {@link #PERIOD_NANOS_PER_THREAD}. */
+    private static final int AGE_DIVISOR = 10;
+
+    /** Several hundred times as long as it takes to inspect a parked thread. */
+    private static final long PERIOD_NANOS_PER_THREAD = 100_000;
+
+    /** However short the grace period, three checks must agree, because one may catch a thread in a short burst of work. */
+    private static final long MIN_STALL_NANOS = 2 * MIN_PERIOD_NANOS;
+
+    /** The process is idle if it uses less than a twentieth of one core. */
+    private static final int IDLE_DIVISOR = 20;
+
+    private static final Host HOST = SystemHost.INSTANCE;
+
+    /** Whether a check is scheduled or running. Set by a thread that has listed a run; cleared by a check, which then looks once more. */
+    private static final AtomicBoolean WATCHING = new AtomicBoolean();
+
+    private final Set<String> reportedClasses = new HashSet<>();
+    private @Nullable Thread probe;
+
+    /** The CPU time of the process at the end of the previous check; null if unknown. */
+    private @Nullable Duration cpuTime;
+
+    private long periodNanos = MIN_PERIOD_NANOS;
+
+    /** The threads that every idle check has found stalled, for {@link #stalledNanos} of idle time. */
+    private final Set<Thread> stalled = new HashSet<>();
+
+    private long stalledNanos;
+    private long backoffNanos;
+
+    private InitializerWatchdog() {}
+
+    /** Called after a run on {@code host} was added to {@link LiveRuns}. Runs in virtual time are not watched. */
+    static void watch(Host host) {
+        if (!WATCHING.get() && host == HOST && WATCHING.compareAndSet(false, true)) {
+            try {
+                new InitializerWatchdog().scheduleCheck();
+            } catch (Throwable _) {
+                WATCHING.set(false); // there is no memory or no thread for the timer, which must not fail the run
+            }
+        }
+    }
+
+    private void scheduleCheck() {
+        HOST.schedule(periodNanos, this); // a lambda would add milliseconds to the JVM's first call
+    }
+
+    @Override
+    public void run() {
+        SystemHost.runOffTimer(this::check);
+    }
+
+    private void check() {
+        if (FullHeap.isMemoryShort()) {
+            WATCHING.set(false); // a check could fill the heap, or break a class that it is the first to use; the next run starts over
+            return;
+        }
+        try {
+            List<LiveRun> runs = liveRuns();
+            if (runs.isEmpty()) {
+                WATCHING.set(false);
+                liveRuns().stream().findAny().ifPresent(run -> watch(run.host()));
+                return;
+            }
+            long inspected = wasIdle() ? inspect(runs) : 0;
+            if (probe == null || !probe.isAlive()) {
+                probe = HOST.threads("").newThread(() -> {});
+                probe.start();
+            }
+            long age = runs.stream().mapToLong(InitializerWatchdog::ageOf).max().orElseThrow();
+            periodNanos = Math.clamp(age / AGE_DIVISOR + inspected * PERIOD_NANOS_PER_THREAD, MIN_PERIOD_NANOS, MAX_PERIOD_NANOS);
+            cpuTime = processCpuTime();
+            scheduleCheck();
+        } catch (Throwable _) {
+            WATCHING.set(false); // as above
+        }
+    }
+
+    private static List<LiveRun> liveRuns() {
+        return LiveRuns.all().stream().filter(run -> run.host() == HOST).toList();
+    }
+
+    private static long ageOf(LiveRun run) {
+        return HOST.nanoTime() - run.progress().startedAt();
+    }
+
+    private boolean wasIdle() {
+        Duration now = processCpuTime();
+        return cpuTime != null && now != null && now.minus(cpuTime).toNanos() < periodNanos / IDLE_DIVISOR;
+    }
+
+    private static @Nullable Duration processCpuTime() {
+        return ProcessHandle.current().info().totalCpuDuration().orElse(null);
+    }
+
+    /** Returns the number of threads inspected. */
+    private long inspect(List<LiveRun> runs) {
+        Set<Thread> found = new HashSet<>(probe != null && probe.isAlive() ? List.of(probe) : List.of());
+        boolean starved = !found.isEmpty();
+        long requiredNanos = Long.MAX_VALUE;
+        long inspected = 0;
+        for (LiveRun run : runs) {
+            List<Thread> threads = run.threads().toList();
+            inspected += threads.size();
+            boolean stalls = found.addAll(threads.stream().filter(InitializerDeadlock::mayAwaitClass).toList()) || starved;
+            long graceNanos = Durations.nanos(run.progress().plan().threads().interruption().grace());
+            if (stalls && ageOf(run) >= graceNanos) {
+                requiredNanos = Math.min(requiredNanos, graceNanos / 2);
+            }
+        }
+        stalled.retainAll(found);
+        stalledNanos += periodNanos;
+        if (stalled.isEmpty()) {
+            restart(found, MIN_STALL_NANOS);
+        } else if (stalledNanos >= Math.max(requiredNanos, backoffNanos)) {
+            InitializerDeadlock.find(runs, stalled, stalled.contains(probe)).ifPresent(this::report);
+            restart(found, 2 * stalledNanos);
+        }
+        return inspected;
+    }
+
+    private void restart(Set<Thread> found, long backoffNanos) {
+        stalled.addAll(found);
+        stalledNanos = 0;
+        this.backoffNanos = backoffNanos;
+    }
+
+    /** Logs on a thread of its own, because the logging back end may be waiting for the same class. */
+    private void report(InitializerDeadlock deadlock) {
+        if (reportedClasses.addAll(deadlock.classes())) {
+            HOST.executeBlocking("braid-warning", () -> BraidLog.log(Level.WARNING, deadlock.message(), null));
+        }
+    }
+}
