@@ -10,10 +10,13 @@ import dev.braid.Observer.Summary;
 import dev.braid.Observer.Task;
 import dev.braid.Outcome;
 import dev.braid.Propagator.Restore;
+import dev.braid.RetriesExhaustedException;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** The observations of one run and its tasks. */
@@ -28,6 +31,9 @@ final class ObservedRun implements OfRun {
     private final int observedTasks;
     private final Function<Throwable, String> errorTypes;
     private final Observation observation;
+
+    /** The failed elements of a pipeline, by stage. */
+    private final Map<String, Long> stageFailures = new ConcurrentHashMap<>();
 
     private ObservedRun(ObservationRegistry registry, Run run, int observedTasks, Function<Throwable, String> errorTypes) {
         this.registry = registry;
@@ -62,7 +68,13 @@ final class ObservedRun implements OfRun {
     }
 
     @Override
+    public void elementFailed(String stage, Throwable failure) {
+        stageFailures.merge(stage, 1L, Long::sum);
+    }
+
+    @Override
     public void ended(Summary summary) {
+        stageFailures.forEach((stage, count) -> observation.highCardinalityKeyValue("braid.stage.failures." + stage, count.toString()));
         if (summary.end() == End.FAILED || summary.end() == End.DEADLINE_EXCEEDED) {
             summary.cause().ifPresent(cause -> recordFailure(observation, cause));
         }
@@ -103,6 +115,11 @@ final class ObservedRun implements OfRun {
 
         ObservedTask(Observation task) {
             super(task);
+        }
+
+        @Override
+        public void exhausted(RetriesExhaustedException reason) {
+            recordFailure(current, reason);
         }
 
         @Override

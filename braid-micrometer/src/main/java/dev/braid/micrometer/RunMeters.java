@@ -37,6 +37,8 @@ final class RunMeters {
     private final Timer succeeded;
     private final Timer cancelled;
     private final ConcurrentMap<String, Timer> failed = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, Timer> exhausted = new ConcurrentHashMap<>();
+    private final ConcurrentMap<StageFailure, Counter> stageFailures = new ConcurrentHashMap<>();
     private final ConcurrentMap<String, Counter> retries = new ConcurrentHashMap<>();
     private final ConcurrentMap<RunEnd, Timer> runDurations = new ConcurrentHashMap<>();
 
@@ -66,6 +68,8 @@ final class RunMeters {
     /** How a run ended, and the type of its error or {@link #NONE}. */
     private record RunEnd(Observer.End end, String errorType) {}
 
+    private record StageFailure(String stage, String errorType) {}
+
     static RunMeters register(MeterRegistry registry, String name) {
         return new RunMeters(registry, name);
     }
@@ -77,6 +81,18 @@ final class RunMeters {
             case Outcome.Failure<?>(var exception, _) ->
                 getOrCreate(errorTypes.apply(exception), failed, type -> taskDuration("failure", type));
         };
+    }
+
+    /** Returns the timer for tasks that returned a rejected result. Their outcome is still a success. */
+    Timer exhaustedTaskDuration(String errorType) {
+        return getOrCreate(errorType, exhausted, type -> taskDuration("success", type));
+    }
+
+    Counter stageFailures(String stage, String errorType) {
+        return getOrCreate(new StageFailure(stage, errorType), stageFailures, _ -> counter(
+                "braid.stage.failures",
+                "Elements that failed in a pipeline stage without stopping it",
+                tags.and("braid.stage.name", stage, "error.type", errorType)));
     }
 
     Counter retries(Outcome<?> attempt, Function<Throwable, String> errorTypes) {

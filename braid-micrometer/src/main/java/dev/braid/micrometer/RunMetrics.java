@@ -8,9 +8,12 @@ import dev.braid.Observer.Run;
 import dev.braid.Observer.Summary;
 import dev.braid.Observer.Task;
 import dev.braid.Outcome;
+import dev.braid.RetriesExhaustedException;
+import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Measures one run. */
 final class RunMetrics implements OfRun {
@@ -53,6 +56,11 @@ final class RunMetrics implements OfRun {
     }
 
     @Override
+    public void elementFailed(String stage, Throwable failure) {
+        meters.stageFailures(stage, errorTypes.apply(failure)).increment();
+    }
+
+    @Override
     public void ended(Summary summary) {
         if (waitingCounted) {
             summary.notStarted().ifPresent(tasks -> meters.waiting.add(-tasks));
@@ -66,6 +74,9 @@ final class RunMetrics implements OfRun {
 
         /** The number of the last attempt that succeeded. Guarded by this: a hedge runs beside an attempt and has the same number. */
         private int lastSucceeded;
+
+        /** The error type of a task that returns a rejected result; used by the task's thread only. */
+        private @Nullable String exhaustedType;
 
         @Override
         public OfAttempt attemptStarted(Attempt attempt) {
@@ -92,6 +103,11 @@ final class RunMetrics implements OfRun {
         }
 
         @Override
+        public void exhausted(RetriesExhaustedException reason) {
+            exhaustedType = errorTypes.apply(reason);
+        }
+
+        @Override
         public void stuck(Duration late, List<StackTraceElement> stack) {
             meters.stuck.increment();
         }
@@ -99,7 +115,8 @@ final class RunMetrics implements OfRun {
         @Override
         public void ended(Outcome<?> outcome, Duration elapsed) {
             meters.active.decrement();
-            meters.taskDuration(outcome, errorTypes).record(elapsed);
+            Timer timer = exhaustedType == null ? meters.taskDuration(outcome, errorTypes) : meters.exhaustedTaskDuration(exhaustedType);
+            timer.record(elapsed);
         }
     }
 }

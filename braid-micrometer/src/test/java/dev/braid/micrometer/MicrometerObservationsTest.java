@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Outcome;
+import dev.braid.RetriesExhaustedException;
 import dev.braid.Retry;
 import dev.braid.pipeline.Pipeline;
 import io.micrometer.common.KeyValue;
@@ -79,6 +80,21 @@ class MicrometerObservationsTest {
         assertThat(parentOf(run)).isSameAs(caller.getContext());
         assertThat(named("crawl task")).hasSize(3).allSatisfy(task -> assertThat(parentOf(task)).isSameAs(run));
         assertThat(named("fetch")).hasSize(3).allSatisfy(fetch -> assertThat(named("crawl task")).contains((Context) Objects.requireNonNull(parentOf(fetch))));
+    }
+
+    @Test
+    void exhausted_retries_are_an_error_of_their_task_only() throws InterruptedException {
+        crawl.withRetry(Retry.times(1).onResult(_ -> true)).map(List.of(503), status -> status);
+
+        assertThat(named("crawl task").getFirst().getError()).isInstanceOf(RetriesExhaustedException.class);
+        assertThat(named("crawl").getFirst().getError()).isNull();
+    }
+
+    @Test
+    void the_failed_elements_of_a_pipeline_are_counted_by_stage() throws InterruptedException {
+        Pipeline.of("1", "two", "three").map(Integer::valueOf).named("parse").dropFailed(_ -> {}).under(crawl).count();
+
+        assertThat(named("crawl").getFirst().getAllKeyValues()).contains(KeyValue.of("braid.stage.failures.parse", "2"));
     }
 
     @Test

@@ -18,14 +18,23 @@ record Events(Logger logger, ExceptionSignal signal) {
 
     /** Records an exception, unless a span further inside has recorded it at this severity or above. {@code span} must not have ended. */
     void exception(String name, Severity severity, Context context, Span span, Throwable thrown, long epochNanos) {
+        exception(name, severity, context, span, thrown, Attributes.empty(), epochNanos);
+    }
+
+    /** As {@link #exception}, for an element that has failed in a stage of a pipeline that continues. */
+    void stageException(String stage, Context context, Span span, Throwable thrown, long epochNanos) {
+        exception(SpanNames.STAGE_EXCEPTION, Severity.WARN, context, span, thrown, Attributes.of(SpanNames.STAGE_NAME, stage), epochNanos);
+    }
+
+    private void exception(String name, Severity severity, Context context, Span span, Throwable thrown, Attributes more, long epochNanos) {
         if (!RecordedFailures.isNew(context, thrown, severity)) {
             return;
         }
         if (logger != DISCARDING) { // a stack trace costs microseconds
-            emit(name, severity, context, attributes(thrown), epochNanos);
+            emit(name, severity, context, attributes(thrown).toBuilder().putAll(more).build(), epochNanos);
         }
         if (signal == ExceptionSignal.LOGS_AND_SPANS) {
-            span.recordException(thrown);
+            span.recordException(thrown, more);
         }
     }
 

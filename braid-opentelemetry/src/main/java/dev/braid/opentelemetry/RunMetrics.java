@@ -4,6 +4,7 @@ import static dev.braid.opentelemetry.Instruments.HEDGE_WON;
 import static dev.braid.opentelemetry.SpanNames.ERROR_TYPE;
 import static dev.braid.opentelemetry.SpanNames.RUN_END;
 import static dev.braid.opentelemetry.SpanNames.RUN_NAME;
+import static dev.braid.opentelemetry.SpanNames.STAGE_NAME;
 import static dev.braid.opentelemetry.SpanNames.TASK_OUTCOME;
 
 import dev.braid.Observer.Attempt;
@@ -14,11 +15,13 @@ import dev.braid.Observer.Run;
 import dev.braid.Observer.Summary;
 import dev.braid.Observer.Task;
 import dev.braid.Outcome;
+import dev.braid.RetriesExhaustedException;
 import io.opentelemetry.api.common.Attributes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Measures one run. The attributes that its tasks share are built once. */
 final class RunMetrics implements OfRun {
@@ -91,6 +94,11 @@ final class RunMetrics implements OfRun {
     }
 
     @Override
+    public void elementFailed(String stage, Throwable failure) {
+        instruments.stageFailures().add(1, Attributes.of(RUN_NAME, run.name(), STAGE_NAME, stage, ERROR_TYPE, errorTypes.apply(failure)));
+    }
+
+    @Override
     public void ended(Summary summary) {
         try {
             if (waitingCounted) {
@@ -136,6 +144,9 @@ final class RunMetrics implements OfRun {
         /** The number of the last attempt that succeeded. Guarded by this: a hedge runs beside an attempt and has the same number. */
         private int lastSucceeded;
 
+        /** The attributes of a task that returns a rejected result; used by the task's thread only. */
+        private @Nullable Attributes exhausted;
+
         @Override
         public OfAttempt attemptStarted(Attempt attempt) {
             return new OfAttempt() {
@@ -161,6 +172,11 @@ final class RunMetrics implements OfRun {
         }
 
         @Override
+        public void exhausted(RetriesExhaustedException reason) {
+            exhausted = Attributes.of(RUN_NAME, run.name(), TASK_OUTCOME, "success", ERROR_TYPE, errorTypes.apply(reason));
+        }
+
+        @Override
         public void stuck(Duration late, List<StackTraceElement> stack) {
             instruments.tasksStuck().add(1, attributes);
         }
@@ -168,7 +184,7 @@ final class RunMetrics implements OfRun {
         @Override
         public void ended(Outcome<?> outcome, Duration elapsed) {
             instruments.tasksActive().add(-1, attributes);
-            instruments.taskDuration().record(seconds(elapsed), taskAttributes(outcome));
+            instruments.taskDuration().record(seconds(elapsed), exhausted == null ? taskAttributes(outcome) : exhausted);
         }
     }
 }

@@ -6,18 +6,24 @@ import dev.braid.Observer.Run;
 import dev.braid.Observer.Summary;
 import dev.braid.Observer.Task;
 import dev.braid.Propagator;
+import dev.braid.RetriesExhaustedException;
 import io.opentelemetry.api.logs.Severity;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.context.Context;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /** Observes a run and records its span. */
 final class RunSpan implements Observer.OfRun {
+
+    /** How many failed elements of each stage get a log record. */
+    private static final int LOGGED_PER_STAGE = 10;
 
     private final Tracing tracing;
     private final Function<Throwable, String> errorTypes;
@@ -27,6 +33,8 @@ final class RunSpan implements Observer.OfRun {
     private final TasksWithoutSpans tasksWithoutSpans;
     private final SpanBudget budget;
     private final AtomicLong taskSpans = new AtomicLong();
+    private final AtomicLong exhausted = new AtomicLong();
+    private final Map<String, Long> stageFailures = new ConcurrentHashMap<>();
     private final String name;
     private final String taskName;
     private final String attemptName;
@@ -50,7 +58,7 @@ final class RunSpan implements Observer.OfRun {
         this.span = builder.startSpan();
         this.nested = RecordedFailures.isInRun(caller);
         this.context = RecordedFailures.in(caller).with(span);
-        this.tasksWithoutSpans = new TasksWithoutSpans(tracing, context);
+        this.tasksWithoutSpans = new TasksWithoutSpans(tracing, context, exhausted);
     }
 
     /** Starts the span of a run, below that of {@code caller}. */
@@ -60,21 +68,21 @@ final class RunSpan implements Observer.OfRun {
     }
 
     /** Tasks that run in the context of their run's span. */
-    private record TasksWithoutSpans(Tracing tracing, Context context) implements Observer.OfRun {
+    private record TasksWithoutSpans(Tracing tracing, Context context, AtomicLong exhausted) implements Observer.OfRun {
 
         @Override
         public Observer.OfTask taskStarted(Task task) {
-            return new TaskWithoutSpan(tracing, context);
+            return new TaskWithoutSpan(this, context);
         }
     }
 
     private static final class TaskWithoutSpan implements Observer.OfTask, Observer.OfAttempt {
 
-        private final Tracing tracing;
+        private final TasksWithoutSpans run;
         private Context context;
 
-        TaskWithoutSpan(Tracing tracing, Context context) {
-            this.tracing = tracing;
+        TaskWithoutSpan(TasksWithoutSpans run, Context context) {
+            this.run = run;
             this.context = context;
         }
 
@@ -85,12 +93,17 @@ final class RunSpan implements Observer.OfRun {
 
         @Override
         public Observer.OfAttempt attemptStarted(Attempt attempt) {
-            return new TaskWithoutSpan(tracing, FailureSeverity.handled(context));
+            return new TaskWithoutSpan(run, FailureSeverity.handled(context));
         }
 
         @Override
         public Propagator.Restore enter() {
-            return OtelContext.makeCurrent(tracing, context);
+            return OtelContext.makeCurrent(run.tracing(), context);
+        }
+
+        @Override
+        public void exhausted(RetriesExhaustedException reason) {
+            run.exhausted().incrementAndGet();
         }
     }
 
@@ -100,6 +113,13 @@ final class RunSpan implements Observer.OfRun {
             return tasksWithoutSpans.taskStarted(task);
         }
         return budget.hasSpan(task.index()) ? TaskSpan.eager(this, task) : TaskSpan.lazy(this, task);
+    }
+
+    @Override
+    public void elementFailed(String stage, Throwable failure) {
+        if (stageFailures.merge(stage, 1L, Long::sum) <= LOGGED_PER_STAGE) {
+            tracing.events().stageException(stage, context, span, failure, clock.now());
+        }
     }
 
     @Override
@@ -120,6 +140,10 @@ final class RunSpan implements Observer.OfRun {
 
     private void describe(Summary summary, long now) {
         span.setAttribute(SpanNames.SUCCEEDED, summary.succeeded());
+        if (exhausted.get() > 0) {
+            span.setAttribute(SpanNames.EXHAUSTED, exhausted.get());
+        }
+        stageFailures.forEach((stage, count) -> span.setAttribute(SpanNames.STAGE_FAILURES_PREFIX + stage, count));
         span.setAttribute(SpanNames.FAILED, summary.failed());
         span.setAttribute(SpanNames.CANCELLED, summary.cancelled());
         summary.notStarted().ifPresent(tasks -> span.setAttribute(SpanNames.NOT_STARTED, tasks));
@@ -196,6 +220,10 @@ final class RunSpan implements Observer.OfRun {
 
     String attemptName() {
         return attemptName;
+    }
+
+    void countExhausted() {
+        exhausted.incrementAndGet();
     }
 
     void countTaskSpan() {

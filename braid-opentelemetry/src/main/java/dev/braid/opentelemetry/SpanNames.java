@@ -25,10 +25,15 @@ final class SpanNames {
     static final AttributeKey<String> RUN_END = stringKey("braid.run.end");
     static final AttributeKey<Long> TASKS = longKey("braid.run.tasks");
     static final AttributeKey<Long> SUCCEEDED = longKey("braid.run.tasks.succeeded");
+    static final AttributeKey<Long> EXHAUSTED = longKey("braid.run.tasks.exhausted");
     static final AttributeKey<Long> FAILED = longKey("braid.run.tasks.failed");
     static final AttributeKey<Long> CANCELLED = longKey("braid.run.tasks.cancelled");
     static final AttributeKey<Long> NOT_STARTED = longKey("braid.run.tasks.not_started");
     static final AttributeKey<Long> WITH_SPAN = longKey("braid.run.tasks.traced");
+
+    // Of a pipeline
+    static final AttributeKey<String> STAGE_NAME = stringKey("braid.stage.name");
+    static final String STAGE_FAILURES_PREFIX = "braid.stage.failures.";
 
     // Of a task
     static final AttributeKey<Long> TASK_INDEX = longKey("braid.task.index");
@@ -52,6 +57,7 @@ final class SpanNames {
     static final String TASK_CANCELLED = "braid.task.cancelled";
     static final String TASK_STUCK_EVENT = "braid.task.stuck";
     static final String ATTEMPT_EXCEPTION = "braid.attempt.exception";
+    static final String STAGE_EXCEPTION = "braid.stage.exception";
     static final String RUN_EXCEPTION = "braid.run.exception";
     static final String RUN_CANCELLED = "braid.run.cancelled";
 

@@ -5,6 +5,7 @@ import dev.braid.Observer.Attempt;
 import dev.braid.Observer.Task;
 import dev.braid.Outcome;
 import dev.braid.Propagator;
+import dev.braid.RetriesExhaustedException;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.logs.Severity;
 import io.opentelemetry.api.trace.Span;
@@ -37,6 +38,9 @@ final class TaskSpan implements Observer.OfTask {
 
     /** Whether two attempts ran at once; written by the thread of the second, which the thread of the first joins. */
     private volatile boolean hedged;
+
+    /** Set by the task's thread if the task returns a rejected result. */
+    private @Nullable RetriesExhaustedException exhaustion;
 
     // Set when the task has ended; the outcome only if the task has no span and may still get one
     private long endedAt;
@@ -110,6 +114,12 @@ final class TaskSpan implements Observer.OfTask {
         endFailedAttempts(null);
     }
 
+    @Override
+    public void exhausted(RetriesExhaustedException reason) {
+        exhaustion = reason;
+        run.countExhausted();
+    }
+
     private void endFailedAttempts(@Nullable Throwable failure) {
         if (failedAttempts != null) {
             failedAttempts.forEach(attempt -> attempt.end(run.events(), failure, FailureSeverity.in(context)));
@@ -137,7 +147,8 @@ final class TaskSpan implements Observer.OfTask {
         endedAt = run.clock().now();
         endFailedAttempts(ending instanceof Outcome.Failure<?>(var failure, _) ? failure : null);
         span.close();
-        if (span.isStarted() || (ending instanceof Outcome.Failure<?> && run.budget().takeFailureSpan())) {
+        boolean isError = exhaustion != null || ending instanceof Outcome.Failure<?>;
+        if (span.isStarted() || (isError && run.budget().takeFailureSpan())) {
             end(ending);
         } else {
             // Without the result, which would otherwise stay in memory
@@ -163,6 +174,9 @@ final class TaskSpan implements Observer.OfTask {
             SpanOutcome.mark(run, contextWithSpan, started, ending, endedAt);
             if (ending instanceof Outcome.Failure<?>(var failure, _)) {
                 run.events().exception(SpanNames.TASK_EXCEPTION, FailureSeverity.in(context), contextWithSpan, started, failure, endedAt);
+            } else if (exhaustion != null) { // a warning, because the caller gets the result and may handle it
+                SpanOutcome.recordFailure(run, started, exhaustion);
+                run.events().exception(SpanNames.TASK_EXCEPTION, Severity.WARN, contextWithSpan, started, exhaustion, endedAt);
             }
         } finally {
             started.end(endedAt, TimeUnit.NANOSECONDS);

@@ -1,0 +1,70 @@
+package dev.braid.opentelemetry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.FanOut;
+import dev.braid.RetriesExhaustedException;
+import dev.braid.Retry;
+import dev.braid.pipeline.Pipeline;
+import io.opentelemetry.api.logs.Severity;
+import io.opentelemetry.api.trace.StatusCode;
+import io.opentelemetry.sdk.testing.junit5.OpenTelemetryExtension;
+import io.opentelemetry.sdk.trace.data.SpanData;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The spans and log records of failures that do not fail the call. */
+class SurvivedFailuresTest {
+
+    @RegisterExtension
+    static final OpenTelemetryExtension SDK = OpenTelemetryExtension.create();
+
+    private final Tracing tracing = Tracing.of(SDK.getOpenTelemetry());
+
+    private static List<SpanData> spans(String name) {
+        return SDK.getSpans().stream().filter(span -> span.getName().equals(name)).toList();
+    }
+
+    @Test
+    void the_first_failed_elements_of_a_stage_are_logged_as_warnings() throws InterruptedException {
+        Pipeline.range(0, 100)
+                .map(row -> Integer.valueOf("row " + row))
+                .named("parse")
+                .dropFailed(_ -> {})
+                .under(FanOut.unlimited().withName("import").withObserver(tracing))
+                .count();
+
+        assertThat(SDK.getLogRecords()).hasSize(10).allSatisfy(record -> {
+            assertThat(record.getSeverity()).isEqualTo(Severity.WARN);
+            assertThat(record.getAttributes().get(SpanNames.STAGE_NAME)).isEqualTo("parse");
+            assertThat(record.getAttributes().get(SpanNames.EXCEPTION_TYPE)).isEqualTo(NumberFormatException.class.getName());
+            assertThat(record.getSpanContext()).isEqualTo(spans("import").getFirst().getSpanContext());
+        });
+    }
+
+    @Test
+    void a_task_that_exhausts_its_retries_gets_a_span_beyond_the_sample_and_can_be_classified() throws InterruptedException {
+        Tracing classifying = tracing.withTaskSpans(2).withErrorTypes(failure ->
+                failure instanceof RetriesExhaustedException busy ? String.valueOf(busy.lastResult()) : "other");
+        FanOut stock = FanOut.limit(1).withName("stock").withRetry(Retry.times(1).onResult(Integer.valueOf(503)::equals));
+
+        stock.withObserver(classifying).map(IntStream.range(0, 1_000).boxed().toList(), status -> status);
+
+        assertThat(spans("stock task"))
+                .filteredOn(span -> span.getStatus().getStatusCode() == StatusCode.ERROR)
+                .extracting(span -> span.getAttributes().get(SpanNames.ERROR_TYPE))
+                .containsExactly("503");
+        assertThat(SDK.getLogRecords()).singleElement().satisfies(record -> assertThat(record.getSeverity()).isEqualTo(Severity.WARN));
+    }
+
+    @Test
+    void exhausted_tasks_are_counted_without_task_spans() throws InterruptedException {
+        FanOut stock = FanOut.limit(1).withName("stock").withRetry(Retry.times(0).onResult(_ -> true));
+
+        stock.withObserver(tracing.withoutTaskSpans()).map(List.of(1, 2), status -> status);
+
+        assertThat(spans("stock").getFirst().getAttributes().get(SpanNames.EXHAUSTED)).isEqualTo(2);
+    }
+}
