@@ -103,6 +103,21 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>dev.braid</groupId>
+          <artifactId>braid-micrometer</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.braid</groupId>
+          <artifactId>braid-opentelemetry</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.opentelemetry</groupId>
+          <artifactId>opentelemetry-sdk-testing</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>com.tngtech.archunit</groupId>
           <artifactId>archunit-junit5</artifactId>
           <scope>test</scope>

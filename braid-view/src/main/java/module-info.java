@@ -4,7 +4,6 @@ module dev.braid.view {
     requires com.fasterxml.jackson.core;
     requires transitive dev.braid;
     requires jdk.httpserver;
-    requires static java.net.http;
     requires static org.jspecify;
 
     exports dev.braid.view;

@@ -15,6 +15,8 @@ const HEADLINES = {
   hung: /^customer-57 hung in Context\.sleep at BrowserTest\.java:\d+: it had been running for [\d.]+\ss when the deadline passed$/,
   causes: /^40 of 41 failures: row … of … has no key$/,
   stage: /^Stage resize is the bottleneck/,
+  stalled: /^Stage fetch is blocked on its window 8\d% of the time.* withWindow, or use parallelUnordered/,
+  lossy: /^5 elements failed in stage parse: For input string: "<b>n\/a<\/b>"$/,
   retried: /^10 tasks were retried, all of them on shop\.example: status 503$/,
   runs: /^10 tasks failed: no answer for …$/,
   compared: /^Compared with old\.html: 1 new failure, 1 task much slower, 1 task removed$/,
@@ -39,6 +41,18 @@ test('the cause of a deep stack is in sight, and a search finds it', async () =>
   await page.click('#tasks-table a');
   assert.match(await page.locator('#task pre').first().textContent(), /^java\.util\.concurrent\.TimeoutException: too many connections\n/);
   assert.ok(await isInSight(page, '#task pre mark'));
+});
+
+test('a lossy import identifies the elements that failed, and leads to the tasks that exhausted their retries', async () => {
+  const page = await report('lossy');
+  await awaitText(page, '#outcome', 'Completed, 5 failed, 2 with retries exhausted');
+  await awaitText(page, '#summary', /^400 elements read, 395 results delivered; 395 tasks in .*: 393 succeeded, 2 with retries exhausted;/);
+  await awaitText(page, '#retries', '2 tasks were retried; 0 eventually succeeded.');
+  await awaitText(page, '#failures .samples', 'map: element 85 (85) failed');
+  await page.click('#stages-table a');
+  await page.click('#states [data-only=exhausted]');
+  await awaitText(page, '#tasks output', '1–2 of 2');
+  await awaitText(page, '#tasks-table', 'retries exhausted after 3 attempts: returned 503');
 });
 
 test('the command of a failed task can be copied', async () => {

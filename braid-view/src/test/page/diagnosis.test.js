@@ -81,9 +81,12 @@ test('members have their counts and medians, and a slow one is named', () => {
   assert.deepEqual(said(log), ['b is slow: its median is 90 ms, versus 20 ms elsewhere']);
 });
 
-/** Stages of one second with one lane each: [name, milliseconds working, waiting for input, for output]. */
-const pipeline = (...stages) => logOf(...stages.map(([name, working, input, output], run) => (
-  runOf(run + 1, [['x', working]], { name, limit: 1, called: run, end: { end: 1e6, outcome: 'completed', stage: [9, input * 1000, output * 1000] } }))));
+/** Stages of one second with one lane each: [name, milliseconds working, waiting for input, for output, for its window]. */
+const pipeline = (...stages) => logOf(...stages.map(([name, working, input, output, window], run) => (
+  runOf(run + 1, [['x', working]], {
+    name, limit: 1, called: run,
+    end: { end: 1e6, outcome: 'completed', stage: [9, input * 1000, output * 1000, ...window ? [window * 1000] : []] },
+  }))));
 
 test('the stage, the source or the sink that holds up a pipeline is named', () => {
   assert.match(said(pipeline(['a', 200, 0, 1000], ['b', 990, 0, 0], ['c', 100, 1000, 0]))[0], /^Stage b is the bottleneck: it is busy 100%/);
@@ -91,6 +94,32 @@ test('the stage, the source or the sink that holds up a pipeline is named', () =
   assert.match(said(pipeline(['a', 100, 0, 1000], ['b', 200, 0, 1000]))[0], /^The bottleneck is downstream of stage b,/);
   assert.match(said(pipeline(['a', 100, 0, 1000], ['b', 200, 1000, 0]))[0], /^The bottleneck is downstream of stage a,/);
   assert.deepEqual(said(pipeline(['a', 950, 0, 100], ['b', 900, 200, 0])), ['All 2 tasks in parallel stages succeeded']);
+});
+
+test('a full window explains as much time as the lanes were idle', () => {
+  assert.match(said(pipeline(['a', 180, 0, 0, 990], ['b', 100, 1000, 0]))[0], /^Stage a is blocked on its window 82% of the time/);
+  assert.match(said(pipeline(['a', 990, 0, 0, 990], ['b', 100, 1000, 0]))[0], /^Stage a is the bottleneck: it is busy 99%/);
+});
+
+test('a pipeline without observed stages counts its elements, not its single task', () => {
+  const ofPipeline = end => runOf(1, [['', 9]], { tasks: 1, end: { outcome: 'completed', elements: [400, 393], ...end } });
+  const sample = text => ({ run: 1, failedIn: 'parse', kind: 'IOException', text });
+  const failedElements = [['parse', 'IOException', 7, false], ['store', 'Exhausted', 1, true]];
+  const lossy = logOf(ofPipeline({ failedElements }), sample('no key'), sample('no date'));
+  assert.deepEqual(said(lossy), [
+    '7 elements failed in stage parse, for example: no key', '1 element returned a rejected result in stage store: Exhausted']);
+  assert.equal(stateOfAll(lossy).word, 'Completed, 7 failed, 1 with retries exhausted');
+  assert.deepEqual(saidOfFirst(ofPipeline()), ['400 elements read, 393 results delivered; no failures']);
+  assert.deepEqual(
+    saidOfFirst(runOf(1, [['', 9, 2]], { tasks: 1, end: { outcome: 'deadline', elements: [10, 9] } })),
+    ['The deadline passed after 9 ms, with 10 elements read, 9 results delivered']);
+});
+
+test('tasks that exhausted their retries are counted separately, also in blocks', () => {
+  const lines = runOf(1, [['a', 1], ['b', 1, 0, { cause: 1, exhausted: true }]], { causes: [{ text: 'status 503' }], end: null });
+  const log = logOf(lines, { run: 1, now: 9, blocks: [[0, 0, 9, 10, 0, 0, 9]], failures: [1, 3], exhausted: 4 });
+  assert.deepEqual(log.first.counts, { succeeded: 8, exhausted: 4, failed: 0, cancelled: 0, running: 0, notStarted: 0, all: 12 });
+  assert.equal(said(log)[1], '4 tasks returned a rejected result: status 503');
 });
 
 const stageOf = (run, name, millis, end, first) => (

@@ -24,7 +24,7 @@ test('a task that ran when one line was written and ended in a later one is one 
 test('a running task lasts until the latest line', () => {
   const run = read(HEAD, BEGIN, '{"run":7,"now":500,"running":[[3,0,200]]}\n{"run":7,"now":950}\n').first;
   assert.equal(run.tasks.duration[0], 750);
-  assert.deepEqual(run.counts, { succeeded: 0, failed: 0, cancelled: 0, running: 1, notStarted: 8, all: 9 });
+  assert.deepEqual(run.counts, { succeeded: 0, exhausted: 0, failed: 0, cancelled: 0, running: 1, notStarted: 8, all: 9 });
 });
 
 test('a run that was read again lasts from its first task to its last, also before the others of the file', () => {
@@ -63,7 +63,7 @@ const CAUSE = '{"run":7,"cause":1,"kind":"IOException","text":"down"}\n';
 test('after a summary, a run has the same tasks whether or not the page has seen the earlier lines', () => {
   for (const earlier of [BEFORE_SUMMARY, '']) {
     const run = read(HEAD, BEGIN, CAUSE, earlier, SUMMARY).first;
-    assert.deepEqual(run.counts, { succeeded: 21, failed: 7, cancelled: 0, running: 1, notStarted: 0, all: 29 });
+    assert.deepEqual(run.counts, { succeeded: 21, exhausted: 0, failed: 7, cancelled: 0, running: 1, notStarted: 0, all: 29 });
     assert.deepEqual(failureGroups([run]).map(({ text, count }) => [text, count]), [['down', 7]]);
     assert.deepEqual(attemptCounts([run]), { retried: 5, retriedWell: 4, hedged: 3, hedgeWon: 2 });
     assert.deepEqual([run.name, run.began, run.tasks.count, [...run.times]], ['crawl', 100, 2, [[30, 27]]]);
@@ -110,13 +110,13 @@ test('data of another version are not read as if they were of this one', () => {
 
 test('the numbers of the last line count, not the sum of what was listed', () => {
   const run = read(HEAD, BEGIN, '{"run":7,"ended":[[3,0,200,600,0]]}\n{"run":7,"end":999,"outcome":"failed","succeeded":5,"failed":1,"cancelled":2,"notStarted":1}\n').first;
-  assert.deepEqual(run.counts, { succeeded: 5, failed: 1, cancelled: 2, running: 0, notStarted: 1, all: 9 });
+  assert.deepEqual(run.counts, { succeeded: 5, exhausted: 0, failed: 1, cancelled: 2, running: 0, notStarted: 1, all: 9 });
 });
 
 test('tasks in blocks are counted, and none twice', () => {
   const run = read(many(30_000, 5, 10_000)).first, end = run.ended;
   run.ended = null;
-  assert.deepEqual(run.counts, { succeeded: end.succeeded, failed: end.failed, cancelled: 0, running: 0, notStarted: 0, all: 30_000 });
+  assert.deepEqual(run.counts, { succeeded: end.succeeded, exhausted: 0, failed: end.failed, cancelled: 0, running: 0, notStarted: 0, all: 30_000 });
 });
 
 test('a run is outermost if the log has none around it', () => {

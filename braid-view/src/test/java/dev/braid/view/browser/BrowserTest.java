@@ -176,6 +176,11 @@ class BrowserTest {
                 .parallel(policy.withName("resize"), photo -> work(photo, 50))
                 .parallel(policy.withName("upload"), photo -> work(photo, 10))
                 .toList());
+        record("stalled", policy -> Pipeline.range(0, 400)
+                .parallel(policy.withLimit(8).withName("fetch"), page -> work(page, page % 40 == 0 ? 1_000 : 10))
+                .under(policy.withName("crawl"))
+                .count());
+        record("lossy", BrowserTest::importRows);
         Set<String> tried = ConcurrentHashMap.newKeySet();
         List<String> pages = Stream.of("news", "shop", "wiki").flatMap(site -> names("https://" + site + ".example/%d", 10).stream()).toList();
         record("retried", policy -> policy.withRetry(Retry.times(1)).forEach(pages, page -> {
@@ -197,6 +202,18 @@ class BrowserTest {
         reportWriter("empty");
 
         NodeTests.runInBrowser("troubles.test.js", Map.of("REPORTS", folder.toString()), line -> {});
+    }
+
+    /** Loses 7 of 400 rows: 5 are malformed, and for 2 the service stays busy. */
+    private static void importRows(FanOut policy) throws InterruptedException {
+        Retry whileBusy = Retry.times(2).onResult(Integer.valueOf(503)::equals);
+        Pipeline.range(0, 400)
+                .map(row -> Integer.valueOf(row % 80 == 5 ? "<b>n/a</b>" : row.toString()))
+                .named("parse")
+                .parallel(policy.withName("enrich").withRetry(whileBusy), row -> work(row % 200 == 7 ? 503 : row, 10))
+                .dropFailed(_ -> {})
+                .under(policy.withName("import"))
+                .count();
     }
 
     private void recordComparison() throws Exception {

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Runs tests that are written in JavaScript. */
-final class NodeTests {
+public final class NodeTests {
 
     private static final Path SOURCES = Path.of("src/test/browser");
     private static final Path FOLDER = Path.of("target/browser");
@@ -24,7 +24,7 @@ final class NodeTests {
     private NodeTests() {}
 
     /** Returns the program's file; the calling test is skipped if it is not on the path. */
-    static String require(String... names) {
+    public static String require(String... names) {
         Optional<Path> found = Stream.of(names)
                 .flatMap(name -> Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(folder -> Path.of(folder, name)))
                 .filter(Files::isExecutable)
@@ -55,7 +55,7 @@ final class NodeTests {
     }
 
     /** Runs a command, whose output explains a failure. */
-    static void run(Path folder, List<String> command, Map<String, String> variables, Consumer<String> onLine) throws Exception {
+    public static void run(Path folder, List<String> command, Map<String, String> variables, Consumer<String> onLine) throws Exception {
         var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().putAll(variables);
         Process process = builder.start();

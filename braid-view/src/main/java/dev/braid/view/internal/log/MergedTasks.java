@@ -40,7 +40,7 @@ record MergedTasks(List<TaskBlock> blocks, LatencyHistogram latencies, SortedMap
     /** Adds tasks whose durations and failures are unknown. */
     void addDropped(TaskBlock tasks, FailureCauses causes) {
         blocks.add(tasks);
-        long failed = tasks.counts().of(TaskEnd.FAILED);
+        long failed = tasks.counts().of(TaskEnd.FAILED) + tasks.counts().of(TaskEnd.EXHAUSTED);
         if (failed > 0) {
             failures.merge(causes.unknown().number(), failed, Long::sum);
         }

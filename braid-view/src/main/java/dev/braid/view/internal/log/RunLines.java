@@ -12,6 +12,7 @@ import dev.braid.view.internal.log.FailureCauses.Failure;
 import dev.braid.view.internal.model.RecordedRun;
 import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.TaskBlock;
+import dev.braid.view.internal.model.TaskEnd;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ final class RunLines {
     private final RecordedRun run;
     private final LongUnaryOperator micros;
     private final TaskEntries entries;
+    private final PipelineEntries pipeline;
     private final FailureCauses causes;
     private final List<RecordedTask> begun = new ArrayList<>();
     private final List<RecordedTask> ended = new ArrayList<>();
@@ -74,6 +76,7 @@ final class RunLines {
         var details = new DetailBudget();
         this.causes = new FailureCauses(details);
         this.entries = new TaskEntries(micros, causes, details);
+        this.pipeline = new PipelineEntries(run, details);
         this.lastWritten = run.start();
         this.total = run.run().tasks().orElse(0);
         writeBegin(run.run());
@@ -143,7 +146,7 @@ final class RunLines {
      */
     void writeIfDue(long now, long interval, long silence) {
         long since = now - lastWritten;
-        boolean hasNews = hasTasks() || (hasTimeLeft && run.timeLeft(now).isEmpty()) || !queues.equals(run.queues());
+        boolean hasNews = hasTasks() || (hasTimeLeft && run.timeLeft(now).isEmpty()) || !queues.equals(run.queues()) || pipeline.hasNews();
         if (since >= (hasNews ? Math.max(interval, merger.isMerging() ? LONG_RUN_INTERVAL : 0) : silence)) {
             writeTasks(now);
         }
@@ -163,6 +166,7 @@ final class RunLines {
             entries.writeMerged(json, merged);
         });
         causes.takeNew().forEach(this::writeCause); // those of attempts are known only now
+        pipeline.takeNewSamples().forEach(this::write);
         ended.forEach(task -> written.add(task, failures.get(task)));
         written.addAll(merged);
         ended.clear();
@@ -198,8 +202,18 @@ final class RunLines {
             json.writeNumberField("dropped", dropped);
         }
         writeTimeLeft(json, now);
-        writeStage(json);
+        writeTotals(json);
         writeQueues(json);
+    }
+
+    /** Writes the cumulative values that both an update and the last line have. */
+    private void writeTotals(JsonGenerator json) throws IOException {
+        writeStage(json);
+        pipeline.writeCounts(json);
+        long exhausted = run.ended().of(TaskEnd.EXHAUSTED);
+        if (exhausted > 0) {
+            json.writeNumberField("exhausted", exhausted);
+        }
     }
 
     private void writeRunning(JsonGenerator json) throws IOException {
@@ -218,9 +232,14 @@ final class RunLines {
     }
 
     private void writeStage(JsonGenerator json) throws IOException {
-        Optional<StageWaits> waits = run.stageWaits();
-        if (waits.isPresent()) {
-            long[] numbers = {waits.get().pipeline(), MICROSECONDS.convert(waits.get().forInput()), MICROSECONDS.convert(waits.get().forOutput())};
+        StageWaits waits = run.stageWaits().orElse(null);
+        if (waits != null) {
+            long[] numbers = {
+                waits.pipeline(),
+                MICROSECONDS.convert(waits.forInput()),
+                MICROSECONDS.convert(waits.forOutput()),
+                MICROSECONDS.convert(waits.forWindow())
+            };
             json.writeFieldName("stage");
             json.writeArray(numbers, 0, numbers.length);
         }
@@ -265,13 +284,14 @@ final class RunLines {
         if (hasTasks()) {
             writeTasks(now);
         }
+        pipeline.takeNewSamples().forEach(this::write);
         run.summary().ifPresent(summary -> write(json -> writeSummary(json, summary)));
         lines.end(run.run().id());
     }
 
     private void writeSummary(JsonGenerator json, Summary summary) throws IOException {
         json.writeNumberField("end", micros.applyAsLong(run.start() + summary.elapsed().toNanos()));
-        writeStage(json);
+        writeTotals(json);
         json.writeStringField("outcome", outcome(summary.end()));
         if (run.cause().isPresent()) {
             json.writeStringField("cause", run.cause().get());

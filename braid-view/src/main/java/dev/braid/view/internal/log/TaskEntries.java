@@ -120,7 +120,7 @@ final class TaskEntries {
     private static void writeEnd(JsonGenerator json, TaskEnd end) throws IOException {
         json.writeNumber(
                 switch (end) {
-                    case SUCCEEDED -> 0;
+                    case SUCCEEDED, EXHAUSTED -> 0;
                     case FAILED -> 1;
                     case CANCELLED -> 2;
                 });
@@ -140,6 +140,9 @@ final class TaskEntries {
         json.writeStartObject();
         if (failure != null) {
             writeFailure(json, failure, Objects.requireNonNull(task.failure()));
+        }
+        if (task.end() == TaskEnd.EXHAUSTED) {
+            json.writeBooleanField("exhausted", true);
         }
         if (cancellation != null) {
             writeIfAny(json, "detail", details.take(cancellation));
@@ -221,7 +224,7 @@ final class TaskEntries {
                     block.lane(),
                     micros.applyAsLong(block.start()),
                     block.nanos() / NANOS_PER_MICRO,
-                    block.counts().of(TaskEnd.SUCCEEDED),
+                    block.counts().returned(),
                     block.counts().of(TaskEnd.FAILED),
                     block.counts().of(TaskEnd.CANCELLED),
                     block.busyNanos() / NANOS_PER_MICRO

@@ -2,6 +2,7 @@ package dev.braid.view.internal.log;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.braid.view.internal.model.EndCounts;
+import dev.braid.view.internal.model.FailedElements;
 import dev.braid.view.internal.model.FailureText;
 import dev.braid.view.internal.model.RecordedAttempt;
 import dev.braid.view.internal.model.RecordedRun;
@@ -86,6 +87,7 @@ public final class TraceLog implements RunView {
         beginEvent("i", counts.total() + " tasks were dropped from this trace because writing it stalled", run, 0);
         event.append(",\"cat\":\"dropped\",\"s\":\"p\",\"ts\":").append(micros(tasks.start())).append(",\"args\":{");
         event.append("\"succeeded\":").append(counts.of(TaskEnd.SUCCEEDED));
+        event.append(",\"exhausted\":").append(counts.of(TaskEnd.EXHAUSTED));
         event.append(",\"failed\":").append(counts.of(TaskEnd.FAILED));
         event.append(",\"cancelled\":").append(counts.of(TaskEnd.CANCELLED));
         endEvent(run);
@@ -131,6 +133,7 @@ public final class TraceLog implements RunView {
     private void appendEnd(TaskEnd end, @Nullable Throwable failure) {
         event.append(switch (end) {
             case SUCCEEDED -> "\"outcome\":\"succeeded\"";
+            case EXHAUSTED -> "\"outcome\":\"exhausted\"";
             case FAILED -> "\"outcome\":\"failed\"";
             case CANCELLED -> "\"outcome\":\"cancelled\"";
         });
@@ -152,8 +155,17 @@ public final class TraceLog implements RunView {
 
     @Override
     public void end(RecordedRun run) {
+        run.failedElements().counts().forEach((group, count) -> writeFailedElements(run, group, count));
         namedThreads.remove(run.run().id());
         events.end(run.run().id());
+    }
+
+    private void writeFailedElements(RecordedRun run, FailedElements.Group group, long count) {
+        String what = group.end() == TaskEnd.EXHAUSTED ? " with retries exhausted" : " failed";
+        beginEvent("i", count + (count == 1 ? " element" : " elements") + what + " in stage " + group.stage(), run, 0);
+        event.append(",\"cat\":\"failed\",\"s\":\"p\",\"ts\":").append(micros(run.start())).append(",\"args\":{");
+        appendField("failure", group.kind());
+        endEvent(run);
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.Arrays;
 public final class EndCounts {
 
     /** Indexed by the ordinal of the {@link TaskEnd}. */
-    private final long[] counts = new long[3];
+    private final long[] counts = new long[4];
 
     public void add(TaskEnd how) {
         counts[how.ordinal()]++;
@@ -21,7 +21,12 @@ public final class EndCounts {
         return counts[how.ordinal()];
     }
 
+    /** Returns how many tasks returned a result, even a rejected one. */
+    public long returned() {
+        return of(TaskEnd.SUCCEEDED) + of(TaskEnd.EXHAUSTED);
+    }
+
     public long total() {
-        return of(TaskEnd.SUCCEEDED) + of(TaskEnd.FAILED) + of(TaskEnd.CANCELLED);
+        return returned() + of(TaskEnd.FAILED) + of(TaskEnd.CANCELLED);
     }
 }

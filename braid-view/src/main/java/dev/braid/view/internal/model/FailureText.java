@@ -1,5 +1,7 @@
 package dev.braid.view.internal.model;
 
+import java.util.stream.Stream;
+
 /** Summarizes a recorded exception, which is an {@link ExceptionSnapshot} or has {@link FailureDetails}. */
 public final class FailureText {
 
@@ -39,6 +41,15 @@ public final class FailureText {
             return message;
         }
         return message + CAUSED_BY + kind(root) + (message(root).isEmpty() ? "" : ": " + message(root));
+    }
+
+    /** Returns Braid's latest note on the exception, such as {@code map: element 129 (a.csv) failed}; empty if it has none. */
+    public static String note(Throwable thrown) {
+        return Stream.of(thrown.getSuppressed())
+                .filter(suppressed -> kind(suppressed).endsWith(".FailureNote"))
+                .reduce((_, later) -> later)
+                .map(FailureText::message)
+                .orElse("");
     }
 
     private static Throwable rootCause(Throwable thrown) {

@@ -1,10 +1,12 @@
 package dev.braid.view.internal.model;
 
 import dev.braid.Observer.OfRun;
+import dev.braid.Observer.PipelineProgress;
 import dev.braid.Observer.Run;
 import dev.braid.Observer.StageWaits;
 import dev.braid.Observer.Summary;
 import dev.braid.Observer.Task;
+import dev.braid.RetriesExhaustedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +40,10 @@ public final class RecordedRun implements OfRun {
     /** Null unless this is a stage of a pipeline; written by the threads that begin and end the run. */
     private volatile @Nullable StageWaits stageWaits;
 
+    /** Null unless this is a whole pipeline; written by the threads that begin and end the run. */
+    private volatile @Nullable PipelineProgress pipeline;
+
+    private final FailedElements failedElements = new FailedElements();
     private final TaskEvents events;
 
     // Used by the recorder alone, one thread at a time.
@@ -67,6 +73,21 @@ public final class RecordedRun implements OfRun {
     @Override
     public void stageStarted(StageWaits waits) {
         stageWaits = waits;
+    }
+
+    @Override
+    public void pipelineStarted(PipelineProgress progress) {
+        pipeline = progress;
+    }
+
+    @Override
+    public void elementFailed(String stage, Throwable failure) {
+        failedElements.add(stage, failure, TaskEnd.FAILED);
+    }
+
+    @Override
+    public void elementExhausted(String stage, RetriesExhaustedException reason) {
+        failedElements.add(stage, reason, TaskEnd.EXHAUSTED);
     }
 
     @Override
@@ -107,6 +128,7 @@ public final class RecordedRun implements OfRun {
     @Override
     public void ended(Summary numbers) {
         stageWaits = stageWaits().map(StageTimes::of).orElse(null);
+        pipeline = pipeline().map(PipelineCounts::of).orElse(null);
         cause = numbers.cause().map(ExceptionSnapshot::of).map(FailureText::describe).orElse(null);
         summary = numbers;
         recorder.end(this);
@@ -236,6 +258,16 @@ public final class RecordedRun implements OfRun {
     /** Returns how long it has waited for the stages around it, if it is a stage of a pipeline. */
     public Optional<StageWaits> stageWaits() {
         return Optional.ofNullable(stageWaits);
+    }
+
+    /** Returns its counts, if it is a whole pipeline. */
+    public Optional<PipelineProgress> pipeline() {
+        return Optional.ofNullable(pipeline);
+    }
+
+    /** Returns the failures in its stages that are not recorded as tasks, if it is a whole pipeline. */
+    public FailedElements failedElements() {
+        return failedElements;
     }
 
     /** Returns the numbers of the whole run, if it has ended. */

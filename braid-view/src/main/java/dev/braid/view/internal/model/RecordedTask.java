@@ -5,6 +5,7 @@ import dev.braid.Observer.OfTask;
 import dev.braid.Observer.Task;
 import dev.braid.Outcome;
 import dev.braid.Propagator;
+import dev.braid.RetriesExhaustedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,9 @@ public final class RecordedTask implements OfTask {
     /** Written by the task's thread before it begins. */
     private String key = "";
 
+    /** Set by the task's thread just before the task ends, which clears it. */
+    private @Nullable RetriesExhaustedException exhaustion;
+
     /** Written last when the task ends. Until then it runs. */
     private volatile boolean hasEnded;
 
@@ -75,7 +79,7 @@ public final class RecordedTask implements OfTask {
         this.lane = lane;
         this.hasBegun = true;
         this.endTime = start + Math.max(0, elapsed.toNanos());
-        setEnd(outcome, TaskEnd.thrown(outcome));
+        setEnd(TaskEnd.of(outcome), TaskEnd.thrown(outcome));
     }
 
     /** The function is about to be called. */
@@ -136,9 +140,20 @@ public final class RecordedTask implements OfTask {
     public synchronized void retried(Outcome<?> attempt, Duration backOff) {
         hasReturned = false; // it may be cancelled while it waits
         run.countRetry();
-        if (attempt instanceof Outcome.Success<?> success && attempts != null) {
-            attempts.subList(Math.max(0, attempts.size() - 2), attempts.size()).forEach(last -> last.reject(success.value())); // or its hedge
+        if (attempt instanceof Outcome.Success<?> success) {
+            rejectLastAttempt(success.value());
         }
+    }
+
+    private synchronized void rejectLastAttempt(@Nullable Object result) {
+        if (attempts != null) {
+            attempts.subList(Math.max(0, attempts.size() - 2), attempts.size()).forEach(last -> last.reject(result)); // or its hedge
+        }
+    }
+
+    @Override
+    public void exhausted(RetriesExhaustedException reason) {
+        exhaustion = reason;
     }
 
     @Override
@@ -174,20 +189,26 @@ public final class RecordedTask implements OfTask {
 
     @Override
     public void ended(Outcome<?> outcome, Duration elapsed) {
-        Throwable snapshot = TaskEnd.thrown(outcome);
+        Outcome<?> judged = exhaustion == null ? outcome : new Outcome.Failure<>(exhaustion, outcome.attempts());
+        TaskEnd how = exhaustion == null ? TaskEnd.of(outcome) : TaskEnd.EXHAUSTED;
+        exhaustion = null;
+        if (judged instanceof Outcome.Failure<?>(RetriesExhaustedException rejected, _)) {
+            rejectLastAttempt(rejected.lastResult());
+        }
+        Throwable snapshot = TaskEnd.thrown(judged);
         synchronized (this) {
             dequeue();
             if (!hasReturned) {
                 finish();
             }
-            setEnd(outcome, snapshot);
+            setEnd(how, snapshot);
         }
         run.addEnded(this);
     }
 
-    private void setEnd(Outcome<?> outcome, @Nullable Throwable snapshot) {
+    private void setEnd(TaskEnd how, @Nullable Throwable snapshot) {
         thrown = snapshot;
-        end = TaskEnd.of(outcome);
+        end = how;
         hasEnded = true;
     }
 
@@ -247,9 +268,9 @@ public final class RecordedTask implements OfTask {
         return end;
     }
 
-    /** Returns the exception that failed it; null if it has not failed. */
+    /** Returns the exception that failed it, or that says why its result was rejected; otherwise null. */
     public @Nullable Throwable failure() {
-        return end == TaskEnd.FAILED ? thrown : null;
+        return end == TaskEnd.FAILED || end == TaskEnd.EXHAUSTED ? thrown : null;
     }
 
     /** Returns the exception with which it ended when it was cancelled, whose stack says where it was; null if there is none. */

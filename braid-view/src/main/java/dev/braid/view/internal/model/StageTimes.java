@@ -4,9 +4,9 @@ import dev.braid.Observer.StageWaits;
 import java.time.Duration;
 
 /** The waits of a stage of a pipeline at one moment. */
-record StageTimes(long pipeline, Duration forInput, Duration forOutput) implements StageWaits {
+record StageTimes(long pipeline, Duration forInput, Duration forOutput, Duration forWindow) implements StageWaits {
 
     static StageTimes of(StageWaits waits) {
-        return new StageTimes(waits.pipeline(), waits.forInput(), waits.forOutput());
+        return new StageTimes(waits.pipeline(), waits.forInput(), waits.forOutput(), waits.forWindow());
     }
 }

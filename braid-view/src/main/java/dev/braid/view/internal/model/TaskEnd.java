@@ -6,6 +6,10 @@ import org.jspecify.annotations.Nullable;
 /** How a task or an attempt ended. */
 public enum TaskEnd {
     SUCCEEDED,
+
+    /** The task returned a result that its retry rule had rejected. */
+    EXHAUSTED,
+
     FAILED,
     CANCELLED;
 

@@ -23,6 +23,9 @@ public final class Page {
     private static final Pattern IMPORT = Pattern.compile("(?m)^import \\{[^}]*} from '\\./([\\w-]+\\.js)';\\n");
     private static final Pattern EXPORT = Pattern.compile("(?m)^export (?=class|const|function|async|let)");
 
+    /** A line that is only a comment. Every report contains the scripts, so these are left out. */
+    private static final Pattern COMMENT = Pattern.compile("(?m)^ *(//.*|/\\*\\*.*\\*/)\\n");
+
     private Page() {}
 
     /** Returns the page of a report, up to the place where the data follow. */
@@ -74,7 +77,7 @@ public final class Page {
         if (modules.containsKey(name)) {
             return;
         }
-        String source = resource(name);
+        String source = COMMENT.matcher(resource(name)).replaceAll("");
         Matcher imports = IMPORT.matcher(source);
         while (imports.find()) {
             addModule(imports.group(1), modules);

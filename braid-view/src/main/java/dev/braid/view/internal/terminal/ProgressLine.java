@@ -1,5 +1,9 @@
 package dev.braid.view.internal.terminal;
 
+import static java.util.stream.Collectors.joining;
+
+import dev.braid.Observer.PipelineProgress;
+import dev.braid.Observer.StageCounts;
 import dev.braid.Observer.Summary;
 import dev.braid.view.internal.model.FailureText;
 import dev.braid.view.internal.model.RecordedTask;
@@ -21,6 +25,8 @@ public final class ProgressLine {
     private static final int MAX_NAME_LENGTH = 40;
     private static final int MAX_MESSAGE_LENGTH = 200;
     private static final long SECOND = 1_000_000_000;
+
+    private static final String EXHAUSTED = "with retries exhausted";
 
     /** Younger tasks are not named. */
     private static final Duration LONG = Duration.ofSeconds(5);
@@ -58,7 +64,8 @@ public final class ProgressLine {
     private String bar(ProgressNumbers numbers) {
         int full = (int) (BAR_WIDTH * numbers.ended() / numbers.total().count());
         String ended = glyphs.full().repeat(full);
-        return (numbers.failed() == 0 ? style.success(ended) : style.failure(ended)) + style.faint(glyphs.empty().repeat(BAR_WIDTH - full)) + " ";
+        return (numbers.failed() + numbers.exhausted() == 0 ? style.success(ended) : style.failure(ended))
+                + style.faint(glyphs.empty().repeat(BAR_WIDTH - full)) + " ";
     }
 
     /** Returns text like {@code 412/1000 done, 8 running, 3 failed, 123/s, 5 s left, 580 waiting}. */
@@ -67,12 +74,48 @@ public final class ProgressLine {
     }
 
     /** Returns text like {@code 988 done, 12 failed in 8.4 s}. */
-    static String result(Summary summary) {
-        List<String> parts = new ArrayList<>(List.of(summary.succeeded() + " done"));
+    static String result(Summary summary, long exhausted) {
+        List<String> parts = new ArrayList<>(List.of(summary.succeeded() - exhausted + " done"));
         addIfAny(parts, summary.failed(), "failed");
+        addIfAny(parts, exhausted, EXHAUSTED);
         addIfAny(parts, summary.cancelled(), "cancelled");
         addIfAny(parts, summary.notStarted().orElse(0), "not started");
         return String.join(", ", parts) + " in " + DurationFormat.format(summary.elapsed());
+    }
+
+    /** Returns text like {@code 412 read, 397 delivered; parse: 7 failed; store: 397 done, 8 running}, and any long-running tasks. */
+    static String ofPipeline(PipelineProgress pipeline, List<LongTask> longest) {
+        return describeElements(pipeline) + describeStages(pipeline)
+                + longest.stream().filter(task -> task.age().compareTo(LONG) >= 0).map(task -> "; " + describe(task)).collect(joining());
+    }
+
+    /** Returns text like {@code 1000 read, 993 delivered in 8.4 s; parse: 7 failed; store: 993 done}. */
+    static String resultOfPipeline(PipelineProgress pipeline, Summary summary) {
+        String stop = switch (summary.end()) {
+            case COMPLETED, SATISFIED -> " in ";
+            case FAILED -> ", failed after ";
+            case DEADLINE_EXCEEDED -> ", timed out after ";
+            case INTERRUPTED, CANCELLED -> ", cancelled after ";
+        };
+        return describeElements(pipeline) + stop + DurationFormat.format(summary.elapsed()) + describeStages(pipeline);
+    }
+
+    private static String describeElements(PipelineProgress pipeline) {
+        return pipeline.read() + " read, " + pipeline.delivered() + " delivered";
+    }
+
+    private static String describeStages(PipelineProgress pipeline) {
+        var text = new StringBuilder();
+        for (StageCounts stage : pipeline.stages()) {
+            List<String> parts = new ArrayList<>();
+            addIfAny(parts, stage.succeeded(), "done");
+            addIfAny(parts, stage.running(), "running");
+            addIfAny(parts, stage.failed(), "failed");
+            addIfAny(parts, stage.exhausted(), EXHAUSTED);
+            addIfAny(parts, stage.cancelled(), "cancelled");
+            text.append("; ").append(printable(stage.name())).append(": ").append(String.join(", ", parts));
+        }
+        return text.toString();
     }
 
     /** Returns the announcement of a failure whose output waits for an earlier task. */
@@ -92,6 +135,7 @@ public final class ProgressLine {
         parts.add(numbers.ended() + (total == 0 && !isFinal ? "" : "/" + total + (isFinal ? "" : "+")) + " done");
         parts.add(numbers.running() + " running");
         addIfAny(parts, numbers.failed(), "failed");
+        addIfAny(parts, numbers.exhausted(), EXHAUSTED);
         String waiting = numbers.held()
                 .map(held -> held.outputs() + (held.outputs() == 1 ? " output" : " outputs") + " held back by ")
                 .orElse("waiting for ");

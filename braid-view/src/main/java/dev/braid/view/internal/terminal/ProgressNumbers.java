@@ -5,6 +5,7 @@ import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.TaskEnd;
 import dev.braid.view.internal.model.TaskTotal;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
  * The numbers of a run in progress.
  *
  * @param ended how many tasks have ended, those that failed included
+ * @param exhausted how many returned a rejected result
  * @param retries how many attempts followed a failed one
  * @param elapsed the time since the start of the run
  * @param left empty if it is unknown
@@ -22,6 +24,7 @@ record ProgressNumbers(
         long ended,
         long running,
         long failed,
+        long exhausted,
         long retries,
         TaskTotal total,
         Duration elapsed,
@@ -44,9 +47,18 @@ record ProgressNumbers(
 
     static ProgressNumbers of(RecordedRun run, Optional<HeldCount> held, long now) {
         long ended = run.ended().total();
-        List<LongTask> longest = run.running().limit(MAX_LONGEST).map(task -> LongTask.of(task, now)).toList();
         return new ProgressNumbers(
-                ended, run.begun() - ended, run.ended().of(TaskEnd.FAILED), run.retries(), run.total(), Duration.ofNanos(now - run.start()),
-                run.timeLeft(now), longest, held);
+                ended, run.begun() - ended, run.ended().of(TaskEnd.FAILED), run.ended().of(TaskEnd.EXHAUSTED), run.retries(), run.total(),
+                Duration.ofNanos(now - run.start()), run.timeLeft(now), longestOf(List.of(run), now), held);
+    }
+
+    /** Returns the tasks that have been running longest in any of these runs, the oldest first. */
+    static List<LongTask> longestOf(List<RecordedRun> runs, long now) {
+        return runs.stream()
+                .flatMap(run -> run.running().limit(MAX_LONGEST))
+                .sorted(Comparator.comparingLong(RecordedTask::start))
+                .limit(MAX_LONGEST)
+                .map(task -> LongTask.of(task, now))
+                .toList();
     }
 }

@@ -1,8 +1,12 @@
 package dev.braid.view.internal.terminal;
 
+import dev.braid.Observer.PipelineProgress;
+import dev.braid.Observer.Summary;
 import dev.braid.view.internal.model.RecordedRun;
 import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.RunView;
+import dev.braid.view.internal.model.ShortText;
+import dev.braid.view.internal.model.TaskEnd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,14 +78,34 @@ public final class TerminalProgress implements RunView, AutoCloseable {
             return;
         }
         lastShown = now;
-        ProgressNumbers numbers = ProgressNumbers.of(run, held.flatMap(outputs -> outputs.count(now)), now);
+        String text = prefix.apply(run);
         if (form == ProgressForm.PRINTED) {
-            target.print(prefix.apply(run) + ProgressLine.plain(numbers));
+            target.print(text + plainLineOf(run, now));
             return;
         }
         int columns = target.columns();
-        String text = prefix.apply(run);
-        target.show(columns == 0 ? "" : CUT + text + format.forTerminal(numbers, columns - text.length()) + WRAP);
+        target.show(columns == 0 ? "" : CUT + text + fittedLineOf(run, now, columns - text.length()) + WRAP);
+    }
+
+    private String plainLineOf(RecordedRun run, long now) {
+        return run.pipeline().map(pipeline -> lineOf(pipeline, now)).orElseGet(() -> ProgressLine.plain(numbersOf(run, now)));
+    }
+
+    private String fittedLineOf(RecordedRun run, long now, int columns) {
+        return run.pipeline()
+                .map(pipeline -> ShortText.of(lineOf(pipeline, now), Math.max(2, columns - 1)))
+                .orElseGet(() -> format.forTerminal(numbersOf(run, now), columns));
+    }
+
+    private ProgressNumbers numbersOf(RecordedRun run, long now) {
+        return ProgressNumbers.of(run, held.flatMap(outputs -> outputs.count(now)), now);
+    }
+
+    /** Returns a pipeline's line. It can name the tasks of those stages that share this view. */
+    private String lineOf(PipelineProgress pipeline, long now) {
+        List<RecordedRun> stages =
+                runs.stream().filter(run -> run.stageWaits().filter(waits -> waits.pipeline() == pipeline.pipeline()).isPresent()).toList();
+        return ProgressLine.ofPipeline(pipeline, ProgressNumbers.longestOf(stages, now));
     }
 
     @Override
@@ -93,8 +117,14 @@ public final class TerminalProgress implements RunView, AutoCloseable {
         }
         if (wasShown) {
             lastShown = 0;
-            run.summary().ifPresent(summary -> target.print(prefix.apply(run) + ProgressLine.result(summary)));
+            run.summary().ifPresent(summary -> target.print(prefix.apply(run) + resultOf(run, summary)));
         }
+    }
+
+    private static String resultOf(RecordedRun run, Summary summary) {
+        return run.pipeline()
+                .map(pipeline -> ProgressLine.resultOfPipeline(pipeline, summary))
+                .orElseGet(() -> ProgressLine.result(summary, run.ended().of(TaskEnd.EXHAUSTED)));
     }
 
     /** Removes the line for good, after waiting for one that is being drawn. */

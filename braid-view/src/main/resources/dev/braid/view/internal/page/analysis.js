@@ -17,6 +17,7 @@ export function analyse(log, run) {
     run,
     scope,
     counted,
+    pipelineRuns: (run ? [run] : scope).filter(each => each.elements),
     times,
     usual: percentiles(times),
     longest: slowest(counted, 10),

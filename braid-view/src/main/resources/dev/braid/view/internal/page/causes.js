@@ -33,7 +33,10 @@ class CauseGroups {
   }
 }
 
-/** The failed tasks by cause. `count` has also those that are not listed as tasks. */
+/**
+ * The failures by cause, the most frequent first. `count` has also those that are not listed as tasks. A group of a pipeline's failed
+ * elements has a `stage` and `samples` instead of tasks.
+ */
 export function failureGroups(runs) {
   const groups = new CauseGroups();
   for (const run of runs) {
@@ -45,7 +48,29 @@ export function failureGroups(runs) {
     }
     for (const [number, count] of run.mergedFailures) groups.of(run.causes.get(number)).count += count;
   }
-  return groups.sorted;
+  return [...groups.sorted, ...elementGroups(runs)].sort((a, b) => b.count - a.count);
+}
+
+/** The failed elements of pipelines, by stage and exception class. The first sample stands for the group. */
+function elementGroups(runs) {
+  const groups = new Map();
+  for (const run of runs) {
+    for (const { stage, kind, count, isExhausted } of run.failedElements) {
+      const key = JSON.stringify([run.name, stage, kind, isExhausted]);
+      if (!groups.has(key)) groups.set(key, { key, kind, stage, isExhausted, tasks: [], samples: [], count: 0 });
+      groups.get(key).samples.push(...run.samples.filter(sample => sample.failedIn === stage && sample.kind === kind));
+      groups.get(key).count += count;
+    }
+  }
+  return [...groups.values()].map(group => {
+    const [{ text = '', detail } = {}] = group.samples;
+    return { ...group, text, detail, isExample: group.samples.some(other => other.text !== text) };
+  });
+}
+
+/** Whether the tasks or elements of a group returned a rejected result instead of throwing. */
+export function areExhausted({ tasks, isExhausted }) {
+  return isExhausted ?? (tasks.length > 0 && tasks.every(({ run, row }) => run.isExhausted(row)));
 }
 
 /** The index of a task, and the message of a failure in a run within it. A task that only passes that on is no second failure. */

@@ -3,11 +3,11 @@
 import { duration, middle, number, percent, plural } from './text.js';
 import { CANCELLED, OUTCOMES, RUNNING } from './run.js';
 import { attemptCounts, slowest, sum } from './statistics.js';
-import { titleOf } from './causes.js';
+import { areExhausted, titleOf } from './causes.js';
 import { culpritOf, slowGroupOf } from './groups.js';
 import { bottleneckOf } from './stages.js';
 import { whereOf } from './stack.js';
-import { totalsOf } from './summary.js';
+import { elementsOf, totalsOf } from './summary.js';
 
 const MOST_FAILURES = 3;  // causes
 const MOST_QUEUES = 3;
@@ -78,12 +78,13 @@ function describeStop({ scope, counted, run, log }) {
   const late = scope.filter(each => each.ended?.outcome === 'deadline');
   const own = words[single?.ended?.outcome];
   if (!own && !late.length) return undefined;
-  const { succeeded, failed, all } = totalsOf(counted);
+  const { succeeded, failed, exhausted, all } = totalsOf(counted);
+  const done = single?.elements ? elementsOf([single]) : `${number(succeeded + failed + exhausted)} of ${plural(all, 'task')} done`;
   const text = own
-    ? `${own} after ${duration(single.length)}, with ${number(succeeded + failed)} of ${plural(all, 'task')} done`
+    ? `${own} after ${duration(single.length)}, with ${done}`
     : `The deadline passed for ${plural(late.length, 'run')}`;
   const [task] = slowest(own ? counted : late, 1, CANCELLED), where = whereOf(task?.detail);
-  if (!task || isStarved(task)) return [text];
+  if (!task || task.run.elements || isStarved(task)) return [text];  // the task of a pipeline only waits for its stages
   return [`${text}; `, { task }, ` had been running for ${duration(task.duration)}${where && `, ${where}`}`];
 }
 
@@ -111,17 +112,20 @@ function describeStarved({ scope }) {
 
 function describeFailures({ failures, groups, scope }) {
   const all = sum(failures.map(({ count }) => count));
-  const described = failures.slice(0, MOST_FAILURES).map(({ kind, text, tasks, count }, place) => {
+  const described = failures.slice(0, MOST_FAILURES).map((group, place) => {
+    const { kind, text, tasks, count, stage, isExample } = group, why = middle(titleOf(kind, text).title, MOST_LETTERS);
+    const verb = areExhausted(group) ? ' returned a rejected result' : ' failed';
+    if (stage) return [`${plural(count, 'element')}${verb} in stage ${stage}${isExample ? ', for example' : ''}: ${why}`];
     const subject = count === 1 && tasks.length ? { task: tasks[0].run.task(tasks[0].row) } : plural(count, 'task');
     const isPart = place === 0 && count > 1 && count < all;  // the headline must not be taken for the total
-    const counted = isPart ? [`${number(count)} of ${number(all)} failures`] : [subject, ' failed'];
-    return [...counted, ...describeCulprit(tasks, groups), `: ${middle(titleOf(kind, text).title, MOST_LETTERS)}`];
+    const counted = isPart ? [`${number(count)} of ${number(all)} failures`] : [subject, verb];
+    return [...counted, ...describeCulprit(tasks, groups), `: ${why}`];
   });
   const failedRun = scope.find(run => run.ended?.outcome === 'failed');
   if (!described.length && failedRun) return [[`${failedRun.label} failed outside its tasks: ${middle(failedRun.ended.cause ?? '', MOST_LETTERS)}`]];
   const rest = failures.slice(MOST_FAILURES);
   const others = sum(rest.map(({ count }) => count));
-  return others ? [...described, [`${plural(others, 'task')} failed for ${plural(rest.length, 'other reason')}`]] : described;
+  return others ? [...described, [`${plural(others, rest.some(group => group.stage) ? 'element' : 'task')} failed for ${plural(rest.length, 'other reason')}`]] : described;
 }
 
 function describeCulprit(tasks, groups) {
@@ -142,7 +146,11 @@ function describeRetries({ retries: [first], groups, scope }) {
 }
 
 function describeBottleneck({ pipelines: [stages] }) {
-  const { stage, before, after } = (stages && bottleneckOf(stages)) ?? {};
+  const { stage, stalled, before, after } = (stages && bottleneckOf(stages)) ?? {};
+  if (stalled) {
+    return [`Stage ${stalled.name} is blocked on its window ${percent(stalled.window)} of the time, waiting for slow tasks (head-of-line blocking): `
+      + 'enlarge it with withWindow, or use parallelUnordered if the order does not matter'];
+  }
   if (stage) return [`Stage ${stage.name} is the bottleneck: it is busy ${percent(stage.working)} of the time while other stages wait`];
   if (before) return [`The source is the bottleneck: stage ${before.name} waits for input ${percent(before.input)} of the time`];
   return after && [`The bottleneck is downstream of stage ${after.name}, which is blocked on output ${percent(after.output)} of the time`];
@@ -159,6 +167,7 @@ function describeDropped({ scope }) {
 }
 
 function describeHealthy({ counted }) {
+  if (counted.every(run => run.elements)) return [`${elementsOf(counted)}; no failures${counted.every(run => run.ended) ? '' : ' so far'}`];
   const { all, succeeded } = totalsOf(counted);
   if (counted.some(run => !run.ended)) return [`${plural(succeeded, 'task')} done, no failures so far`];
   if (!all) return ['There were no tasks'];

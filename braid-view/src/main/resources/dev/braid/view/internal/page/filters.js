@@ -28,7 +28,7 @@ export function showFilters({ run, groups }, address, found) {
   const cause = run.causes.get(Number(address.cause));
   if (byId('search').value !== (address.search ?? '')) byId('search').value = address.search ?? '';
   fill(byId('states'),
-    ['failed', 'retried', 'cancelled', 'running'].filter(only => counts[only] || address.only === only).map(only => (
+    ['failed', 'exhausted', 'retried', 'cancelled', 'running'].filter(only => counts[only] || address.only === only).map(only => (
       element('button', { 'data-only': only, 'data-key': only, 'aria-pressed': address.only === only }, `${number(counts[only])} ${only}`))),
     cause && element('button', { id: 'cause', 'aria-pressed': true }, `${middle(titleOf(cause.kind, cause.pattern ?? cause.text).title, 30)} ×`));
   showGroupChoice(groups, address);

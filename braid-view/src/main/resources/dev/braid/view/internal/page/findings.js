@@ -2,12 +2,13 @@
 
 import { duration, middle, number, percent, plural } from './text.js';
 import { attemptCounts } from './statistics.js';
-import { titleOf } from './causes.js';
+import { areExhausted, titleOf } from './causes.js';
 import { bar, byId, element, fill, groupLink, link, taskLink, runLink, table, mark } from './dom.js';
 import { commandOf, detailOf } from './detail.js';
 
 const MOST_CAUSES = 50;
 const MOST_TASKS = 8;  // of one cause
+const MOST_SAMPLES = 10;  // of one stage and exception class
 const MOST_GROUPS = 12;
 const MOST_PIPELINES = 5;
 
@@ -24,21 +25,40 @@ export function showFindings(analysis) {
 function causeList(groups, only) {
   const hidden = groups.length - MOST_CAUSES;
   return [
-    groups.slice(0, MOST_CAUSES).map((group, place) => causeDetails(group, only, place === 0 && only === 'failed')),
+    groups.slice(0, MOST_CAUSES).map((group, place) => (group.stage ? elementDetails : causeDetails)(group, only, place === 0 && only === 'failed')),
     hidden > 0 ? `and ${plural(hidden, 'other cause')}` : undefined,
   ];
 }
 
-function causeDetails({ key, kind, text, detail, tasks, count }, only, isOpen) {
-  const { title, context } = titleOf(kind, text);
+function causeDetails(group, only, isOpen) {
+  const { key, detail, tasks, count } = group;
   const [first] = tasks, example = first && only === 'failed' ? first.run.task(first.row) : undefined;
+  const filter = only === 'failed' && areExhausted(group) ? 'exhausted' : only;
+  return groupDetails(group, only, isOpen, [
+    element('p', { class: 'list' }, tasks.slice(0, MOST_TASKS).map(task => taskLink(task, only + key)), linkToRest(tasks, count, filter)),
+    commandOf(example?.command, key),
+    detailOf(example?.detail ?? detail, only + key),
+  ]);
+}
+
+/** The failed elements of a stage have no tasks to link to, so the samples are listed. */
+function elementDetails(group, only, isOpen) {
+  const samples = group.samples.slice(0, MOST_SAMPLES), hidden = group.count - samples.length;
+  return groupDetails(group, only, isOpen, [
+    element('ul', { class: 'samples' },
+      samples.map(({ kind, text, note }) => element('li', {}, middle(titleOf(kind, text).title, 200), element('small', {}, note))),
+      hidden > 0 ? element('li', {}, `and ${number(hidden)} more`) : undefined),
+    detailOf(group.detail, only + group.key),
+  ]);
+}
+
+function groupDetails({ key, kind, text, count, stage, isExample }, only, isOpen, content) {
+  const { title, context } = titleOf(kind, text);
   return element('details', { 'data-key': only + key, open: isOpen ? '' : undefined },
     element('summary', { 'data-key': `summary${only}${key}` },
       element('strong', {}, number(count)),
-      element('span', {}, middle(title, 300), element('small', {}, middle(context, 300)))),
-    element('p', { class: 'list' }, tasks.slice(0, MOST_TASKS).map(task => taskLink(task, only + key)), linkToRest(tasks, count, only)),
-    commandOf(example?.command, key),
-    detailOf(example?.detail ?? detail, only + key));
+      element('span', {}, middle(stage ? `Stage ${stage}${isExample ? ', for example' : ''}: ${title}` : title, 300), element('small', {}, middle(context, 300)))),
+    content);
 }
 
 function linkToRest(tasks, count, only) {
@@ -84,9 +104,9 @@ function showGroups(groups, run, isPartial) {
 }
 
 function showStages(pipelines) {
-  const shares = ['working', 'input', 'output'];
+  const shares = ['working', 'window', 'input', 'output'];
   byId('stages').hidden = !pipelines.length;
-  const headings = ['Busy', 'Waiting for input', 'Blocked on output']
+  const headings = ['Busy', 'Blocked on window', 'Waiting for input', 'Blocked on output']
     .map((text, place) => element('th', { scope: 'col', class: `swatch ${shares[place]}` }, text));
   table(byId('stages-table'), ['Stage', ...headings, 'Breakdown'], pipelines.slice(0, MOST_PIPELINES).flat().map(stage => [
     runLink({ id: stage.run.id, label: stage.name }, 'stages'),

@@ -3,14 +3,14 @@
 import { clock, duration, number, plural, visible } from './text.js';
 import { ALL_RUNS } from './address.js';
 import { byId, element, fill, groupLink, link, taskLink } from './dom.js';
-import { hasFailed, stateOf, stateOfAll, summaryOf, totalsOf } from './summary.js';
+import { elementsOf, hasFailed, stateOf, stateOfAll, summaryOf, totalsOf } from './summary.js';
 import { diagnose } from './diagnosis.js';
 
 const unbroken = text => text.replace(/(\d) (?=(µs|ms|s|min|h)\b)/g, '$1\u00a0');  // numbers stay with their units
 
 /** Shows an analysis. `changes` are sentences that stand before its own. */
 export function showHeader(analysis, changes) {
-  const { log, run, counted, scope } = analysis;
+  const { log, run, scope } = analysis;
   const state = run ? stateOf(run, log.isAlive) : stateOfAll(log);
   const title = titleOfPage(log, run);
   const began = log.clockAt(totalsOf(scope).began);
@@ -24,7 +24,7 @@ export function showHeader(analysis, changes) {
   const [first, ...others] = [...changes, ...diagnose(analysis)].map((sentence, place) => sentence.map(part => partOf(part, run, place)));
   fill(byId('headline'), first);
   fill(byId('reasons'), others.map(sentence => element('li', {}, sentence)));
-  fill(byId('summary'), unbroken(summaryOf(counted, log.isAlive, analysis.usual)), describeLongest(analysis));
+  fill(byId('summary'), unbroken(describeCounts(analysis)), describeLongest(analysis));
   showProgress(log, run);
 }
 
@@ -44,9 +44,16 @@ function partOf(part, run, place) {
   return part.group ? groupLink(run, part.group, `reason${place}`) : unbroken(part);
 }
 
+/** The single task of a pipeline says nothing, so its elements are counted instead. */
+function describeCounts({ log, counted, pipelineRuns, usual }) {
+  const elements = elementsOf(pipelineRuns), withTasks = counted.filter(run => !run.elements);
+  if (!withTasks.length) return `${elements} in ${duration(totalsOf(counted).length)}`;
+  return (elements && `${elements}; `) + summaryOf(withTasks, log.isAlive, usual);
+}
+
 function describeLongest({ longest: [task, second] }) {
   if (!second) return [];
-  const outcome = task.outcome === 'succeeded' ? '' : `, ${task.outcome}`;
+  const outcome = task.outcome === 'succeeded' ? '' : `, ${task.outcomeText}`;
   return [unbroken(`; slowest ${duration(task.duration)} (`), taskLink(task, 'summary', 60), `${outcome})`];
 }
 

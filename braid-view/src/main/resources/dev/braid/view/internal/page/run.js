@@ -67,7 +67,11 @@ export class Run {
   total;  // how many tasks there will be, if known
   limit;  // how many tasks may run at once, if they are limited
   left;  // how long it will probably last from `now` on, if known
-  stage;  // of a stage of a pipeline: { pipeline, input, output }, the time it has waited for each
+  stage;  // of a stage of a pipeline: { pipeline, input, output, window }, the time it has waited for each
+  elements;  // of a whole pipeline: { read, delivered }
+  failedElements = [];  // of a whole pipeline: { stage, kind, count, isExhausted }, for failures that no task of this log shows
+  samples = [];  // the first few of these failures: { failedIn, kind, text, note, detail }
+  exhausted = 0;  // how many tasks returned a rejected result; the data count them as succeeded, but the page shows them like failures
   queues = {};  // how many tasks are queued at `now`, by reason
   inner = [];  // the runs that its tasks have started
   outerRun;  // id of the run that this one is in
@@ -108,6 +112,7 @@ export class Run {
   read(line) {
     if ('end' in line) this.ended = line;
     else if ('cause' in line) this.causes.set(line.cause, line);
+    else if ('failedIn' in line) this.samples.push(line);
     this.#counts = undefined;
     this.command ??= line.command;
     this.firstJob ??= line.firstJob;
@@ -115,8 +120,8 @@ export class Run {
     this.dropped = line.dropped ?? this.dropped;
     if ('now' in line) this.left = line.left;
     if ('now' in line || 'end' in line) this.queues = line.queues ?? {};
-    const [pipeline, input, output] = listOf(line.stage);
-    if (pipeline !== undefined) this.stage = { pipeline, input, output };
+    this.exhausted = line.exhausted ?? this.exhausted;
+    this.#readPipeline(line);
     this.#readEnded(listOf(line.ended));
     this.#readRunning(listOf(line.running));  // after those that ended before them on their lanes
     this.#readBlocks(listOf(line.blocks));
@@ -127,6 +132,14 @@ export class Run {
     for (const row of this.#running.values()) this.tasks.duration[row] = Math.max(0, this.now - this.tasks.start[row]);
   }
 
+  #readPipeline(line) {
+    const [pipeline, input, output, window = 0] = listOf(line.stage), [read, delivered] = listOf(line.elements);
+    if (pipeline !== undefined) this.stage = { pipeline, input, output, window };
+    if (read === undefined) return;
+    this.elements = { read, delivered };
+    this.failedElements = listOf(line.failedElements).map(([stage, kind, count, isExhausted]) => ({ stage, kind, count, isExhausted }));
+  }
+
   #readEnded(entries) {
     let name = '', reason = '';
     for (const [index, lane, start, duration, outcome, shortened, more] of entries) {
@@ -134,7 +147,7 @@ export class Run {
       const row = this.#running.get(index) ?? this.#begin(index, lane, start, name);
       this.#running.delete(index);
       this.tasks.duration[row] = duration;
-      this.tasks.outcome[row] = outcome;
+      this.tasks.outcome[row] = more?.exhausted ? FAILED : outcome;
       if (more?.queued) {
         const [time, text] = listOf(more.queued);
         reason = fullName(text, reason);
@@ -176,7 +189,7 @@ export class Run {
 
   #count() {
     const sums = [0, 0, 0, 0];
-    for (let row = 0; row < this.tasks.count; row++) sums[this.tasks.outcome[row]]++;
+    for (let row = 0; row < this.tasks.count; row++) sums[this.isExhausted(row) ? SUCCEEDED : this.tasks.outcome[row]]++;
     for (const counts of this.blockCounts) {
       for (const outcome of [SUCCEEDED, FAILED, CANCELLED]) sums[outcome] += counts[outcome];
     }
@@ -188,7 +201,8 @@ export class Run {
       counts[name] = this.ended?.[name] ?? counts[name];
       all += counts[name];
     }
-    return { ...counts, all };
+    const exhausted = Math.min(this.exhausted, counts.succeeded);  // the total may be ahead of the blocks
+    return { ...counts, succeeded: counts.succeeded - exhausted, exhausted, all };
   }
 
   /** The name, with a number if other runs have it too. */
@@ -234,6 +248,10 @@ export class Run {
     });
   }
 
+  isExhausted(row) {
+    return this.tasks.outcome[row] === FAILED && Boolean(this.more.get(row)?.exhausted);
+  }
+
   isRetried(row) {
     return listOf(this.more.get(row)?.attempts).filter(([, , , hedge]) => !hedge).length > 1;
   }
@@ -255,6 +273,7 @@ export class Run {
       start: start[row],
       duration: duration[row],
       outcome: OUTCOMES[outcome[row]],
+      outcomeText: more.exhausted ? 'retries exhausted' : OUTCOMES[outcome[row]],
       name: this.nameOf(row),
       cause,
       kind: cause?.kind,

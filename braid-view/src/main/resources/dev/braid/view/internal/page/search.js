@@ -4,7 +4,8 @@ import { CANCELLED, FAILED, RUNNING } from './run.js';
 import { GROUP_KINDS } from './groups.js';
 
 const STATE_TESTS = {
-  failed: (run, row) => run.tasks.outcome[row] === FAILED,
+  failed: (run, row) => run.tasks.outcome[row] === FAILED && !run.isExhausted(row),
+  exhausted: (run, row) => run.isExhausted(row),
   retried: (run, row) => run.isRetried(row),
   cancelled: (run, row) => run.tasks.outcome[row] === CANCELLED,
   running: (run, row) => run.tasks.outcome[row] === RUNNING,

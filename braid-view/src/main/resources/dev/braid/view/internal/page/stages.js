@@ -4,7 +4,7 @@ import { sum } from './statistics.js';
 import { totalsOf } from './summary.js';
 
 /**
- * The pipelines among runs, the longest first, each a list of stages: { name, run, working, input, output }, three shares that make 1.
+ * The pipelines among runs, the longest first, each a list of stages: { name, run, working, window, input, output }, shares that make 1.
  * Pipelines whose stages have the same names count as one, and `run` is of the first.
  */
 export function pipelinesOf(runs) {
@@ -30,14 +30,20 @@ function collect(items, keyOf) {
 
 /**
  * A stage waits with those of its lanes that have no task. Where it waits for both neighbours at once, each gets a part. Once it has ended, it
- * waits for those after it, until the end of the pipeline's `time`.
+ * waits for those after it, until the end of the pipeline's `time`. A full window explains only as much time as lanes were idle.
  */
 function sharesOf(runs, time) {
   const total = field => sum(runs.map(field));
   const own = total(run => run.length), input = total(run => run.stage.input), output = total(run => run.stage.output);
   const idle = Math.max(0, 1 - total(busyTime) / Math.max(1, total(run => run.length * lanesOf(run))));
   const scale = idle * own / Math.max(1, own, input + output), whole = Math.max(1, time);
-  return { working: (own - scale * (input + output)) / whole, input: scale * input / whole, output: (scale * output + time - own) / whole };
+  const window = Math.max(0, Math.min(total(run => run.stage.window), idle * own - scale * (input + output)));
+  return {
+    working: (own - window - scale * (input + output)) / whole,
+    window: window / whole,
+    input: scale * input / whole,
+    output: (scale * output + time - own) / whole,
+  };
 }
 
 function busyTime({ tasks, blockCounts }) {
@@ -48,10 +54,16 @@ function lanesOf({ limit, tasks }) {
   return limit ?? 1 + tasks.lane.reduce((most, lane) => Math.max(most, lane), 0);
 }
 
-/** What a pipeline waits for: a { stage }, or the part { before } or { after } one. Undefined if its stages keep pace. */
+/**
+ * What a pipeline waits for: a { stage }, a stage that is { stalled } by its window, or the part { before } or { after } one. Undefined if
+ * its stages keep pace.
+ */
 export function bottleneckOf(stages) {
-  const busiest = stages.reduce((most, stage) => stage.working > most.working ? stage : most);
-  if (busiest.working >= 0.7) return stages.some(stage => stage.working < busiest.working - 0.25) ? { stage: busiest } : undefined;
+  const load = stage => stage.working + stage.window;
+  const stalled = stages.reduce((most, stage) => stage.window > most.window ? stage : most);
+  if (stalled.window >= 0.25) return { stalled };
+  const busiest = stages.reduce((most, stage) => load(stage) > load(most) ? stage : most);
+  if (load(busiest) >= 0.7) return stages.some(stage => load(stage) < load(busiest) - 0.25) ? { stage: busiest } : undefined;
   const blocked = stages.findLast(stage => stage.output > stage.input);
   return blocked ? { after: blocked } : { before: stages[0] };
 }

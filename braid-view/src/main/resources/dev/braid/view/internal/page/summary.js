@@ -3,6 +3,8 @@
 import { duration, number, plural } from './text.js';
 import { sum } from './statistics.js';
 
+const EXHAUSTED = 'with retries exhausted';
+
 // By outcome: good, bad or running; a word; a reason if the run gives none.
 const STATES = {
   running: { tone: 'running', word: 'Running' },
@@ -19,9 +21,19 @@ const STATES = {
 export function stateOf(run, isAlive) {
   const outcome = run.ended?.outcome ?? (isAlive ? 'running' : 'cutOff');
   const { tone, word, reason = '' } = STATES[outcome] ?? { tone: 'bad', word: outcome };
-  const { failed } = run.counts;
-  if (outcome === 'completed' && failed) return { tone: 'bad', word: `${word}, ${number(failed)} failed`, reason };
+  const losses = listCounts(lossesOf(run), '');
+  if (outcome === 'completed' && losses) return { tone: 'bad', word: `${word}, ${losses}`, reason };
   return { tone, word, reason: run.ended?.cause ?? reason };
+}
+
+/** The failures that a run has survived. Those of a pipeline are in its stages. */
+export function lossesOf(run) {
+  const runs = run.elements ? [run, ...run.allWithin.filter(inner => inner.stage)] : [run];
+  const elements = test => sum(runs.flatMap(each => each.failedElements).filter(test).map(({ count }) => count));
+  return {
+    failed: sum(runs.map(each => each.counts.failed)) + elements(group => !group.isExhausted),
+    [EXHAUSTED]: sum(runs.map(each => each.counts.exhausted)) + elements(group => group.isExhausted),
+  };
 }
 
 /** How all runs of a log stand together. */
@@ -37,7 +49,7 @@ export function stateOfAll(log) {
 /** A cancelled run has not failed: often only its result was no longer needed. */
 export function hasFailed(run) {
   const outcome = run.ended?.outcome;
-  return outcome === 'failed' || outcome === 'deadline' || (outcome === 'completed' && run.counts.failed > 0);
+  return outcome === 'failed' || outcome === 'deadline' || (outcome === 'completed' && Object.values(lossesOf(run)).some(Boolean));
 }
 
 const isStopped = run => run.outerRun === undefined && ['cancelled', 'interrupted'].includes(run.ended?.outcome);
@@ -52,12 +64,20 @@ export function totalsOf(runs) {
 
 /** The numbers of runs as a sentence. `usual` are the percentiles of their tasks. */
 export function summaryOf(runs, isAlive, usual) {
-  const { all, notStarted, began, length, ...begun } = totalsOf(runs);
+  const { all, notStarted, length, succeeded, failed, exhausted, cancelled, running } = totalsOf(runs);
+  const begun = { succeeded, failed, [EXHAUSTED]: exhausted, cancelled, running };
   const tasks = plural(all, 'task'), took = duration(length);
   const half = usual.count < 2 ? '' : `; ${describeHalf(usual)}`;
   if (runs.every(run => run.ended)) return `${tasks} in ${took}: ${listCounts({ ...begun, 'not started': notStarted })}${half}`;
   if (isAlive) return `${tasks}, ${took} so far: ${listCounts({ ...begun, waiting: notStarted })}${half}`;
   return `${tasks}, after ${took}: ${listCounts({ ...begun, 'not started': notStarted })}${half}`;
+}
+
+/** The elements of the pipelines among runs, as a sentence; empty if there are no pipelines. */
+export function elementsOf(runs) {
+  const pipelines = runs.filter(run => run.elements), total = field => sum(pipelines.map(field));
+  if (!pipelines.length) return '';
+  return `${plural(total(run => run.elements.read), 'element')} read, ${plural(total(run => run.elements.delivered), 'result')} delivered`;
 }
 
 /** Durations are rounded down to microseconds. */

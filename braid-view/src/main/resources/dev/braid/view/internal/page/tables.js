@@ -4,7 +4,7 @@ import { clock, duration, middle, number } from './text.js';
 import { sum } from './statistics.js';
 import { titleOf } from './causes.js';
 import { patternsOf, search } from './search.js';
-import { stateOf, totalsOf } from './summary.js';
+import { lossesOf, stateOf, totalsOf } from './summary.js';
 import { bar, byId, element, mark, runLink, taskLink } from './dom.js';
 import { PagedTable } from './pagedtable.js';
 
@@ -24,7 +24,7 @@ export function showTasks(run, found) {
   const counted = sum(run.blockCounts.map(([succeeded, failed, cancelled]) => succeeded + failed + cancelled));
   taskTable.show(found?.rows ?? Array(count).keys(), [
     { name: 'Task', key: row => index[row], cell: row => taskLink({ run, row }, 'table', Math.max(30, Math.floor(innerWidth / 18))) },
-    { name: 'Outcome', key: row => outcome[row], cell: row => mark(run.task(row).outcome), isDescending: true },
+    { name: 'Outcome', key: row => outcome[row], cell: row => markOf(run.task(row)), isDescending: true },
     { name: 'Started', key: row => start[row], cell: row => duration(start[row] - run.began) },
     { name: 'Duration', key: row => took[row], cell: row => duration(took[row]), isDescending: true },
     ...ifAny('waited', { name: 'Waited', key: row => more(row, 'waited') ?? 0, cell: row => duration(more(row, 'waited')), isDescending: true }),
@@ -35,6 +35,8 @@ export function showTasks(run, found) {
     ofText('Message', row => run.more.has(row) ? messageOf(run.task(row)) : ''),
   ], counted ? `, plus ${number(counted)} not recorded individually` : '');
 }
+
+const markOf = ({ outcome, outcomeText }) => mark(outcome, outcomeText);
 
 /** Why a task failed, or else why it was tried again. */
 function messageOf(task) {
@@ -55,7 +57,7 @@ export function showRuns(log, shown, text) {
     { name: 'Run', key: i => runs[i].name, cell: i => runLink(runs[i], 'runs', runs[i] === shown ? 'true' : undefined) },
     { name: 'Outcome', key: i => TONES.indexOf(states[i].tone), cell: i => mark(states[i].tone, states[i].word) },
     ofNumber('Tasks', run => run.counts.all, number),
-    ofNumber('Failed', run => run.counts.failed, number),
+    ofNumber('Failed', run => lossesOf(run).failed, number),
     ofNumber('Duration', run => run.length, duration),
     { name: 'Started', key: i => runs[i].began, cell: i => clock(log.clockAt(runs[i].began), { year: undefined }) },
     ...runs.some(run => run.inner.length) ? [{ name: 'Parent', key: i => placeOf(runs[i], log), cell: i => placeOf(runs[i], log) }] : [],

@@ -21,7 +21,7 @@ export function showTask(log, task, pattern) {
       element('h3', { id: 'task-name' }, task.name),
       element('button', { id: 'zoom-task', 'data-key': 'zoom' }, 'Zoom to task'),
       element('button', { id: 'close', 'aria-label': 'Close', 'data-key': 'close' }, '×')),
-    element('p', {}, mark(task.outcome), ' ', title, context ? element('small', {}, context) : undefined),
+    element('p', {}, mark(task.outcome, task.outcomeText), ' ', title, context ? element('small', {}, context) : undefined),
     facts(element('dl', {}), factsOf(task, log)),
     commandOf(task.command, 'task'),
     task.attempts.length ? element('div', { class: 'scroll' }, attemptsTable(task)) : undefined,

@@ -6,6 +6,7 @@ import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.Observer;
 import dev.braid.Retry;
+import dev.braid.pipeline.Pipeline;
 import dev.braid.view.internal.model.Recorder;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -32,6 +34,7 @@ class TraceLogTest {
     private static final Retry AT_ONCE = Retry.times(1).backoff(Duration.ofNanos(1));
 
     private final List<Event> events = new ArrayList<>();
+    private final List<String> lines = new ArrayList<>();
 
     private record Event(long thread, long start, long end, boolean isTask) {
 
@@ -52,6 +55,7 @@ class TraceLogTest {
             if ("X".equals(fields.get("ph"))) {
                 events.add(Event.of(fields));
             }
+            lines.add(line);
         }
 
         @Override
@@ -80,6 +84,20 @@ class TraceLogTest {
         assertThat(events).filteredOn(Event::isTask).hasSize(TASKS);
         events.stream().collect(Collectors.groupingBy(Event::thread)).values().forEach(TraceLogTest::assertNested);
         assertThat(mostAtOnce()).isLessThanOrEqualTo(LIMIT);
+    }
+
+    @Test
+    void failed_elements_and_exhausted_retries_are_in_the_trace() throws Exception {
+        FanOut traced = FanOut.limit(1).withObserver(new Recorder(Duration.ofDays(1), List.of(new TraceLog(sink, System.nanoTime()))));
+
+        Pipeline.of("503", "two", "three")
+                .map(Integer::valueOf)
+                .parallel(traced.withRetry(Retry.times(0).onResult(_ -> true)), status -> status)
+                .dropFailed(_ -> {})
+                .under(traced)
+                .count();
+
+        assertThat(String.join("\n", lines)).contains("2 elements failed in stage map", "\"outcome\":\"exhausted\"");
     }
 
     /** Of events that begin together, importers take the longer one first. One without a duration is an instant, and encloses nothing. */

@@ -18,12 +18,12 @@ class ProgressLineTest {
 
     private static ProgressNumbers numbers(long ended, long running, long failed, TaskTotal total, Duration elapsed, LongTask... longest) {
         Optional<Duration> left = total.isFinal() && ended > 0 ? Optional.of(ofSeconds(3)) : Optional.empty();
-        return new ProgressNumbers(ended, running, failed, 0, total, elapsed, left, List.of(longest), Optional.empty());
+        return new ProgressNumbers(ended, running, failed, 0, 0, total, elapsed, left, List.of(longest), Optional.empty());
     }
 
     @Test
     void a_line_shows_progress_rate_and_remaining_time() {
-        assertThat(ProgressLine.plain(new ProgressNumbers(412, 8, 3, 2, THOUSAND, ofSeconds(10), Optional.of(ofSeconds(15)), List.of(), Optional.empty())))
+        assertThat(ProgressLine.plain(new ProgressNumbers(412, 8, 3, 0, 2, THOUSAND, ofSeconds(10), Optional.of(ofSeconds(15)), List.of(), Optional.empty())))
                 .isEqualTo("412/1000 done, 8 running, 3 failed, 41/s, 15 s left, 2 retries, 580 waiting");
     }
 
@@ -65,7 +65,7 @@ class ProgressLineTest {
     @Test
     void the_bar_gives_way_to_the_task_that_the_run_waits_for() {
         var stuck = new ProgressNumbers(
-                999, 1, 0, 0, THOUSAND, ofSeconds(60), Optional.empty(), List.of(new LongTask("https://example.org/a", ofSeconds(12))), Optional.empty());
+                999, 1, 0, 0, 0, THOUSAND, ofSeconds(60), Optional.empty(), List.of(new LongTask("https://example.org/a", ofSeconds(12))), Optional.empty());
         String text = "999/1000 done, 1 running, waiting for https://example.org/a (12 s)";
 
         assertThat(ascii.forTerminal(stuck, 120)).isEqualTo("###################. " + text + ", time left unknown");

@@ -3,7 +3,10 @@ package dev.braid.view.internal.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.Observer.End;
+import dev.braid.Observer.PipelineProgress;
 import dev.braid.Observer.Run;
+import dev.braid.Observer.StageCounts;
+import dev.braid.Observer.StageWaits;
 import dev.braid.Observer.Summary;
 import dev.braid.Observer.Task;
 import dev.braid.Outcome;
@@ -70,6 +73,31 @@ class TerminalProgressTest {
         String text = screen.toString(StandardCharsets.UTF_8);
         screen.reset();
         return text;
+    }
+
+    private record Counts(long pipeline, long read, long delivered, List<StageCounts> stages) implements PipelineProgress {}
+
+    private record Waits(long pipeline, Duration forInput, Duration forOutput) implements StageWaits {}
+
+    @Test
+    void a_pipeline_shows_its_stages_and_the_long_tasks_of_those_that_share_the_view() {
+        TerminalProgress view = progress(ProgressForm.PRINTED);
+        var recorder = new Recorder(Duration.ofDays(1), List.of(view), now::get);
+        RecordedRun pipeline = recorder.observe(new Run(8, "import", OptionalInt.empty(), OptionalLong.of(1)));
+        List<StageCounts> stages = List.of(new StageCounts("parse", 0, 0, 0, 5, 0), new StageCounts("store", 1, 28, 2, 0, 0));
+        pipeline.pipelineStarted(new Counts(7, 40, 30, stages));
+        RecordedRun stage = recorder.observe(new Run(9, "store", OptionalInt.of(2), OptionalLong.empty()));
+        stage.stageStarted(new Waits(7, Duration.ZERO, Duration.ZERO));
+        stage.taskStarted(new Task(stage.run(), 31), "", () -> "row-31").begin();
+
+        advance(6_000);
+        recorder.update();
+        pipeline.ended(new Summary(0, 0, 1, OptionalLong.of(0), Duration.ofSeconds(7), End.DEADLINE_EXCEEDED, Optional.empty()));
+
+        assertThat(printed()).isEqualTo("""
+                import: 40 read, 30 delivered; parse: 5 failed; store: 28 done, 1 running, 2 with retries exhausted; row-31 (6 s)
+                import: 40 read, 30 delivered, timed out after 7 s; parse: 5 failed; store: 28 done, 1 running, 2 with retries exhausted
+                """);
     }
 
     @Test
