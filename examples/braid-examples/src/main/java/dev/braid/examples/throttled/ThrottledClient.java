@@ -25,6 +25,7 @@ public final class ThrottledClient {
             .onCause(IOException.class)
             .onTimeout()
             .onResult(result -> result instanceof HttpResponse<?> answer && BUSY.contains(answer.statusCode()))
+            .failWhenExhausted()
             .delayFrom(HttpResponse.class, answer -> answer.headers().firstValue("Retry-After").flatMap(RetryAfterHeader::parse));
 
     private static final FanOut CALLS = FanOut.unlimited()
@@ -40,7 +41,11 @@ public final class ThrottledClient {
         this.http = http;
     }
 
-    /** Returns the answer, of any status: one of a busy service if it is still busy after the last attempt. */
+    /**
+     * Returns the response, which may have any status except 429 and 503.
+     *
+     * @throws dev.braid.RetriesExhaustedException if the service is still busy after the last attempt
+     */
     public HttpResponse<String> get(URI uri) throws IOException, InterruptedException {
         return CALLS.call(() -> http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()));
     }

@@ -2,15 +2,18 @@ package dev.braid.examples.throttled;
 
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.braid.RetriesExhaustedException;
 import dev.braid.examples.StoppedClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.List;
 import java.util.Queue;
@@ -76,10 +79,13 @@ class ThrottledClientTest {
     }
 
     @Test
-    void a_delay_beyond_the_deadline_returns_the_answer_at_once() throws Exception {
+    void a_delay_beyond_the_deadline_fails_the_call_at_once() {
         answers.add(new Answer(503, "3600"));
 
-        assertThat(startCall().get(1, TimeUnit.MINUTES)).isEqualTo(503);
+        assertThatThrownBy(() -> startCall().get(1, TimeUnit.MINUTES))
+                .cause()
+                .hasMessageMatching("gave up after 1 attempt because a wait of .* would outlast the deadline: status 503")
+                .isInstanceOfSatisfying(RetriesExhaustedException.class, e -> assertThat(e.lastResult()).isInstanceOf(HttpResponse.class));
 
         assertThat(clock.now()).isEqualTo(Instant.EPOCH);
     }
