@@ -61,7 +61,7 @@ public final class OpeningContext {
 
     /** Returns the context for the last stage of a run. */
     static OpeningContext of(PipelineRun run, Stage last) {
-        var position = new StagePosition(run, null, last, last.unnamed());
+        var position = new StagePosition(run, null, last, last.unnamed(), true);
         return new OpeningContext(run, false, new Segment(run.deadlocks()), null, null, null, position, run.discards());
     }
 
@@ -104,7 +104,7 @@ public final class OpeningContext {
         if (stage.unnamed().has(Trait.UNREPEATABLE)) {
             run.setUnrepeatable();
         }
-        if (position != null && position.isBesideSources() && stage.inputs().isEmpty() && !stage.unnamed().has(Trait.READS_LATER)) {
+        if (position != null && position.ownsSources() && stage.inputs().isEmpty() && !stage.unnamed().has(Trait.READS_LATER)) {
             run.addSource(counters);
         }
         if (inner == null) {

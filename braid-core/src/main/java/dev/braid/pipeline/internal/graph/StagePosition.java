@@ -12,21 +12,18 @@ import org.jspecify.annotations.Nullable;
  * @param outer the stage whose inner pipeline this one belongs to; null at the top level
  * @param last the last stage of the pipeline that this one belongs to
  * @param stage the stage, {@linkplain Stage#unnamed() without its name}
+ * @param ownsSources whether the sources of this stage's pipeline are the run's own, even if a source such as {@code using} wraps them
  */
-public record StagePosition(PipelineRun run, @Nullable StagePosition outer, Stage last, Stage stage) {
+public record StagePosition(PipelineRun run, @Nullable StagePosition outer, Stage last, Stage stage, boolean ownsSources) {
 
     StagePosition at(Stage other) {
-        return new StagePosition(run, outer, last, other);
+        return new StagePosition(run, outer, last, other, ownsSources);
     }
 
     /** Returns the position of the last stage of this stage's inner pipeline; null if that belongs to an element and is not observed. */
     @Nullable StagePosition inside(Stage inner) {
-        return run.plan().hasObservers() || stage.inputs().isEmpty() ? new StagePosition(run, this, inner, inner.unnamed()) : null;
-    }
-
-    /** Returns whether the sources next to this stage are the run's own, even if a source such as {@code using} wraps them. */
-    boolean isBesideSources() {
-        return outer == null || (outer.stage.inputs().isEmpty() && outer.isBesideSources());
+        boolean wrapsSources = ownsSources && stage.inputs().isEmpty();
+        return wrapsSources || run.plan().hasObservers() ? new StagePosition(run, this, inner, inner.unnamed(), wrapsSources) : null;
     }
 
     /** Returns the stage's monitor; null if the pipeline has no observers. */
