@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>One timer serves the whole JVM while any run is live, so a call pays for one volatile read. This is not a {@code Watchdog}, whose
  * checks run on the timer thread: capturing a stack can block, so these run on a callback thread, one after another.
  *
- * <p>A thread that waits for a class is {@code RUNNABLE}, and its stack looks like that of a tight loop. Only CPU time tells the two apart,
+ * <p>A thread that waits for a class is {@code RUNNABLE}, and so is a thread in a tight loop. Only CPU time tells the two apart,
  * and {@code java.base} measures it only for the whole process. So a check draws no conclusion unless the process has been idle since the
  * previous one. It then notes the <em>stalled</em> threads: the workers that appear to be running, and an empty virtual thread, the probe,
  * if it got no carrier. Healthy programs rarely have any. All stacks are captured only if a run has outlasted its grace period and a thread

@@ -34,7 +34,7 @@ public final class PipelineMonitor implements PipelineProgress, PipelineReporter
     private final LongSupplier read;
     private final LongSupplier delivered;
 
-    /** The stages of an observed pipeline, by name. Stages share an entry if they share a name, as those of inner pipelines do. */
+    /** The stages of an observed pipeline, by name. A stage in an inner pipeline has one entry for all elements. */
     @GuardedBy("this")
     private final Map<String, StageMonitor> stages = new LinkedHashMap<>();
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.LogRecorder;
+import dev.braid.Polling;
 import dev.braid.SmallJvm;
 import dev.braid.TaskCallable;
 import dev.braid.pipeline.Pipeline;
@@ -309,13 +310,13 @@ class InitializerDeadlockTest {
             call.get();
         }
 
-        private static void awaitThreadIn(String method) throws InterruptedException {
+        private static void awaitThreadIn(String method) {
             while (LiveRuns.all().stream()
                     .flatMap(run -> Stream.concat(Stream.of(run.caller), run.threads()))
                     .filter(thread -> thread.getState() == Thread.State.WAITING)
                     .flatMap(thread -> Arrays.stream(thread.getStackTrace()))
                     .noneMatch(frame -> frame.getMethodName().equals(method))) {
-                Thread.sleep(1);
+                Polling.pause();
             }
         }
 

@@ -33,7 +33,7 @@ final class PipelineEntries {
         return run.pipeline().isPresent() && !written.equals(run.failedElements().counts());
     }
 
-    /** Writes the counts so far, which replace those of earlier lines. */
+    /** Writes the counts so far, which replace any earlier counts. */
     void writeCounts(JsonGenerator json) throws IOException {
         Optional<PipelineProgress> progress = run.pipeline();
         if (progress.isEmpty()) {

@@ -26,7 +26,7 @@ export function stateOf(run, isAlive) {
   return { tone, word, reason: run.ended?.cause ?? reason };
 }
 
-/** The failures that a run has survived. Those of a pipeline are in its stages. */
+/** The failures that a run has survived. A pipeline's failures are in its stages. */
 export function lossesOf(run) {
   const runs = run.elements ? [run, ...run.allWithin.filter(inner => inner.stage)] : [run];
   const elements = test => sum(runs.flatMap(each => each.failedElements).filter(test).map(({ count }) => count));
