@@ -1,5 +1,6 @@
 package dev.braid.view.internal.model;
 
+import dev.braid.RetriesExhaustedException;
 import java.io.PrintWriter;
 import java.util.IdentityHashMap;
 import java.util.function.Supplier;
@@ -60,8 +61,8 @@ final class ExceptionSnapshot extends Throwable {
         if (known != null) {
             return known;
         }
-        var copy = new ExceptionSnapshot(thrown, copies);
-        copies.put(thrown, copy);
+        var copy = new ExceptionSnapshot(withoutResult(thrown), copies);
+        copies.put(copy.original, copy);
         Throwable cause = orNull(thrown::getCause);
         if (cause != null && cause != thrown && copies.size() < MAX_COPIES) {
             copy.initCause(copy(cause, copies));
@@ -72,6 +73,16 @@ final class ExceptionSnapshot extends Throwable {
             }
         }
         return copy;
+    }
+
+    /** A rejected result can be large, and a view holds many snapshots until it has written them. */
+    private static Throwable withoutResult(Throwable thrown) {
+        if (!(thrown instanceof RetriesExhaustedException exhausted)) {
+            return thrown;
+        }
+        var bare = new RetriesExhaustedException(String.valueOf(exhausted.getMessage()), null, exhausted.attempts());
+        bare.setStackTrace(exhausted.getStackTrace());
+        return bare;
     }
 
     private static <T> @Nullable T orNull(Supplier<@Nullable T> method) {
