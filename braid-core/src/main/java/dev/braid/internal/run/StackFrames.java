@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the stack frames that are meaningful to a user. */
@@ -36,11 +37,13 @@ public final class StackFrames {
     static Supplier<String> recordPlaceOutsideBraid(Thread thread, Roster run) {
         StackTraceElement[] stack = thread.getStackTrace();
         List<StackTraceElement[]> others = otherStacks(stack, run);
-        return () -> {
-            boolean isInBraid = Arrays.stream(stack).filter(frame -> !isJdkInternal(frame)).limit(1).allMatch(StackFrames::isBraidInternal)
-                    && Arrays.stream(stack).noneMatch(StackFrames::isUserFrame);
-            return isInBraid && initializerIn(others.stream()).isEmpty() ? "" : place(stack, others.stream());
-        };
+        return () -> placeOutsideBraid(stack, others);
+    }
+
+    static String placeOutsideBraid(StackTraceElement[] stack, List<StackTraceElement[]> others) {
+        boolean isInBraid = relevantFrames(stack).stream().limit(1).allMatch(StackFrames::isBraidInternal)
+                && Arrays.stream(stack).noneMatch(StackFrames::isUserFrame);
+        return isInBraid && initializerIn(others.stream()).isEmpty() ? "" : place(stack, others.stream());
     }
 
     private static List<StackTraceElement[]> otherStacks(StackTraceElement[] stack, Roster run) {
@@ -72,7 +75,7 @@ public final class StackFrames {
                 return ", waiting for " + method(initializer.get());
             }
         }
-        List<StackTraceElement> known = Arrays.stream(stack).filter(frame -> !isJdkInternal(frame)).toList();
+        List<StackTraceElement> known = relevantFrames(stack);
         String innermost = known.stream()
                 .filter(frame -> !isBraidInternal(frame))
                 .findFirst()
@@ -87,6 +90,15 @@ public final class StackFrames {
                 .map(method -> ", called by " + method)
                 .orElse("");
         return ", in " + innermost + caller;
+    }
+
+    /** Omits the JDK's own frames, except for one in which Braid itself reads or writes a file: nothing else would show that. */
+    private static List<StackTraceElement> relevantFrames(StackTraceElement[] stack) {
+        return IntStream.range(0, stack.length)
+                .filter(i -> !isJdkInternal(stack[i])
+                        || (stack[i].getClassName().startsWith("sun.nio.") && i + 1 < stack.length && isBraidInternal(stack[i + 1])))
+                .mapToObj(i -> stack[i])
+                .toList();
     }
 
     /** Returns whether this is one of the JDK's own frames above the blocking method. */

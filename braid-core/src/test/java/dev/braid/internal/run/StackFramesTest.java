@@ -45,6 +45,19 @@ class StackFramesTest {
         assertThat(StackFrames.place(sleeping, Stream.of())).isEqualTo(", in dev.braid.Context.sleep, called by com.acme.Page.parse");
     }
 
+    @Test
+    void a_source_that_is_blocked_reading_a_file_is_not_mistaken_for_an_idle_stage() {
+        StackTraceElement[] reading = stack(
+                frame("sun.nio.ch.FileChannelImpl", "read"),
+                frame("sun.nio.ch.ChannelInputStream", "read"),
+                frame("dev.braid.pipeline.internal.source.Utf8Reader", "fill"),
+                PERFORM);
+        StackTraceElement[] idle = stack(frame("java.util.concurrent.locks.LockSupport", "park"), PERFORM);
+
+        assertThat(StackFrames.placeOutsideBraid(reading, List.of())).isEqualTo(", in sun.nio.ch.ChannelInputStream.read");
+        assertThat(StackFrames.placeOutsideBraid(idle, List.of())).isEmpty();
+    }
+
     /** The function is a lambda of a class whose initialiser calls the run, so all tasks wait forever. */
     @Test
     void P5_a_task_that_waits_for_the_static_initialiser_that_called_its_run_names_that_initialiser() {
