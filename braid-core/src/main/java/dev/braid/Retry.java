@@ -281,9 +281,9 @@ public final class Retry {
      *
      * <p>The result of the last permitted attempt is tested only if something needs the answer: {@code failWhenExhausted},
      * {@linkplain Permits#adaptive adaptive permits}, which count a matching result as a failure, or an
-     * {@linkplain Observer.OfTask#exhausted observer}. If only an observer needs it and the predicate throws, the exception is logged and
-     * the result is returned. Because a matching result may still be returned, the predicate should not close it; use
-     * {@link FanOut#closingDiscarded} instead.
+     * {@linkplain Observer.OfTask#exhausted observer}. If only an observer needs it and the predicate throws, the result is returned, and
+     * the run's first such exception is logged. Because a matching result may still be returned, the predicate should neither close nor
+     * consume it. Use {@link FanOut#closingDiscarded} to close it, and read a streamed body in the task.
      */
     public Retry onResult(Predicate<@Nullable Object> predicate) {
         Objects.requireNonNull(predicate, "predicate");

@@ -140,6 +140,16 @@ class ExhaustedRetriesTest {
     }
 
     @Test
+    void a_predicate_that_throws_for_an_observer_is_logged_once_per_run() throws Exception {
+        Retry retry = Retry.times(0).onResult(_ -> {
+            throw new IllegalStateException("the body is closed");
+        });
+
+        assertThat(FanOut.limit(1).withRetry(retry).withObserver(observer).map(List.of(1, 2, 3), row -> row)).containsExactly(1, 2, 3);
+        assertThat(log.messages()).hasSize(1);
+    }
+
+    @Test
     void giving_up_before_the_deadline_counts_as_exhausted() {
         Simulation.inOrder(0, _ -> FanOut.limit(1)
                 .withTimeout(ofSeconds(5))

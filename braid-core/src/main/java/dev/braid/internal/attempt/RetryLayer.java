@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ public final class RetryLayer extends WorkerFunction {
     private final RetryListener listener;
     private final ContextSnapshot snapshot;
     private final TaskFunction<Object, @Nullable Object, Exception> function;
+    private final AtomicBoolean hasLoggedPredicate = new AtomicBoolean();
 
     /** Creates the layer for one run; {@code snapshot} has the values that it propagates, which the rule's listeners see too. */
     RetryLayer(
@@ -151,8 +153,11 @@ public final class RetryLayer extends WorkerFunction {
         try {
             return !worker.isOver() && worker.run().reportsExhaustion() && retry.isRetried(last);
         } catch (Throwable thrown) { // adding an observer must not fail a task
-            String task = worker.plan().taskName(worker.index());
-            BraidLog.log(Level.WARNING, "the Retry.onResult predicate failed for the last result of " + task + "; returning it", thrown);
+            if (hasLoggedPredicate.compareAndSet(false, true)) {
+                String task = worker.plan().taskName(worker.index());
+                String text = "the Retry.onResult predicate failed for the last result of " + task + "; returning it (logged once per run)";
+                BraidLog.log(Level.WARNING, text, thrown);
+            }
             return false;
         }
     }
