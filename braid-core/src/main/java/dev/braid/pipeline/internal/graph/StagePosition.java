@@ -33,13 +33,21 @@ public record StagePosition(PipelineRun run, @Nullable StagePosition outer, Stag
 
     /** Returns the name that the user gave the stage, or else one like {@code map}, {@code map #2} or {@code flatMap/map}. */
     public String name() {
-        List<Stage> all = (outer == null ? run.printer() : new GraphPrinter(last)).nodes().stream().map(NumberedStage::stage).toList();
-        Stage shown = all.stream().filter(other -> other.unnamed() == stage).findFirst().orElse(stage);
-        String name = shown.name();
-        if (shown.has(Stage.Trait.NAMED)) {
-            return name;
+        // No streams: this runs for each observed inner pipeline that has a parallel stage or a failure.
+        List<NumberedStage> all = (outer == null ? run.printer() : new GraphPrinter(last)).nodes();
+        int index = 0;
+        while (index < all.size() && all.get(index).stage().unnamed() != stage) {
+            index++;
         }
-        long earlier = all.stream().takeWhile(other -> other != shown).filter(other -> other.name().equals(name)).count();
-        return (outer == null ? "" : outer.name() + "/") + name + (earlier == 0 ? "" : " #" + (earlier + 1));
+        Stage shown = index < all.size() ? all.get(index).stage() : stage;
+        if (shown.has(Stage.Trait.NAMED)) {
+            return shown.name();
+        }
+        int ordinal = 1;
+        for (NumberedStage earlier : all.subList(0, index)) {
+            ordinal += earlier.stage().name().equals(shown.name()) ? 1 : 0;
+        }
+        String name = ordinal == 1 ? shown.name() : shown.name() + " #" + ordinal;
+        return outer == null ? name : outer.name() + "/" + name;
     }
 }
