@@ -791,6 +791,7 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
         <module>examples/braid-examples-service</module>
         <module>testing/braid-benchmarks</module>
         <module>testing/braid-clients</module>
+        <module>testing/braid-databases</module>
         <module>testing/braid-retention</module>
         <module>testing/braid-verification</module>
       </modules>

@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.braid.FanOut;
 import dev.braid.Rate;
-import dev.braid.examples.database.Servers;
 import dev.braid.fixtures.database.Database;
 import dev.braid.fixtures.database.DatabaseServer;
+import dev.braid.fixtures.database.Servers;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,4 +1,4 @@
-package dev.braid.examples.database;
+package dev.braid.databases;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
-package dev.braid.examples.database;
+package dev.braid.databases;
 
-import static dev.braid.examples.database.Polling.await;
+import static dev.braid.databases.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -10,6 +10,7 @@ import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.fixtures.database.Database;
 import dev.braid.fixtures.database.DatabaseServer;
+import dev.braid.fixtures.database.Servers;
 import dev.braid.jdbc.CancellableJdbc;
 import java.sql.Connection;
 import java.sql.SQLException;

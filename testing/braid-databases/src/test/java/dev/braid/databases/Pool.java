@@ -1,4 +1,4 @@
-package dev.braid.examples.database;
+package dev.braid.databases;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.SQLException;

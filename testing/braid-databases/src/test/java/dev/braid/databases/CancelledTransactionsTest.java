@@ -1,4 +1,4 @@
-package dev.braid.examples.database;
+package dev.braid.databases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,8 +10,8 @@ import dev.braid.FanOut;
 import dev.braid.ManualHost;
 import dev.braid.Scope;
 import dev.braid.TaskCallable;
-import dev.braid.examples.database.Ledger.AtGate;
-import dev.braid.examples.database.Ledger.Product;
+import dev.braid.databases.Ledger.AtGate;
+import dev.braid.databases.Ledger.Product;
 import dev.braid.jdbc.CancellableJdbc;
 import java.nio.file.Path;
 import java.sql.Connection;

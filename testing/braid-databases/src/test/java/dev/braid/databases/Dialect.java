@@ -1,4 +1,4 @@
-package dev.braid.examples.database;
+package dev.braid.databases;
 
 import dev.braid.fixtures.database.Database;
 import java.util.List;

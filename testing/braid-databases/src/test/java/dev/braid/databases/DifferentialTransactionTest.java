@@ -1,13 +1,13 @@
-package dev.braid.examples.database;
+package dev.braid.databases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.examples.database.Ledger.AtGate;
-import dev.braid.examples.database.Ledger.Product;
-import dev.braid.examples.database.Program.Style;
-import dev.braid.examples.database.ProgramRun.InStep;
-import dev.braid.examples.database.ProgramRun.Moment;
-import dev.braid.examples.database.ProgramRun.Point;
+import dev.braid.databases.Ledger.AtGate;
+import dev.braid.databases.Ledger.Product;
+import dev.braid.databases.Program.Style;
+import dev.braid.databases.ProgramRun.InStep;
+import dev.braid.databases.ProgramRun.Moment;
+import dev.braid.databases.ProgramRun.Point;
 import dev.braid.jdbc.CancellableJdbc;
 import dev.braid.test.internal.Seeds;
 import java.nio.file.Path;

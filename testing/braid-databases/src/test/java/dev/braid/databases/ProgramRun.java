@@ -1,12 +1,12 @@
-package dev.braid.examples.database;
+package dev.braid.databases;
 
 import dev.braid.TaskRunnable;
-import dev.braid.examples.database.Program.Action;
-import dev.braid.examples.database.Program.Audit;
-import dev.braid.examples.database.Program.Interrupts;
-import dev.braid.examples.database.Program.Lock;
-import dev.braid.examples.database.Program.OnFailure;
-import dev.braid.examples.database.Program.Style;
+import dev.braid.databases.Program.Action;
+import dev.braid.databases.Program.Audit;
+import dev.braid.databases.Program.Interrupts;
+import dev.braid.databases.Program.Lock;
+import dev.braid.databases.Program.OnFailure;
+import dev.braid.databases.Program.Style;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;

@@ -1,4 +1,4 @@
-package dev.braid.examples.database;
+package dev.braid.databases;
 
 import dev.braid.ManualHost;
 import java.time.Duration;

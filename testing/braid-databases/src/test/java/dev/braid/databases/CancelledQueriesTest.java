@@ -1,6 +1,6 @@
-package dev.braid.examples.database;
+package dev.braid.databases;
 
-import static dev.braid.examples.database.Polling.await;
+import static dev.braid.databases.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +14,7 @@ import dev.braid.Retry;
 import dev.braid.TaskRunnable;
 import dev.braid.fixtures.database.Database;
 import dev.braid.fixtures.database.DatabaseServer;
+import dev.braid.fixtures.database.Servers;
 import dev.braid.jdbc.CancellableJdbc;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;

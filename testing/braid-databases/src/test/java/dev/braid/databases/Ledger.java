@@ -1,6 +1,6 @@
-package dev.braid.examples.database;
+package dev.braid.databases;
 
-import static dev.braid.examples.database.Polling.await;
+import static dev.braid.databases.Polling.await;
 
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
@@ -9,6 +9,7 @@ import dev.braid.FanOut;
 import dev.braid.TaskRunnable;
 import dev.braid.fixtures.database.Database;
 import dev.braid.fixtures.database.DatabaseServer;
+import dev.braid.fixtures.database.Servers;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

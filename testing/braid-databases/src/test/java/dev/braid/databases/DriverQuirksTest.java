@@ -1,4 +1,4 @@
-package dev.braid.examples.database;
+package dev.braid.databases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +10,7 @@ import dev.braid.FanOut;
 import dev.braid.ManualHost;
 import dev.braid.TaskRunnable;
 import dev.braid.fixtures.database.Database;
+import dev.braid.fixtures.database.Servers;
 import dev.braid.jdbc.CancellableJdbc;
 import java.nio.file.Path;
 import java.sql.Connection;
