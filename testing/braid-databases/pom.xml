@@ -21,6 +21,10 @@
     <bnd.skip>true</bnd.skip>
     <!-- The whole module belongs to the slow tier. -->
     <test.tags>${all.tags}</test.tags>
+
+    <!-- Agroal 3 regains the slot of an aborted handle, so the tests need version 2. -->
+    <agroal.version>2.8</agroal.version>
+    <c3p0.version>0.11.2</c3p0.version>
   </properties>
 
   <dependencyManagement>
@@ -92,6 +96,18 @@
     <dependency>
       <groupId>org.apache.tomcat</groupId>
       <artifactId>tomcat-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.mchange</groupId>
+      <artifactId>c3p0</artifactId>
+      <version>${c3p0.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.agroal</groupId>
+      <artifactId>agroal-pool</artifactId>
+      <version>${agroal.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- Frameworks -->

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 
-/** What HikariCP, DBCP and Tomcat's pool need beyond standard JDBC. Only used after a cancellation, so lookups may be slow. */
+/** What connection pools need beyond standard JDBC. Only used after a cancellation, so lookups may be slow. */
 final class PoolQuirks {
 
     /** These databases disappear with their last connection. */
@@ -16,7 +16,7 @@ final class PoolQuirks {
             Pattern.compile("(?i)jdbc:(h2:(.*/)?mem:|(sqlite|duckdb):($|\\?|.*(:memory:|mode=memory|vfs=memdb)))");
 
     private static final Pattern POOL_HANDLES =
-            Pattern.compile("\\.(hikari\\.pool|dbcp2\\.PoolingDataSource|tomcat\\.jdbc\\.pool|LazyConnectionDataSourceProxy)\\b");
+            Pattern.compile("\\.(hikari\\.pool|dbcp2\\.PoolingDataSource|tomcat\\.jdbc\\.pool|c3p0|LazyConnectionDataSourceProxy)\\b");
 
     private final Connection connection;
     private final VendorTypes types;
@@ -32,7 +32,14 @@ final class PoolQuirks {
     /** Returns whether closing the connection is known to return it to a pool, rather than to a transaction manager, for example. */
     boolean isPoolHandle() {
         Object implementation = connection instanceof Proxy ? Proxy.getInvocationHandler(connection) : connection;
-        return POOL_HANDLES.matcher(implementation.getClass().getName()).find();
+        return POOL_HANDLES.matcher(implementation.getClass().getName()).find()
+                || succeeds(() -> !(boolean) invoke(invoke(connection, "getHandler"), "isEnlisted")); // Agroal, outside JTA
+    }
+
+    /** Returns the driver's connection, if the pool reveals it. c3p0 and Agroal 2 never regain the slot of an aborted handle. */
+    static Connection physical(Connection connection) throws SQLException {
+        Connection handle = handle(connection);
+        return handle.isWrapperFor(Connection.class) ? handle.unwrap(Connection.class) : handle;
     }
 
     void onAborted() {
@@ -44,15 +51,21 @@ final class PoolQuirks {
      * enough: SQLite and H2 ignore it, and Tomcat's pool hands out an aborted connection again unless it is configured to validate.
      */
     void evict() {
-        if (succeeds(() -> IN_MEMORY.matcher(connection.getMetaData().getURL()).lookingAt())) {
+        if (connection.toString().startsWith("Lazy Connection proxy") // Spring has borrowed nothing yet, and any other call would make it
+                || succeeds(() -> IN_MEMORY.matcher(connection.getMetaData().getURL()).lookingAt())) {
             return;
         }
-        boolean notified = succeeds(this::notifyHikari) || succeeds(this::notifyDbcp) || succeeds(this::notifyTomcat);
+        boolean notified = succeeds(this::notifyHikari) || succeeds(this::notifyDbcp) || succeeds(this::notifyTomcat)
+                || succeeds(() -> invoke(invoke(handle(connection), "getHandler"), "setFlushOnly") == null); // Agroal
         if (aborted) {
             return;
         }
         try {
-            connection.abort(Runnable::run);
+            Connection physical = physical(connection);
+            physical.abort(Runnable::run);
+            if (physical != handle(connection)) {
+                physical.close(); // a transaction manager may still hold the handle, and must not commit
+            }
             if (!notified) {
                 connection.prepareStatement("SELECT 1").close(); // other pools evict a connection when they see a call fail
             }
@@ -74,7 +87,7 @@ final class PoolQuirks {
         markEvicted.setAccessible(true);
         markEvicted.invoke(getEntry.invoke(handle));
         if (!aborted) {
-            ((Connection) handle).unwrap(Connection.class).close(); // a transaction manager may still hold the handle, and must not commit
+            ((Connection) handle).unwrap(Connection.class).close(); // unlike an abort, this leaves no warning in the server's log
         }
         return true;
     }
@@ -98,6 +111,19 @@ final class PoolQuirks {
             type.getMethod("setDiscarded", boolean.class).invoke(connection.unwrap(type), true);
         }
         return type != null;
+    }
+
+    /** Returns the pool's handle behind Spring's proxies, which unwrap to themselves. */
+    private static Connection handle(Connection outer) {
+        try {
+            return outer instanceof Proxy ? handle((Connection) JdbcProxy.unwrap(invoke(outer, "getTargetConnection"))) : outer;
+        } catch (ReflectiveOperationException anotherProxy) {
+            return outer;
+        }
+    }
+
+    private static Object invoke(Object target, String method) throws ReflectiveOperationException {
+        return target.getClass().getMethod(method).invoke(target);
     }
 
     private static boolean succeeds(Callable<Boolean> step) {

@@ -150,7 +150,7 @@ public final class StatementCanceller implements AutoCloseable {
 
     private void abortConnection() {
         try {
-            target.connection().abort(Runnable::run);
+            PoolQuirks.physical(target.connection()).abort(Runnable::run);
             endAbort(Settlement.ABORTED);
         } catch (Throwable t) {
             BraidLog.log(Level.WARNING, "a JDBC connection could not be aborted", t);

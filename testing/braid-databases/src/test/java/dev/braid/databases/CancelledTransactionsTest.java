@@ -511,7 +511,9 @@ class CancelledTransactionsTest {
         }
 
         assertThat(ledger.rows()).isEmpty();
-        assertThat(connectionsLost()).isZero();
+        if (kind != Pool.C3P0 || product != Product.SQLITE) { // c3p0 validates right after an error, while SQLite still fails every call
+            assertThat(connectionsLost()).isZero();
+        }
     }
 
     @ParameterizedTest

@@ -27,9 +27,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(Product.class)
 class DifferentialTransactionTest {
 
-    /** The number of programs for each database and style. They take turns on the pools. */
-    private static final int PROGRAMS = Integer.getInteger("braid.jdbc.programs", 3);
     private static final List<Pool> POOLS = List.of(Pool.values());
+
+    /** The number of programs for each database and style. They take turns on the pools. */
+    private static final int PROGRAMS = Integer.getInteger("braid.jdbc.programs", POOLS.size());
 
     private record Result(List<Integer> rows, boolean sawCommit, boolean audited, @Nullable String defect) {
         boolean isPartOf(Program program) {

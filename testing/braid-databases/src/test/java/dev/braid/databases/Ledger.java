@@ -1,11 +1,11 @@
 package dev.braid.databases;
 
+import static dev.braid.databases.Canceller.PATIENT;
 import static dev.braid.databases.Polling.await;
 
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
 import dev.braid.Context;
-import dev.braid.FanOut;
 import dev.braid.TaskRunnable;
 import dev.braid.fixtures.database.Database;
 import dev.braid.fixtures.database.DatabaseServer;
@@ -19,8 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -39,16 +39,14 @@ final class Ledger implements AutoCloseable {
     /** What becomes of the statement at the gate once its task has been cancelled. */
     enum AtGate { STAYS_BLOCKED, FINISHES }
 
-    private static final FanOut PATIENT = FanOut.unlimited().withCleanUpTime(Duration.ofDays(1)).withGrace(Duration.ofDays(1));
-
     private final Product product;
     private final @Nullable DatabaseServer server;
     private final DataSource driver;
     private final Connection adminConnection;
     private final JdbcTemplate admin;
 
-    /** Incremented by the pools' threads for each physical connection. */
-    private final AtomicInteger connections = new AtomicInteger();
+    /** The physical connections, which the pools' threads add. */
+    private final List<Connection> connections = new CopyOnWriteArrayList<>();
 
     /** Separates the rows and locks of successive scenarios, because an abandoned session may outlive its scenario. */
     private int scenario;
@@ -89,7 +87,12 @@ final class Ledger implements AutoCloseable {
     }
 
     int connectionsOpened() {
-        return connections.get();
+        return connections.size();
+    }
+
+    /** Closes the driver's connection without its pool knowing, as an interrupt does. */
+    void closeLastConnection() throws SQLException {
+        connections.getLast().close();
     }
 
     void startScenario() {
@@ -207,7 +210,7 @@ final class Ledger implements AutoCloseable {
     }
 
     private Connection register(Connection connection) throws SQLException {
-        connections.incrementAndGet();
+        connections.add(connection);
         if (product == Product.SQLITE) {
             Function.create(connection, "gate_is_closed", new Function() {
                 @Override

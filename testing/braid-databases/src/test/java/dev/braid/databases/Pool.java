@@ -1,16 +1,23 @@
 package dev.braid.databases;
 
+import com.mchange.v2.c3p0.DataSources;
 import com.zaxxer.hikari.HikariDataSource;
+import io.agroal.api.AgroalDataSource;
+import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import java.sql.SQLException;
+import java.util.Map;
 import javax.sql.DataSource;
 import org.apache.commons.dbcp2.BasicDataSource;
 import org.apache.commons.dbcp2.ConnectionFactory;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 /** Connection pools. Each has one connection and validates it as little as possible, so a borrower finds what the last one left. */
 enum Pool {
     HIKARI,
     DBCP,
-    TOMCAT;
+    TOMCAT,
+    C3P0,
+    AGROAL;
 
     interface Shutdown {
         void run() throws SQLException;
@@ -23,7 +30,7 @@ enum Pool {
         }
     }
 
-    Open open(DataSource driver) {
+    Open open(DataSource driver) throws SQLException {
         return switch (this) {
             case HIKARI -> {
                 var pool = new HikariDataSource();
@@ -55,6 +62,33 @@ enum Pool {
                 pool.setJmxEnabled(false);
                 yield new Open(pool, pool::close);
             }
+            case C3P0 -> {
+                DataSource pool = DataSources.pooledDataSource(
+                        driver, Map.of("initialPoolSize", 1, "minPoolSize", 1, "maxPoolSize", 1, "acquireIncrement", 1));
+                yield new Open(pool, () -> DataSources.destroy(pool));
+            }
+            case AGROAL -> openAgroal(driver);
         };
+    }
+
+    /** Agroal instantiates its source by class name, on the calling thread. It has no exception sorter, so it never evicts by itself. */
+    private static Open openAgroal(DataSource driver) throws SQLException {
+        var configuration = new AgroalDataSourceConfigurationSupplier().connectionPoolConfiguration(pool -> pool
+                .maxSize(1)
+                .connectionFactoryConfiguration(factory -> factory.connectionProviderClass(AgroalSource.class)));
+        AgroalDataSource pool = ScopedValue.where(AgroalSource.DRIVER, driver).call(() -> AgroalDataSource.from(configuration));
+        return new Open(pool, pool::close);
+    }
+
+    public static final class AgroalSource extends DelegatingDataSource {
+
+        private static final ScopedValue<DataSource> DRIVER = ScopedValue.newInstance();
+
+        public AgroalSource() {
+            super(DRIVER.get());
+        }
+
+        @Override
+        public void setLoginTimeout(int seconds) {} // DriverManagerDataSource would throw
     }
 }
