@@ -132,6 +132,7 @@ class CleanupFailureTest {
                 new SocketException("Closed by interrupt"),
                 new SQLException("ERROR: canceling statement due to user request"),
                 new SQLException("ERROR: canceling statement due to user request\n  Where: SQL function \"slow\" statement 1"),
+                new SQLException("ERROR: canceling statement due to user request\n  Where: while locking\nSQL statement \"SELECT 1\""),
                 new SQLException("Statement was canceled or the session timed out; SQL statement:\nselect 1 [57014-232]"),
                 new SQLException("(conn=17) Query execution was interrupted"));
     }

@@ -3,6 +3,7 @@ package dev.braid.jdbc;
 import dev.braid.Context;
 import dev.braid.TaskFunction;
 import dev.braid.internal.host.Host;
+import dev.braid.internal.jdbc.DriverQuirks;
 import dev.braid.internal.jdbc.JdbcProxy;
 import dev.braid.internal.jdbc.StatementCanceller;
 import dev.braid.internal.run.InterruptTarget;
@@ -41,9 +42,15 @@ import org.jspecify.annotations.Nullable;
  *   <li>Closing a connection evicts it from its pool if a statement that started after the interrupt failed, if a cancelled statement was
  *       anything but a single query or DML statement, or if the cancellation skipped the release of a session lock or a temporary table.
  *       Rejecting a query that only reads tables evicts nothing, and in-memory databases keep their connections.
+ *   <li>A connection is also evicted if its borrower selects a schema, runs a statement during or after the interrupt, and does not select
+ *       a schema again afterwards. That covers {@code setSchema}, {@code setCatalog}, {@code USE}, and PostgreSQL's {@code search_path}.
+ *       A handle that has only joined a manager's transaction is exempt, because the eviction would fail the commit.
  *   <li>If a cancellation fails a call, and the task that borrowed the pooled connection finishes without closing it, the connection is
  *       closed unless it is used within a second. The same applies to a borrower outside tasks whose {@code setAutoCommit(true)} is
- *       refused. A warning is logged.
+ *       refused, and to an interruptible block that borrowed the connection and was cancelled while changing a setting with {@code SET},
+ *       {@code USE} or {@code set_config}. A warning is logged.
+ *   <li>If a cancel request stops PostgreSQL's wait for a synchronous standby, the statement throws SQLState 08007, although the server
+ *       reports success. The write is committed and visible on the primary, but a failover may lose it.
  *   <li>MariaDB may evaluate subqueries as NULL after a cancel request. There, a query or INSERT with a subquery, or a procedure call,
  *       fails even if the server reports success, and nobody can commit its writes. In auto-commit mode, such an INSERT is interrupted
  *       after the cleanup time instead of being cancelled.
@@ -88,12 +95,25 @@ public final class CancellableJdbc {
     }
 
     /**
+     * Returns whether the calling task or block has been cancelled, and the open transaction of {@code connection} has neither written
+     * since the cancellation nor written in a shield. A framework can roll back such a transaction without losing a cleanup write. Every
+     * statement counts as a write, except for a query that reads tables and calls only common functions. Returns false if the connection
+     * is not wrapped, or if the transaction has used it in another thread or through {@link Connection#unwrap}.
+     */
+    public static boolean hasAbandonedTransaction(Connection connection) {
+        return JdbcProxy.hasAbandonedTransaction(Objects.requireNonNull(connection, "connection"));
+    }
+
+    /**
      * Calls {@code function}, and repeatedly cancels {@code statement} if the {@linkplain Context#current() current context} is cancelled
      * during the call. Use this method in code that Braid does not interrupt, such as a request thread. It does not defer interrupts
      * or protect the transaction, so roll back if it throws.
      *
      * <p>This method waits for a cancel request in flight, which could otherwise hit the next statement. If the requests fail or hang for
      * one second, it aborts the connection.
+     *
+     * <p>If a cancel request has stopped PostgreSQL's wait for a synchronous standby, the function sees a successful write, but this method
+     * throws the context's exception. It checks only the statement's last execution, so do not close the statement in the function.
      *
      * @throws dev.braid.DeadlineExceededException if the deadline had passed before the call
      * @throws dev.braid.CancelledException if the context was cancelled for another reason before the call
@@ -105,9 +125,19 @@ public final class CancellableJdbc {
         Objects.requireNonNull(function, "function");
         Context context = Context.current();
         context.throwIfCancelled();
+        R result;
         try (var canceller = new StatementCanceller(Host.ofCaller(), statement);
                 var _ = context.onCancel(_ -> canceller.start())) {
-            return function.apply(statement);
+            result = function.apply(statement);
+        } catch (Exception e) {
+            if (context.isCancelled()) {
+                DriverQuirks.markIfCancelled(e);
+            }
+            throw e;
         }
+        if (context.isCancelled() && DriverQuirks.skippedReplication(statement)) {
+            context.throwIfCancelled();
+        }
+        return result;
     }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +34,15 @@ public final class CancellationReports {
             + "|(?:sleep |operation |request |thread )?(?:interrupted|cancell?ed)\\.?" // HTTP clients, among others
             + "|#block(?:Optional\\((?:timeout)?\\))? has been interrupted" // Reactor suppresses this in the exception for the interrupt
             + "|#block terminated with an error" // and this in any other; it only shows the blocked stack
-            + "|(?:ERROR: )?canceling statement due to user request(?:\\n  \\w.*)*" // PostgreSQL; the driver adds lines of details
+            + "|(?:ERROR: )?canceling statement due to user request(?s:\\n  \\w.*)?" // PostgreSQL; the driver adds lines of details
             + "|Statement cancelled due to client request" // MySQL's driver
             + "|(?:\\(conn=\\d+\\) )?Query execution was interrupted" // MySQL and MariaDB
             + "|(?s:Statement was canceled or the session timed out.* \\[57014-\\d+])" // H2, which adds the statement
             + "|ORA-01013: user requested cancel of current operation\\s*"
             + "|The query was canceled\\."; // SQL Server
+
+    /** The message of the note that {@link #mark} adds. The note is a plain Throwable, so every member of a cluster can deserialize it. */
+    private static final String MARK = "Braid cancelled this call because its task was cancelled";
 
     /** Compiled by the first thread that needs it. A static initializer could run out of memory, and would then never be retried. */
     private static volatile @Nullable Pattern knownMessages;
@@ -51,6 +55,21 @@ public final class CancellationReports {
     /** Returns whether {@code thrown} is an interrupt and nothing else, which is what nearly every cancelled task throws. */
     public static boolean isPlainInterrupt(Throwable thrown) {
         return thrown.getClass() == InterruptedException.class && thrown.getCause() == null && thrown.getSuppressed().length == 0;
+    }
+
+    /** Marks the exceptions in {@code thrown} that Braid has caused, so that they count as reports whatever their messages are. */
+    public static void mark(Throwable thrown, Predicate<Throwable> isCausedByBraid) {
+        for (Throwable link : withCauses(thrown, null)) {
+            if (isCausedByBraid.test(link) && !isMarked(link)) {
+                var note = new Throwable(MARK);
+                note.setStackTrace(new StackTraceElement[0]);
+                link.addSuppressed(note);
+            }
+        }
+    }
+
+    private static boolean isMarked(Throwable thrown) {
+        return Arrays.stream(thrown.getSuppressed()).map(SafeText::message).anyMatch(MARK::equals);
     }
 
     /** Returns the exception with which the JDK reported an interrupt: {@code thrown} or one of its causes. Null if there is none. */
@@ -119,7 +138,7 @@ public final class CancellationReports {
             case SocketTimeoutException _ -> false; // extends InterruptedIOException, but does not signal an interrupt
             case InterruptedException _, InterruptedIOException _, ClosedByInterruptException _, FileLockInterruptionException _ -> true;
             case CancellationException _, DeadlineExceededException _ -> true;
-            default -> knownMessages().matcher(Objects.requireNonNullElse(SafeText.message(thrown), "")).matches();
+            default -> isMarked(thrown) || knownMessages().matcher(Objects.requireNonNullElse(SafeText.message(thrown), "")).matches();
         };
     }
 

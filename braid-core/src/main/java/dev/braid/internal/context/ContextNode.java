@@ -145,7 +145,7 @@ public non-sealed class ContextNode extends ContextTreeNode implements Context, 
         return enclosingHolder;
     }
 
-    final boolean isShielding() {
+    public final boolean isShielding() {
         return shielding;
     }
 

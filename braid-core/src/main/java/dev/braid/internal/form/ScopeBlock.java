@@ -244,6 +244,10 @@ public final class ScopeBlock implements ThreadContext, Cancellation, Shieldable
         return (worker != null && worker.isInterrupted()) || (outer != null && outer.isSent());
     }
 
+    public synchronized boolean hasLeft() {
+        return left;
+    }
+
     private synchronized boolean isSent() {
         return sent && holds == 0;
     }

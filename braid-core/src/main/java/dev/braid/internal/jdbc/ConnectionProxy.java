@@ -23,7 +23,7 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
     final TransactionGuard guard;
     final SessionState session = new SessionState();
     final LeakReclaimer reclaimer;
-    private final PoolQuirks pool;
+    final PoolQuirks pool;
 
     /** How to treat an ordinary call. Once a statement has been created, even a lazy connection no longer waits for its pool. */
     private CallKind ordinaryCall = CallKind.FIRST_USE;
@@ -47,6 +47,7 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
         reclaimer.onUse();
         // A driver's own methods may wait for a long time, for notifications for example, so they stay interruptible.
         if (!STANDARD_METHODS.contains(method.getName())) {
+            guard.onDriverExposed();
             return forward(method, arguments);
         }
         InterruptTarget caller = InterruptTarget.ofCaller();
@@ -66,18 +67,17 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
             case "setTransactionIsolation" -> use(caller, interrupt -> guard.changeIsolation(interrupt, forward));
             case "close" -> call(caller, CallKind.CONTROL, interrupt -> close(interrupt, forward));
             case "prepareStatement" -> wrapResult(use(caller, interrupt -> guard.prepare(interrupt, forward)), arguments);
-            case "setReadOnly", "setSchema", "setCatalog" -> use(caller, interrupt -> guard.changeSession(interrupt, forward));
+            case "setReadOnly" -> use(caller, interrupt -> guard.changeSession(interrupt, forward));
+            case "setSchema", "setCatalog" -> {
+                session.onSchemaSelected();
+                yield use(caller, interrupt -> guard.changeSession(interrupt, forward));
+            }
             default -> wrapResult(use(caller, forward), arguments);
         };
     }
 
     void onResultOpened(ResultSetProxy result) {
         lastResult = result;
-    }
-
-    void onAborted() {
-        guard.taint();
-        pool.onAborted();
     }
 
     private boolean mayRollBack(Method method, Object @Nullable [] arguments) {
@@ -105,7 +105,7 @@ final class ConnectionProxy extends JdbcProxy<Connection> {
             return close.run(interrupt); // the session may belong to the next borrower by now
         }
         closed = true;
-        reclaimer.onClose();
+        reclaimer.stopWatching();
         guard.beforeClose(interrupt);
         if (!session.mustBeEvicted()) {
             return close.run(interrupt);

@@ -18,7 +18,7 @@ final class DataSourceProxy<T> extends JdbcProxy<T> {
     @Nullable Object handle(Method method, Object @Nullable [] arguments) throws Throwable {
         Class<?> type = method.getReturnType();
         if (Connection.class.isAssignableFrom(type) && type.isInterface()) {
-            Object result = call(InterruptTarget.ofCaller(), CallKind.CONNECT, method, arguments);
+            Object result = call(InterruptTarget.ofCaller(), CallKind.CONNECT, _ -> forward(method, arguments));
             return result == null ? null : wrap((Connection) result, ConnectionBorrower.ofCaller());
         }
         Object result = forward(method, arguments);

@@ -11,6 +11,7 @@ import dev.braid.internal.run.InterruptTarget;
 import dev.braid.internal.run.TaskWorker;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ final class DriverCall implements InterruptHandler {
     private static final long BATCH_PAUSE_NANOS = 1_000_000;
 
     private final InterruptTarget target;
-    private final JdbcProxy<?> proxy;
+    private final @Nullable CancelTarget statement; // null if the kind of call is never cancelled
     private final CallKind kind;
     private final Interruption options;
     private final Thread thread = Thread.currentThread();
@@ -65,9 +66,9 @@ final class DriverCall implements InterruptHandler {
     @GuardedBy("this")
     private @Nullable StatementCanceller canceller;
 
-    DriverCall(InterruptTarget target, JdbcProxy<?> proxy, CallKind kind) {
+    DriverCall(InterruptTarget target, @Nullable CancelTarget statement, CallKind kind) {
         this.target = target;
-        this.proxy = proxy;
+        this.statement = statement;
         this.kind = kind;
         this.options = target.interruption();
     }
@@ -156,7 +157,7 @@ final class DriverCall implements InterruptHandler {
             case CONTROL -> schedule(controlTimeout, this::release);
             case UNCANCELLABLE -> schedule(timeout, this::release);
             case EXECUTE, BATCH, READ, READ_ABANDONED, FETCH_ABANDONED -> {
-                var started = new StatementCanceller(host, proxy.cancelTarget(), timeout, this::release);
+                var started = new StatementCanceller(host, Objects.requireNonNull(statement), timeout, this::release);
                 canceller = started;
                 schedule(timeout, started::abort);
                 started.start(kind == CallKind.BATCH ? BATCH_PAUSE_NANOS : StatementCanceller.LONGEST_PAUSE_NANOS);

@@ -1,5 +1,6 @@
 package dev.braid.internal.jdbc;
 
+import dev.braid.internal.context.CancellationReports;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.sql.Connection;
@@ -10,7 +11,7 @@ import java.sql.Statement;
 import java.util.Optional;
 
 /** What the drivers of PostgreSQL, MariaDB, SQLite and H2 need beyond standard JDBC. */
-final class DriverQuirks {
+public final class DriverQuirks {
 
     private static final String POSTGRESQL = "org.postgresql.PGConnection";
     private static final String MARIADB = "org.mariadb.jdbc.Connection";
@@ -41,6 +42,38 @@ final class DriverQuirks {
     void cancel(Statement statement) throws ReflectiveOperationException, SQLException {
         if (!tryInvoke(POSTGRESQL, "cancelQuery") && !tryInvoke(MARIADB, "cancelCurrentQuery")) {
             statement.cancel();
+        }
+    }
+
+    /** Marks an exception that followed a cancel request, if its code means "cancelled". Its message may be in any language. */
+    public static void markIfCancelled(Throwable thrown) {
+        CancellationReports.mark(thrown, link -> link instanceof SQLException e
+                && (e.getSQLState() == null ? e.getErrorCode() == SQLITE_INTERRUPT : e.getSQLState().matches("57014|70100|HY008")));
+    }
+
+    /**
+     * Returns whether a cancel request may have stopped PostgreSQL's wait for a synchronous standby, which only a warning reveals. If the
+     * session suppresses warnings, or the driver drops them (as in row updates), it returns true if such a standby is configured.
+     */
+    public static boolean skippedReplication(Statement statement) {
+        try {
+            Connection connection = statement.getConnection();
+            if (!connection.getMetaData().getDriverName().startsWith("PostgreSQL")) {
+                return false;
+            }
+            for (var warning = statement.getWarnings(); warning != null; warning = warning.getNextWarning()) {
+                Object message = warning.getClass().getMethod("getServerErrorMessage").invoke(warning);
+                if ("SyncRepWaitForLSN".equals(message.getClass().getMethod("getRoutine").invoke(message))) {
+                    return true;
+                }
+            }
+            String sql = "SELECT 1 WHERE current_setting('synchronous_standby_names') <> '' AND (current_setting('client_min_messages')"
+                    + " = 'error' OR " + (statement.getResultSetConcurrency() == ResultSet.CONCUR_UPDATABLE) + ")";
+            try (Statement probe = connection.createStatement()) { // a pending interrupt would close the socket
+                return connection.getAutoCommit() && !Thread.currentThread().isInterrupted() && probe.executeQuery(sql).next();
+            }
+        } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
+            return false; // a closed statement, or another database that speaks PostgreSQL's protocol
         }
     }
 

@@ -42,6 +42,10 @@ public abstract class JdbcProxy<T> implements InvocationHandler {
         return object instanceof Proxy && Proxy.getInvocationHandler(object) instanceof JdbcProxy<?> handler ? handler.delegate : object;
     }
 
+    public static boolean hasAbandonedTransaction(Connection connection) {
+        return unwrap(connection) != connection && ((ConnectionProxy) Proxy.getInvocationHandler(connection)).guard.isAbandoned();
+    }
+
     @Override
     public final @Nullable Object invoke(Object self, Method method, Object @Nullable [] arguments) throws Throwable {
         for (int i = 0; arguments != null && i < arguments.length; i++) {
@@ -52,19 +56,9 @@ public abstract class JdbcProxy<T> implements InvocationHandler {
 
     abstract @Nullable Object handle(Method method, Object @Nullable [] arguments) throws Throwable;
 
-    /** Returns what to cancel in order to stop a call on this object, which must be a statement. Does not block. */
-    CancelTarget cancelTarget() {
-        throw new IllegalStateException("no statement to cancel");
-    }
-
     /** Calls the delegate, and defers Braid's interrupt meanwhile if the calling code can get one. */
-    final @Nullable Object call(@Nullable InterruptTarget caller, CallKind kind, Method method, Object @Nullable [] arguments)
-            throws Throwable {
-        return call(caller, kind, _ -> forward(method, arguments));
-    }
-
     final @Nullable Object call(@Nullable InterruptTarget caller, CallKind kind, DriverAction action) throws Throwable {
-        return caller == null ? action.run(InterruptStatus.NONE) : new DriverCall(caller, this, kind).invoke(action);
+        return caller == null ? action.run(InterruptStatus.NONE) : new DriverCall(caller, null, kind).invoke(action);
     }
 
     final @Nullable Object forward(Method method, Object @Nullable [] arguments) throws Throwable {

@@ -1,6 +1,7 @@
 package dev.braid.internal.jdbc;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.braid.internal.context.CurrentContext;
+import dev.braid.internal.form.ScopeBlock;
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Timer;
@@ -26,13 +27,10 @@ final class LeakReclaimer {
     private final Connection connection;
     private final PoolQuirks pool;
     private final ConnectionBorrower borrower;
+    private final @Nullable ScopeBlock borrowingBlock = (ScopeBlock) CurrentContext.block();
 
-    /** Whether a timer has ever been set; written by the borrower, and read by every call on the connection to avoid the lock. */
-    private volatile boolean suspected;
-
-    /** Non-null while the connection is being watched. */
-    @GuardedBy("this")
-    private @Nullable Timer timer;
+    /** Non-null while the connection is being watched. Written under the lock, and read without it by every call on the connection. */
+    private volatile @Nullable Timer timer;
 
     LeakReclaimer(Connection connection, PoolQuirks pool, ConnectionBorrower borrower) {
         this.connection = connection;
@@ -47,37 +45,36 @@ final class LeakReclaimer {
         }
     }
 
+    /** A provider that borrows a connection and selects a tenant rarely closes it if that fails. Tasks are watched after any failure. */
+    void onFailed(SqlText sql) {
+        if (borrowingBlock != null && borrowingBlock == CurrentContext.block() && borrowingBlock.isInterrupted() && sql.changesSetting()) {
+            onCleanupSkipped();
+        }
+    }
+
     /** Called when an exception may skip the rest of a {@code finally} block. */
     synchronized void onCleanupSkipped() {
         if (timer == null && borrower.equals(ConnectionBorrower.ofCaller()) && pool.isPoolHandle()) {
-            suspected = true;
             schedule(Host.ofCaller());
         }
     }
 
     void onUse() {
-        if (suspected && !borrower.isRunningTask()) {
-            stopWatching();
-        }
-    }
-
-    void onClose() {
-        if (suspected) {
+        if (timer != null && !borrower.isRunningTask()) {
             stopWatching();
         }
     }
 
     /** Waits for a close in progress, so that the caller's use cannot reach the next borrower. */
-    private synchronized void stopWatching() {
+    synchronized void stopWatching() {
         if (timer != null) {
             timer.cancel();
             timer = null;
         }
     }
 
-    @GuardedBy("this")
-    private void schedule(Host host) {
-        timer = borrower.isRunningTask()
+    private synchronized void schedule(Host host) {
+        timer = borrower.isRunningTask() || (borrowingBlock != null && !borrowingBlock.hasLeft())
                 ? host.schedule(POLL_NANOS, () -> poll(host))
                 : host.schedule(IDLE_NANOS, () -> host.executeBlocking("braid-connection-reclaim", this::reclaim));
     }

@@ -18,7 +18,7 @@ final class MetaDataProxy extends JdbcProxy<DatabaseMetaData> {
 
     @Override
     @Nullable Object handle(Method method, Object @Nullable [] arguments) throws Throwable {
-        Object result = call(InterruptTarget.ofCaller(), CallKind.CONTROL, method, arguments);
+        Object result = call(InterruptTarget.ofCaller(), CallKind.CONTROL, _ -> forward(method, arguments));
         return method.getName().equals("getConnection") ? connection : result;
     }
 }

@@ -30,7 +30,8 @@ final class ResultSetProxy extends JdbcProxy<ResultSet> {
                 InterruptTarget caller = InterruptTarget.ofCaller();
                 yield owner.callAndReport(caller, owner.readKind(caller, method), _ -> forward(method, arguments));
             }
-            case "insertRow", "updateRow", "deleteRow" -> owner.execute(CallKind.EXECUTE, _ -> forward(method, arguments));
+            case "insertRow", "updateRow", "deleteRow" ->
+                    owner.execute(new SqlText("update"), CallKind.EXECUTE, _ -> forward(method, arguments));
             case "getStatement" -> forward(method, arguments) == null ? null : owner.proxy;
             default -> forward(method, arguments);
         };
@@ -53,7 +54,7 @@ final class ResultSetProxy extends JdbcProxy<ResultSet> {
      */
     private boolean isPastFirstFetch() throws SQLException {
         if (rowsOfFirstFetch == 0) {
-            rowsOfFirstFetch = owner.quirks().rowsOfFirstFetch(delegate);
+            rowsOfFirstFetch = owner.connection.quirks.rowsOfFirstFetch(delegate);
         }
         return moves > rowsOfFirstFetch;
     }

@@ -2,6 +2,7 @@ package dev.braid.internal.jdbc;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,13 @@ import org.jspecify.annotations.Nullable;
  * one thread at a time.
  */
 final class SessionState {
+
+    private static final Pattern SELECTS_SCHEMA = Pattern.compile("(?im)set_config\\('search_path'.*\\bfalse\\b"
+            + "|(^|;|\\*/)\\s*(use|(reset|discard)\\s+all|(re)?set\\s+(session\\s+)?(search_path|schema))\\b");
+
+    /** Whether the borrower has selected a schema or catalog, and whether a cancellation may have made it skip the reset. */
+    private boolean schemaSelected;
+    private boolean schemaAbandoned;
 
     /** Whether the borrower may have taken a lock or changed a setting, which its cleanup code has to undo. */
     private boolean changed;
@@ -26,8 +34,25 @@ final class SessionState {
         changed = true;
     }
 
+    /** Any selection but the first one counts as the reset. */
+    void onSchemaSelected() {
+        schemaAbandoned = !schemaSelected && Thread.currentThread().isInterrupted();
+        schemaSelected = true;
+    }
+
+    void abandonSchema() {
+        schemaAbandoned = schemaSelected;
+    }
+
+    boolean isSchemaAbandoned() {
+        return schemaAbandoned;
+    }
+
     void afterExecuted(SqlText sql) {
         for (String entry : sql.resourceEntries()) {
+            if (SELECTS_SCHEMA.matcher(entry).find()) {
+                onSchemaSelected();
+            }
             if (held == null) {
                 held = new EnumMap<>(SessionResource.class);
             }
@@ -39,6 +64,7 @@ final class SessionState {
 
     void onCutShort() {
         cutShort = true;
+        abandonSchema();
     }
 
     /** Called when an exception may skip the rest of a {@code finally} block. */

@@ -21,6 +21,8 @@ final class SqlText {
 
     private static final Pattern SUBQUERY = Pattern.compile("(?is)\\(\\s*+(/\\*.*?\\*/\\s*+)?(select|with)\\b");
     private static final Pattern FROM = Pattern.compile("(?i)\\bfrom\\b");
+    private static final Pattern WRITE_IN_QUERY = Pattern.compile("(?is)\\binto\\b|\\bwith\\b.*\\b(update|delete)\\b");
+    private static final Pattern SETTING = Pattern.compile("(?is)\\s*((set|use|alter session)\\s|select set_config\\((?!.*\\bfrom\\b))");
 
     /** Finds a word before a parenthesis, except for keywords and common standard functions. */
     private static final Pattern UNKNOWN_FUNCTION = Pattern.compile("(?iU)(?<![\\w$])(?!("
@@ -34,7 +36,7 @@ final class SqlText {
     /** The statements in order; never empty. */
     private final List<SqlKind> kinds = new ArrayList<>(1);
 
-    /** The text, or the entries of the batch, that may acquire or release a {@link SessionResource}; empty for almost all SQL. */
+    /** The text, or the entries of the batch, that may affect the schema or a {@link SessionResource}; empty for almost all SQL. */
     private final List<String> resourceEntries = new ArrayList<>(0);
 
     private boolean insertsSubquery;
@@ -58,7 +60,7 @@ final class SqlText {
         if (scanner.isAmbiguous() || (kinds.size() > first + 1 && isQueryOrDml(kinds.getLast()))) {
             kinds.add(SqlKind.OTHER); // a script is never ordinary, even if each of its statements is
         }
-        if (kinds.subList(first, kinds.size()).contains(SqlKind.OTHER) || callsLockFunction(entry)) {
+        if (kinds.subList(first, kinds.size()).contains(SqlKind.OTHER) || callsLockFunction(entry) || entry.contains("'search_path'")) {
             resourceEntries.add(entry);
         }
         return this;
@@ -110,7 +112,12 @@ final class SqlText {
 
     /** Returns whether this is a single query on tables that calls no function with unknown effects. Too slow for every statement. */
     boolean onlyReadsTables() {
-        return kinds.equals(List.of(SqlKind.QUERY)) && FROM.matcher(text).find() && !UNKNOWN_FUNCTION.matcher(text).find();
+        return kinds.equals(List.of(SqlKind.QUERY)) && FROM.matcher(text).find()
+                && !UNKNOWN_FUNCTION.matcher(text).find() && !WRITE_IN_QUERY.matcher(text).find();
+    }
+
+    boolean changesSetting() {
+        return SETTING.matcher(text).lookingAt();
     }
 
     /** Returns whether this contains an INSERT or REPLACE, and a subquery. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Makes the executions of a statement cancellable, and wraps its results. Like the statement, it serves one thread at a time. */
 final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget {
 
-    private final ConnectionProxy connection;
+    final ConnectionProxy connection;
     private final SqlText prepared;
 
     /** The SQL that was last executed. */
@@ -47,7 +47,8 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
             case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" -> {
                 sql = arguments != null && arguments[0] instanceof String text ? new SqlText(text) : prepared;
                 cleanup = InterruptTarget.isCallerInterrupted();
-                yield wrapResult(execute(sql.endsTransaction() ? CallKind.CONTROL : CallKind.EXECUTE, _ -> forward(method, arguments)));
+                CallKind kind = sql.endsTransaction() ? CallKind.CONTROL : CallKind.EXECUTE;
+                yield wrapResult(execute(sql, kind, _ -> forward(method, arguments)));
             }
             case "addBatch" -> {
                 Object result = forward(method, arguments);
@@ -68,7 +69,8 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
                 InterruptTarget caller = InterruptTarget.ofCaller();
                 yield wrapResult(callAndReport(caller, readKind(caller, method), _ -> forward(method, arguments)));
             }
-            case "getMetaData", "getParameterMetaData" -> call(InterruptTarget.ofCaller(), CallKind.CONTROL, method, arguments);
+            case "getMetaData", "getParameterMetaData" ->
+                    call(InterruptTarget.ofCaller(), CallKind.CONTROL, _ -> forward(method, arguments));
             case "getConnection" -> forward(method, arguments) == null ? null : connection.proxy;
             default -> forward(method, arguments);
         };
@@ -79,33 +81,29 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         batch = null;
         cleanup = InterruptTarget.isCallerInterrupted();
         try {
-            return execute(CallKind.BATCH, _ -> forward(method, arguments));
+            return execute(sql, CallKind.BATCH, _ -> forward(method, arguments));
         } catch (SQLException e) {
+            // An execution empties the batch. If a rejection did not, cleanup code that reuses the statement would store its entries.
             if (connection.session.mustBeEvicted()) {
-                clearRejectedBatch();
+                try {
+                    delegate.clearBatch();
+                } catch (SQLException closed) {
+                    // the statement cannot be reused
+                }
             }
             throw e;
         }
     }
 
-    /** An execution empties the batch. If a rejection did not, cleanup code that reuses the statement would store its entries. */
-    private void clearRejectedBatch() {
-        try {
-            delegate.clearBatch();
-        } catch (SQLException closed) {
-            // the statement cannot be reused
-        }
-    }
-
     /** Executes this statement, or updates a row of its result, if the transaction allows it. */
-    @Nullable Object execute(CallKind kind, DriverAction execution) throws Throwable {
+    @Nullable Object execute(SqlText sql, CallKind kind, DriverAction execution) throws Throwable {
         InterruptTarget caller = InterruptTarget.ofCaller();
         connection.reclaimer.onUse();
         TransactionGuard guard = connection.guard;
         boolean followsCancellation = guard.isIncomplete() || (caller != null && caller.isInterrupted());
         // No rollback could undo the wrong values that a cancel request may cause.
         boolean uncancellable =
-                caller != null && sql.insertsSubquery() && quirks().cancellingCorruptsSubqueries() && !guard.isInTransaction();
+                caller != null && sql.insertsSubquery() && connection.quirks.cancellingCorruptsSubqueries() && !guard.isInTransaction();
         cancelSent = false;
         try {
             Object result = callAndReport(caller, uncancellable ? CallKind.UNCANCELLABLE : kind,
@@ -113,6 +111,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
             cursorsClosed = false;
             return result;
         } catch (SQLException | RuntimeException e) {
+            connection.reclaimer.onFailed(sql);
             if (followsCancellation) {
                 guard.afterFailedCleanup(sql, e);
             } else if (uncancellable && InterruptTarget.isCallerInterrupted()) {
@@ -129,7 +128,7 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         try {
             result = execution.run(interrupt);
         } finally {
-            suspect = cancelSent && sql.mayYieldSubquery() && quirks().cancellingCorruptsSubqueries();
+            suspect = cancelSent && sql.mayYieldSubquery() && connection.quirks.cancellingCorruptsSubqueries();
             if (suspect && !sql.startsWith(SqlKind.QUERY)) {
                 connection.guard.afterSuspectWrite();
             }
@@ -148,6 +147,9 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         try {
             result = call == null ? action.run(InterruptStatus.NONE) : call.invoke(action);
         } catch (SQLException | RuntimeException e) {
+            if (cancelSent) {
+                DriverQuirks.markIfCancelled(e);
+            }
             connection.guard.afterFailure();
             if (cleanup) {
                 connection.guard.afterFailedCleanup(sql, e); // a statement may fail only when its result is read
@@ -162,6 +164,10 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         }
         if (call != null && call.wasStopped()) {
             call(caller, CallKind.CONTROL, _ -> {
+                if (cancelSent && DriverQuirks.skippedReplication(delegate)) {
+                    connection.guard.afterStopped(sql);
+                    throw new SQLException("the task was cancelled, so its write may be unreplicated", "08007", new InterruptedException());
+                }
                 connection.guard.afterSpared();
                 return null;
             });
@@ -200,11 +206,8 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
     }
 
     private static void closeCursor(Callable<@Nullable ResultSet> cursor) {
-        try {
-            ResultSet open = cursor.call();
-            if (open != null) {
-                open.close();
-            }
+        try (ResultSet _ = cursor.call()) {
+            // closes it, if it is not null
         } catch (Exception expected) {
             // the statement has no such cursor
         }
@@ -217,29 +220,21 @@ final class StatementProxy extends JdbcProxy<Statement> implements CancelTarget 
         }
     }
 
-    DriverQuirks quirks() {
-        return connection.quirks;
-    }
-
-    @Override
-    CancelTarget cancelTarget() {
-        return this;
-    }
-
     @Override
     public void cancel() throws ReflectiveOperationException, SQLException {
         cancelSent = true;
-        quirks().cancel(delegate);
+        connection.quirks.cancel(delegate);
     }
 
     @Override
     public void afterCancelling() throws SQLException {
-        quirks().afterCancelling(delegate);
+        connection.quirks.afterCancelling(delegate);
     }
 
     @Override
     public void afterAborting() {
-        connection.onAborted();
+        connection.guard.taint();
+        connection.pool.onAborted();
     }
 
     @Override

@@ -54,6 +54,7 @@ final class TransactionGuard {
     private final PoolQuirks pool;
     private final SessionState session;
     private final LeakReclaimer reclaimer;
+    private final Thread owner = Thread.currentThread();
 
     private Integrity integrity = Integrity.INTACT;
 
@@ -65,6 +66,9 @@ final class TransactionGuard {
 
     /** Whether Braid has stopped a statement of the transaction that was not a query. */
     private boolean missesWrite;
+
+    /** Set by a write in a shield or after the cancellation, and by whatever may hide one: a subtask, or the driver's own API. */
+    private boolean mayHaveCleanupWrite;
 
     /** Whether SQL has started a transaction in auto-commit mode, which neither the driver nor the pool would roll back. */
     private boolean begunInSql;
@@ -92,6 +96,14 @@ final class TransactionGuard {
         session.taint();
     }
 
+    boolean isAbandoned() {
+        return InterruptTarget.ofCaller() != null && InterruptTarget.isCallerAskedToStop() && !mayHaveCleanupWrite && isInTransaction();
+    }
+
+    void onDriverExposed() {
+        mayHaveCleanupWrite = true;
+    }
+
     // Statements
 
     /** Executes {@code sql}, unless it would continue a cancelled transaction or commit an incomplete one. */
@@ -107,7 +119,9 @@ final class TransactionGuard {
             session.onChanged();
         }
         Object result = execution.run(interrupt);
-        session.afterExecuted(sql);
+        boolean outranInterrupt = interrupt == InterruptStatus.NONE && InterruptTarget.isCallerInterrupted();
+        boolean cleanup = InterruptTarget.isCallerShielded() || (InterruptTarget.isCallerAskedToStop() && !outranInterrupt);
+        mayHaveCleanupWrite = mayHaveCleanupWrite || Thread.currentThread() != owner || (cleanup && !sql.onlyReadsTables());
         for (SqlKind kind : sql.kinds()) {
             switch (kind) {
                 case COMMIT, ROLLBACK -> reset();
@@ -119,6 +133,7 @@ final class TransactionGuard {
         if (interrupt == InterruptStatus.PENDING) {
             afterSpared();
         }
+        session.afterExecuted(sql);
         if (sql.contains(SqlKind.CALL) && isAutoCommit()) {
             quirks.isInTransaction().ifPresent(open -> {
                 if (open) {
@@ -176,6 +191,7 @@ final class TransactionGuard {
     /** Called when a call has succeeded that the interrupt would have failed, had it not been deferred. */
     void afterSpared() {
         disturbed = true;
+        session.abandonSchema();
         if (origin != Origin.NOT_STARTED && isInTransaction()) {
             degradeTo(Integrity.DOUBTFUL);
         }
@@ -292,11 +308,13 @@ final class TransactionGuard {
             boolean owned = initialAutoCommit != null || (forbidsImplicitCommit(interrupt) && pool.isPoolHandle());
             if (owned && isInTransaction()) {
                 discardTransaction();
+                session.abandonSchema(); // in PostgreSQL, the rollback has also undone any reset of the schema
             }
             if (initialAutoCommit != null && initialAutoCommit != isAutoCommit()) {
                 connection.setAutoCommit(initialAutoCommit);
             }
-            if (missesWrite || quirks.needsResynchronization()) {
+            boolean leaksSchema = session.isSchemaAbandoned() && (pool.isPoolHandle() || !isInTransaction());
+            if (missesWrite || leaksSchema || quirks.needsResynchronization()) {
                 taint();
             }
         } catch (SQLException | RuntimeException e) {
@@ -424,7 +442,7 @@ final class TransactionGuard {
         }
         integrity = Integrity.INTACT;
         origin = Origin.NOT_STARTED;
-        missesWrite = begunInSql = false;
+        missesWrite = mayHaveCleanupWrite = begunInSql = false;
     }
 
     private void onCutShort() {

@@ -30,6 +30,12 @@ public interface InterruptTarget {
         return (caller != null && caller.isAskedToStop()) || (inContextBlock && CurrentContext.node().isCancelled());
     }
 
+    /** Returns whether the calling code has entered a shield inside its task or block. */
+    static boolean isCallerShielded() {
+        InterruptTarget caller = ofCaller();
+        return caller != null && CurrentContext.binding() != caller && CurrentContext.node().isShielding();
+    }
+
     @Nullable InterruptHandler interruptHandler();
 
     /**

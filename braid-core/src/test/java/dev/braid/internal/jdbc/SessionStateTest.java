@@ -36,7 +36,8 @@ class SessionStateTest {
     @ValueSource(strings = {
         "select pg_advisory_xact_lock(7)", "select widget_lock, release_lock_at from t for update skip locked",
         "lock table t in exclusive mode", "create temporary table  if not exists t (a int)", "create temp table t (a int) on commit drop",
-        "set search_path = acme", "set local lock_timeout = 1", "set foreign_key_checks = 1",
+        "set local search_path = acme", "select set_config('search_path', 'acme', true)",
+        "set local lock_timeout = 1", "set foreign_key_checks = 1",
         "insert into log values ('lock table t write')"
     })
     void sql_that_leaves_nothing_to_release_keeps_the_session(String sql) {
@@ -44,6 +45,26 @@ class SessionStateTest {
         session.onCutShort();
 
         assertThat(session.mustBeEvicted()).isFalse();
+        assertThat(session.isSchemaAbandoned()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            set search_path = acme                     | RESET search_path
+            /* tenant */ SET SESSION SCHEMA 'acme'     | reset all
+            set role clerk; set search_path to acme    | set search_path to public
+            select set_config('search_path', ?, false) | DISCARD ALL
+            USE acme                                   | use shop
+            """)
+    void a_cancellation_abandons_the_schema_until_one_is_selected_again(String select, String reset) {
+        session.afterExecuted(new SqlText(select));
+        assertThat(session.isSchemaAbandoned()).isFalse();
+
+        session.onCutShort();
+        assertThat(session.isSchemaAbandoned()).isTrue();
+
+        session.afterExecuted(new SqlText(reset));
+        assertThat(session.isSchemaAbandoned()).isFalse();
     }
 
     @Test

@@ -71,6 +71,11 @@ class SqlTextTest {
             select @tenant := null                                                                                       | false
             select a from t; select b from t                                                                             | false
             delete from t                                                                                                | false
+            with gone as (delete from t returning a) select a from gone                                                  | false
+            with old as (select a from t) update u set a = 1 from old                                                    | false
+            with done as ( /* job */ update t set a = 1 returning a) select a from done                                  | false
+            select a into archive from t                                                                                 | false
+            select a from t where a in (1, 2) for update                                                                 | true
             """)
     void a_query_only_reads_tables_if_it_calls_no_unknown_function(String sql, boolean expected) {
         assertThat(new SqlText(sql).onlyReadsTables()).isEqualTo(expected);
@@ -87,6 +92,18 @@ class SqlTextTest {
     void an_insert_with_a_subquery_is_recognized(String sql, boolean expected) {
         assertThat(new SqlText(sql).insertsSubquery()).isEqualTo(expected);
         assertThat(new SqlText("delete from t").append(sql).append("insert into t values (1)").insertsSubquery()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SET search_path TO acme                    | true
+            use acme                                   | true
+            select set_config(?, ?, false)             | true
+            select set_config(?, ?, true), a from t    | false
+            update t /* release it */ set a = 1        | false
+            """)
+    void a_statement_that_only_changes_a_setting_is_recognized(String sql, boolean expected) {
+        assertThat(new SqlText(sql).changesSetting()).isEqualTo(expected);
     }
 
     @Test

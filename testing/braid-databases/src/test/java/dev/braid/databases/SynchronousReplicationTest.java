@@ -1,0 +1,163 @@
+package dev.braid.databases;
+
+import static dev.braid.databases.Canceller.PATIENT;
+import static dev.braid.databases.Polling.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.braid.CancellableContext;
+import dev.braid.CancelledException;
+import dev.braid.Context;
+import dev.braid.TaskRunnable;
+import dev.braid.fixtures.database.Database;
+import dev.braid.fixtures.database.DatabaseServer;
+import dev.braid.jdbc.CancellableJdbc;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The server's synchronous standby never connects. PostgreSQL answers a cancel request during that wait with success and a warning. */
+class SynchronousReplicationTest {
+
+    private static final String INSERT = "insert into payment (cents) values (1)";
+
+    private static DatabaseServer server;
+
+    private Connection driver;
+    private Statement statement;
+
+    @BeforeAll
+    static void startServer() throws Exception {
+        assumeTrue(Database.POSTGRESQL.isInstalled(), Database.POSTGRESQL::missingMessage);
+        server = DatabaseServer.start(Database.POSTGRESQL);
+        server.execute("create table payment (id serial primary key, cents int); " + INSERT);
+        server.execute("create procedure pay() language plpgsql as 'begin " + INSERT + "; commit; end'");
+        server.execute("alter system set synchronous_standby_names = 'unreachable'");
+        server.execute("select pg_reload_conf()");
+        await(() -> server.query("show synchronous_standby_names").contains("unreachable"));
+        server.connect().close(); // by now, the server has signaled all its processes
+        server.execute("checkpoint"); // the checkpointer applies the setting
+    }
+
+    @AfterAll
+    static void stopServer() {
+        if (server != null) {
+            server.close();
+        }
+    }
+
+    @BeforeEach
+    void connect() throws SQLException {
+        driver = server.connect();
+        statement = CancellableJdbc.wrap(driver).createStatement();
+    }
+
+    @AfterEach
+    void disconnect() throws SQLException {
+        driver.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        INSERT, INSERT + " returning id", "with paid as (" + INSERT + " returning id) select id from paid", "call pay()",
+        "begin; " + INSERT + "; commit"
+    })
+    void an_unreplicated_write_throws_and_keeps_its_connection(String sql) throws Exception {
+        assertUnacknowledged(() -> statement.execute(sql));
+
+        assertThat(driver.isValid(0)).isTrue();
+    }
+
+    @Test
+    void an_unreplicated_batch_throws() throws Exception {
+        statement.addBatch(INSERT);
+        statement.addBatch(INSERT);
+
+        assertUnacknowledged(statement::executeBatch);
+    }
+
+    @Test
+    void an_unreplicated_write_throws_although_the_session_suppresses_warnings() throws Exception {
+        statement.execute("set client_min_messages = error");
+
+        assertUnacknowledged(() -> statement.execute(INSERT));
+    }
+
+    @Test
+    void an_unreplicated_row_update_throws_although_the_driver_drops_the_warning() throws Exception {
+        ResultSet rows = statement.getConnection()
+                .createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_UPDATABLE)
+                .executeQuery("select id, cents from payment where id = 1");
+        rows.next();
+        rows.updateInt("cents", 2);
+
+        assertUnacknowledged(rows::updateRow);
+    }
+
+    @Test
+    void call_throws_instead_of_returning_the_result_of_an_unreplicated_write() throws Exception {
+        Throwable thrown = cancelDuringReplication(() -> CancellableJdbc.call(driver.createStatement(), s -> s.executeUpdate(INSERT)));
+
+        assertThat(thrown).isInstanceOfAny(CancelledException.class, SQLException.class);
+    }
+
+    @Test
+    void a_statement_that_finishes_without_waiting_for_the_standby_still_returns() throws Exception {
+        var thrown = new AtomicReference<@Nullable Throwable>(new AssertionError("the task did not run"));
+        var clock = new SteppedClock();
+        CancellableContext context = clock.call(() -> Context.current().withCancel());
+        server.execute("select pg_advisory_lock(1)");
+        try (var relay = new Relay(server.port());
+                Connection connection = CancellableJdbc.wrap(DriverManager.getConnection(server.urlThrough(relay.port())))) {
+            relay.holdNewConnections();
+            String sql = "do $$ begin perform pg_advisory_xact_lock(1); raise warning 'unrelated'; end $$";
+            Thread caller = Thread.startVirtualThread(() -> {
+                Throwable _ = catchThrowable(() -> context.run(() -> PATIENT.run(() -> {
+                    thrown.set(catchThrowable(() -> connection.createStatement().execute(sql)));
+                })));
+            });
+            await(() -> isWaitingFor("advisory"));
+            context.cancel();
+            await(() -> {
+                clock.step();
+                return relay.isHoldingData();
+            });
+
+            server.execute("select pg_advisory_unlock(1)");
+            await(() -> server.runningQueries().isEmpty());
+            relay.release();
+            caller.join();
+        }
+
+        assertThat(thrown.get()).isNull();
+    }
+
+    private static void assertUnacknowledged(TaskRunnable<SQLException> write) throws Exception {
+        var thrown = new AtomicReference<@Nullable Throwable>();
+
+        cancelDuringReplication(() -> PATIENT.run(() -> thrown.set(catchThrowable(write::run))));
+
+        // A repeated cancel request may fail the statement after its commit.
+        assertThat(thrown.get()).isInstanceOfSatisfying(SQLException.class, e -> assertThat(e.getSQLState()).isIn("08007", "57014"));
+    }
+
+    private static @Nullable Throwable cancelDuringReplication(TaskRunnable<Exception> caller) throws Exception {
+        return Canceller.cancelWhen(() -> isWaitingFor("SyncRep"), caller);
+    }
+
+    private static boolean isWaitingFor(String event) throws SQLException {
+        return server.query("select wait_event from pg_stat_activity").contains(event);
+    }
+}
