@@ -22,6 +22,15 @@
  * <p>For a native image, declare the bean by its concrete class, as Spring Boot does, so that AOT processing generates the proxy. In a
  * native image, only connections obtained in tasks are wrapped. The tests cover AOT processing but do not build an image.
  *
+ * <h2>Abandoned transactions</h2>
+ *
+ * <p>If a cancelled task or block leaves a {@code @Transactional} method with an {@code InterruptedException}, and none of the method's own
+ * rules matches, the starter rolls back a transaction or savepoint that the method started. It leaves the decision to Spring, which
+ * commits, if the transaction has written in a shield or since the cancellation, has unflushed changes or synchronizations, or uses any
+ * resource other than wrapped connections and a Hibernate session of its own. A compensating write in a {@code REQUIRES_NEW} method does
+ * not prevent the rollback, so declare {@code noRollbackFor} if it relies on the commit. The rule does not apply to the methods of Spring
+ * Data repositories, to returned futures, or in AspectJ mode.
+ *
  * <h2>Error pages</h2>
  *
  * <p>In Spring MVC, if a request's deadline has already passed when its error page is rendered, the page gets a new deadline from

@@ -17,10 +17,14 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Cancels JDBC statements with their tasks, and warns when tasks use their caller's session or the data source of its transaction. */
+/**
+ * Cancels JDBC statements with their tasks, rolls back the transactions that cancelled tasks abandon, and warns when tasks use their
+ * caller's session or the data source of its transaction.
+ */
 @AutoConfiguration
 @ConditionalOnClass(DataSource.class)
 @ImportRuntimeHints(JdbcHints.class)
@@ -38,6 +42,17 @@ class BraidTransactionAutoConfiguration {
             features.add(Feature.TRANSACTION_WARNING);
         }
         return new DataSourcePostProcessor(beans, features);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(ConnectionHolder.class)
+    @ConditionalOnBooleanProperty(name = "braid.jdbc.enabled", matchIfMissing = true)
+    static class RollbackConfiguration {
+
+        @Bean
+        static RollbackRuleRegistrar braidRollbackRuleRegistrar() {
+            return new RollbackRuleRegistrar();
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -1,0 +1,116 @@
+package dev.braid.spring.transaction;
+
+import dev.braid.jdbc.CancellableJdbc;
+import java.util.List;
+import org.hibernate.FlushMode;
+import org.hibernate.Session;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.interceptor.RollbackRuleAttribute;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Rolls back when a cancelled task leaves a transactional method with an {@link InterruptedException}. Spring commits on a checked
+ * exception, which would store the first half of the method's work.
+ *
+ * <p>Programs rely on that commit for a status that they write in {@code catch} or in a shield. So the rule matches only if a rollback
+ * cannot lose such a write. Nothing shows when an entity was modified or a synchronization was registered, so both count as written after
+ * the cancellation. The rule also leaves a joined transaction to the method that started it, whose {@code catch} block has yet to run.
+ */
+final class CancellationRollbackRule extends RollbackRuleAttribute {
+
+    private static final long serialVersionUID = 1;
+
+    private static final int NO_MATCH = -1;
+
+    /** The match with the smallest depth wins, so any other rule that matches overrides this one. */
+    private static final int WEAKEST_MATCH = Integer.MAX_VALUE - 1;
+
+    private static final boolean HIBERNATE =
+            isPresent("org.hibernate.Session") && isPresent("org.springframework.orm.jpa.EntityManagerHolder");
+
+    CancellationRollbackRule() {
+        super("InterruptedException in a cancelled task"); // only for Spring's log
+    }
+
+    @Override
+    public int getDepth(Throwable thrown) {
+        if (!(thrown instanceof InterruptedException) || !CancellableJdbc.appliesToCaller() || !isThrown() || !isAbandoned()) {
+            return NO_MATCH;
+        }
+        try {
+            for (Object resource : resources()) {
+                if (!(resource instanceof ConnectionHolder)) {
+                    Sessions.flush(resource);
+                }
+            }
+        } catch (RuntimeException failure) {
+            thrown.addSuppressed(failure); // the commit would have failed in the same way
+            return WEAKEST_MATCH;
+        }
+        return isAbandoned() ? WEAKEST_MATCH : NO_MATCH;
+    }
+
+    /** Spring also asks about a failed future that a method returns, but by then the current status is that of the method's caller. */
+    private static boolean isThrown() {
+        return StackWalker.getInstance().walk(frames -> frames
+                .filter(frame -> frame.getClassName().equals(TransactionAspectSupport.class.getName()))
+                .limit(1)
+                .anyMatch(frame -> frame.getMethodName().equals("completeTransactionAfterThrowing")));
+    }
+
+    private static boolean isAbandoned() {
+        try {
+            TransactionStatus status = TransactionAspectSupport.currentTransactionStatus();
+            return (status.isNewTransaction() || status.hasSavepoint())
+                    && TransactionSynchronizationManager.getSynchronizations().isEmpty()
+                    && resources().stream().anyMatch(ConnectionHolder.class::isInstance)
+                    && resources().stream().allMatch(resource -> hasNothingToLose(resource, status));
+        } catch (RuntimeException unknown) {
+            return false; // Spring would neither commit nor roll back if the rule threw
+        }
+    }
+
+    private static List<Object> resources() {
+        return List.copyOf(TransactionSynchronizationManager.getResourceMap().values());
+    }
+
+    private static boolean hasNothingToLose(Object resource, TransactionStatus status) {
+        return resource instanceof ConnectionHolder holder
+                ? CancellableJdbc.hasAbandonedTransaction(holder.getConnection())
+                : HIBERNATE && Sessions.isClean(resource) && ownsSession(status);
+    }
+
+    /** A rollback detaches the entities of a session that outlives the transaction, as in open-in-view, so later changes would be lost. */
+    private static boolean ownsSession(TransactionStatus status) {
+        var transaction = new DirectFieldAccessor(((DefaultTransactionStatus) status).getTransaction());
+        return Boolean.TRUE.equals(transaction.getPropertyValue("newEntityManagerHolder"));
+    }
+
+    private static boolean isPresent(String type) {
+        return ClassUtils.isPresent(type, CancellationRollbackRule.class.getClassLoader());
+    }
+
+    /** Loaded only if the application has Hibernate. */
+    private static final class Sessions {
+
+        static boolean isClean(Object resource) {
+            return resource instanceof EntityManagerHolder holder
+                    && holder.getEntityManager().getDelegate() instanceof Session session
+                    && !session.isDirty();
+        }
+
+        /** Flushes as the commit would. The dirty check does not cascade, so it misses a new entity that only another one refers to. */
+        static void flush(Object resource) {
+            Session session = ((EntityManagerHolder) resource).getEntityManager().unwrap(Session.class);
+            if (session.isJoinedToTransaction() && session.getHibernateFlushMode() != FlushMode.MANUAL) {
+                session.flush();
+            }
+        }
+    }
+}

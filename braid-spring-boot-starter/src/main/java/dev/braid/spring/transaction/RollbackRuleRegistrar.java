@@ -1,0 +1,25 @@
+package dev.braid.spring.transaction;
+
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+
+/**
+ * Adds the {@link CancellationRollbackRule} to the application's attribute source, which Spring Data repositories do not use. It has
+ * priority because Spring may create and query that source while it is still registering the other post-processors.
+ */
+final class RollbackRuleRegistrar implements BeanPostProcessor, PriorityOrdered {
+
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        if (bean instanceof AnnotationTransactionAttributeSource source) {
+            source.addDefaultRollbackRule(new CancellationRollbackRule());
+        }
+        return bean;
+    }
+
+    @Override
+    public int getOrder() {
+        return LOWEST_PRECEDENCE;
+    }
+}

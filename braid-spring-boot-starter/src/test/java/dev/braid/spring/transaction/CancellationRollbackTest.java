@@ -1,0 +1,497 @@
+package dev.braid.spring.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.braid.CancellableContext;
+import dev.braid.CancelledException;
+import dev.braid.Context;
+import dev.braid.FanOut;
+import dev.braid.TaskRunnable;
+import jakarta.persistence.CascadeType;
+import jakarta.persistence.ElementCollection;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.Id;
+import jakarta.persistence.OneToOne;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
+import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** What is stored when a cancelled task leaves a transactional method with an {@link InterruptedException}. */
+class CancellationRollbackTest {
+
+    private static final int DEBIT = -100;
+    private static final int STATUS = 1;
+
+    private static final FanOut PATIENT = FanOut.unlimited().withCleanUpTime(Duration.ofDays(1)).withGrace(Duration.ofDays(1));
+
+    @Entity(name = "Job")
+    static class Job {
+
+        @Id
+        int id;
+
+        boolean cancelled;
+
+        @ElementCollection
+        List<String> notes = new ArrayList<>();
+
+        @OneToOne(cascade = CascadeType.ALL)
+        @Nullable Outcome outcome;
+    }
+
+    @Entity(name = "Outcome")
+    static class Outcome {
+
+        @Id
+        @GeneratedValue
+        @Nullable Long id;
+    }
+
+    /** Each method runs a block in a transaction. */
+    static class Transactions {
+
+        private final JdbcTemplate database;
+
+        Transactions(DataSource source) {
+            database = new JdbcTemplate(source);
+        }
+
+        @Transactional
+        public void required(TaskRunnable<Exception> block) throws Exception {
+            block.run();
+        }
+
+        @jakarta.transaction.Transactional
+        public void jakarta(TaskRunnable<Exception> block) throws Exception {
+            block.run();
+        }
+
+        @Transactional("jpa")
+        public void jpa(TaskRunnable<Exception> block) throws Exception {
+            block.run();
+        }
+
+        @Transactional(propagation = Propagation.NESTED)
+        public void nested(TaskRunnable<Exception> block) throws Exception {
+            block.run();
+        }
+
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public void requiresNew(TaskRunnable<Exception> block) throws Exception {
+            block.run();
+        }
+
+        @Transactional(noRollbackFor = Throwable.class)
+        public void alwaysCommitting(TaskRunnable<Exception> block) throws Exception {
+            block.run();
+        }
+
+        @Transactional(rollbackFor = InterruptedException.class, transactionManager = "jpa")
+        public void withRollbackRule(TaskRunnable<Exception> block) throws Exception {
+            block.run();
+        }
+
+        @Transactional
+        public Future<Boolean> returningFuture(TaskRunnable<InterruptedException> block) {
+            try {
+                block.run();
+                return CompletableFuture.completedFuture(true);
+            } catch (InterruptedException e) {
+                return CompletableFuture.failedFuture(e);
+            }
+        }
+
+        @TransactionalEventListener
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public void onStatus(Integer status) {
+            database.update("insert into booking values (?)", status);
+        }
+    }
+
+    @EnableTransactionManagement
+    static class Application {
+
+        @Bean
+        @Primary
+        JdbcTransactionManager jdbc(DataSource source) {
+            return new JdbcTransactionManager(source);
+        }
+
+        @Bean
+        JpaTransactionManager jpa(EntityManagerFactory factory) {
+            return new JpaTransactionManager(factory);
+        }
+
+        @Bean
+        LocalContainerEntityManagerFactoryBean entityManagerFactory(DataSource source) {
+            var factory = new LocalContainerEntityManagerFactoryBean();
+            factory.setDataSource(source);
+            factory.setManagedTypes(PersistenceManagedTypes.of(Job.class.getName(), Outcome.class.getName()));
+            factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
+            factory.setJpaPropertyMap(Map.of("hibernate.hbm2ddl.auto", "create"));
+            return factory;
+        }
+    }
+
+    enum JpaChange {
+        FIELD(entities -> entities.find(Job.class, 1).cancelled = true),
+        ADDED_ELEMENT(entities -> entities.find(Job.class, 1).notes.add("cancelled")),
+        REPLACED_COLLECTION(entities -> entities.find(Job.class, 1).notes = new ArrayList<>(List.of("cancelled"))),
+        CASCADED_ENTITY(entities -> entities.find(Job.class, 1).outcome = new Outcome()),
+        NEW_ENTITY(entities -> entities.persist(new Job())),
+        REMOVED_ENTITY(entities -> entities.remove(entities.find(Job.class, 1)));
+
+        @SuppressWarnings("ImmutableEnumChecker") // the lambdas capture nothing
+        private final Consumer<EntityManager> change;
+
+        JpaChange(Consumer<EntityManager> change) {
+            this.change = change;
+        }
+    }
+
+    private static AnnotationConfigApplicationContext application;
+    private static Transactions transactions;
+    private static JdbcTemplate database;
+    private static EntityManager entities;
+
+    private final CancellableContext request = Context.current().withCancel();
+
+    @BeforeAll
+    static void start() {
+        application = new AnnotationConfigApplicationContext(
+                DataSourceAutoConfiguration.class, BraidTransactionAutoConfiguration.class, Application.class, Transactions.class);
+        transactions = application.getBean(Transactions.class);
+        entities = SharedEntityManagerCreator.createSharedEntityManager(application.getBean(EntityManagerFactory.class));
+        database = new JdbcTemplate(application.getBean(DataSource.class));
+        database.execute("create table booking (cents int)");
+    }
+
+    @AfterAll
+    static void stop() {
+        application.close();
+    }
+
+    @BeforeEach
+    void resetTables() {
+        database.execute("delete from booking; delete from Job_notes; delete from Job; insert into Job (id, cancelled) values (1, false)");
+    }
+
+    // What is rolled back
+
+    @ParameterizedTest
+    @ValueSource(strings = {"spring", "jakarta", "jpa"})
+    void half_of_a_transfer_is_rolled_back(String kind) {
+        runCancelled(() -> {
+            switch (kind) {
+                case "spring" -> transactions.required(this::debitAndWait);
+                case "jakarta" -> transactions.jakarta(this::debitAndWait);
+                default -> transactions.jpa(this::debitAndWait);
+            }
+        });
+
+        assertThat(bookings()).isEmpty();
+    }
+
+    @Test
+    void half_of_a_transfer_is_rolled_back_in_an_interruptible_block() {
+        assertThatThrownBy(() -> request.call(() -> Context.callInterruptibly(() -> {
+            transactions.required(this::debitAndWait);
+            return true;
+        }))).isInstanceOf(CancelledException.class);
+
+        assertThat(bookings()).isEmpty();
+    }
+
+    @Test
+    void half_of_a_transfer_is_rolled_back_if_its_task_was_started_in_a_shield() throws InterruptedException {
+        Context.shielded().run(() -> {
+            CancellableContext inner = Context.current().withCancel();
+            assertThatThrownBy(() -> inner.run(() -> PATIENT.run(() -> transactions.required(() -> {
+                book(DEBIT);
+                inner.cancel();
+                new CountDownLatch(1).await();
+            })))).isInstanceOf(CancelledException.class);
+        });
+
+        assertThat(bookings()).isEmpty();
+    }
+
+    @Test
+    void a_query_in_catch_does_not_prevent_the_rollback() {
+        runCancelled(() -> transactions.required(() -> debitAndCleanUp(this::bookings)));
+
+        assertThat(bookings()).isEmpty();
+    }
+
+    @Test
+    void a_status_in_a_transaction_of_its_own_is_stored_without_the_debit() {
+        runCancelled(() -> transactions.required(() -> debitAndCleanUp(() -> transactions.requiresNew(() -> book(STATUS)))));
+
+        assertThat(bookings()).containsExactly(STATUS);
+    }
+
+    @Test
+    void a_joined_transaction_is_rolled_back_by_the_method_that_started_it() {
+        runCancelled(() -> transactions.required(() -> transactions.required(this::debitAndWait)));
+
+        assertThat(bookings()).isEmpty();
+    }
+
+    @Test
+    void a_nested_transaction_is_rolled_back_to_its_savepoint() {
+        runCancelled(() -> transactions.required(() -> onInterrupt(() -> transactions.nested(this::debitAndWait), () -> book(STATUS))));
+
+        assertThat(bookings()).containsExactly(STATUS);
+    }
+
+    @Test
+    void jpa_changes_that_were_flushed_before_the_cancellation_are_rolled_back() {
+        runCancelled(() -> transactions.jpa(() -> {
+            JpaChange.FIELD.change.accept(entities);
+            entities.flush();
+            awaitCancellation();
+        }));
+
+        assertThat(isJobChanged()).isFalse();
+    }
+
+    @Test
+    void the_rule_that_the_manual_recommends_also_rolls_back_unflushed_changes() {
+        runCancelled(() -> transactions.withRollbackRule(() -> {
+            JpaChange.FIELD.change.accept(entities);
+            debitAndWait();
+        }));
+
+        assertThat(isJobChanged()).isFalse();
+        assertThat(bookings()).isEmpty();
+    }
+
+    // What is still committed
+
+    @Test
+    void a_status_that_is_written_in_catch_is_stored() {
+        runCancelled(() -> transactions.required(() -> debitAndCleanUp(() -> book(STATUS))));
+
+        assertThat(bookings()).containsExactly(DEBIT, STATUS);
+    }
+
+    @ParameterizedTest(name = "cancelled before the write: {0}")
+    @ValueSource(booleans = {false, true})
+    void a_status_that_is_written_in_a_shield_is_stored(boolean cancelled) {
+        runCancelled(() -> transactions.required(() -> {
+            Context.shielded().run(() -> {
+                if (cancelled) {
+                    request.cancel();
+                }
+                book(STATUS);
+            });
+            awaitCancellation();
+        }));
+
+        assertThat(bookings()).containsExactly(STATUS);
+    }
+
+    @Test
+    void a_status_that_the_caller_of_a_joined_method_writes_is_stored() {
+        runCancelled(() -> transactions.required(() -> onInterrupt(() -> transactions.required(this::debitAndWait), () -> book(STATUS))));
+
+        assertThat(bookings()).containsExactly(DEBIT, STATUS);
+    }
+
+    @Test
+    void a_status_that_follows_the_failed_future_of_a_joined_method_is_stored() {
+        runCancelled(() -> transactions.required(() -> {
+            Future<Boolean> transfer = transactions.returningFuture(this::debitAndWait);
+            book(STATUS);
+            throw (InterruptedException) transfer.exceptionNow();
+        }));
+
+        assertThat(bookings()).containsExactly(DEBIT, STATUS);
+    }
+
+    @Test
+    void an_entity_of_a_session_that_outlives_the_transaction_can_still_be_changed() {
+        EntityManagerFactory factory = application.getBean(EntityManagerFactory.class);
+
+        runCancelled(() -> {
+            try (EntityManager inView = factory.createEntityManager()) {
+                TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(inView));
+                Job job = inView.find(Job.class, 1);
+                onInterrupt(() -> transactions.jpa(this::debitAndWait), () -> transactions.jpa(() -> job.cancelled = true));
+            } finally {
+                TransactionSynchronizationManager.unbindResource(factory);
+            }
+        });
+
+        assertThat(isJobChanged()).isTrue();
+    }
+
+    @Test
+    void a_status_that_an_after_commit_listener_writes_is_stored() {
+        runCancelled(() -> transactions.required(() -> debitAndCleanUp(() -> application.publishEvent(STATUS))));
+
+        assertThat(bookings()).containsExactly(DEBIT, STATUS);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_unflushed_jpa_change_is_stored(JpaChange jpa) {
+        runCancelled(() -> transactions.jpa(() -> debitAndCleanUp(() -> jpa.change.accept(entities))));
+
+        assertThat(isJobChanged()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a row update", "the driver's API", "a subtask in a shield"})
+    void a_status_that_is_written_by_other_means_is_stored(String means) {
+        runCancelled(() -> transactions.required(() -> debitAndCleanUp(() -> {
+            Connection connection = DataSourceUtils.getConnection(application.getBean(DataSource.class));
+            String update = "update Job set cancelled = true";
+            switch (means) {
+                case "a row update" -> {
+                    ResultSet job = connection.createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_UPDATABLE)
+                            .executeQuery("select id, cancelled from Job");
+                    job.next();
+                    job.updateBoolean("cancelled", true);
+                    job.updateRow();
+                }
+                case "the driver's API" -> connection.unwrap(Connection.class).createStatement().execute(update);
+                default -> Context.shielded().run(() -> PATIENT.run(() -> connection.createStatement().execute(update)));
+            }
+        })));
+
+        assertThat(isJobChanged()).isTrue();
+    }
+
+    @Test
+    void a_transaction_with_an_unknown_resource_commits() {
+        runCancelled(() -> {
+            TransactionSynchronizationManager.bindResource("broker", "session");
+            try {
+                transactions.required(this::debitAndWait);
+            } finally {
+                TransactionSynchronizationManager.unbindResource("broker");
+            }
+        });
+
+        assertThat(bookings()).containsExactly(DEBIT);
+    }
+
+    @Test
+    void the_methods_own_rule_wins_however_general_it_is() {
+        runCancelled(() -> transactions.alwaysCommitting(this::debitAndWait));
+
+        assertThat(bookings()).containsExactly(DEBIT);
+    }
+
+    @Test
+    void another_checked_exception_still_commits() {
+        runCancelled(() -> transactions.required(() -> debitAndCleanUp(() -> {
+            throw new IOException("rejected");
+        })));
+
+        assertThat(bookings()).containsExactly(DEBIT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"outside tasks", "in a cancelled context outside tasks", "in a task"})
+    void an_interrupt_that_is_not_a_tasks_cancellation_still_commits(String where) {
+        TaskRunnable<Exception> method = () -> assertThatThrownBy(() -> transactions.required(() -> {
+            book(DEBIT);
+            request.cancel();
+            throw new InterruptedException();
+        })).isInstanceOf(InterruptedException.class);
+
+        assertThatCode(() -> {
+            switch (where) {
+                case "outside tasks" -> method.run();
+                case "in a task" -> PATIENT.run(method);
+                default -> request.run(method);
+            }
+        }).doesNotThrowAnyException();
+
+        assertThat(bookings()).containsExactly(DEBIT);
+    }
+
+    private void runCancelled(TaskRunnable<Exception> task) {
+        assertThatThrownBy(() -> request.run(() -> PATIENT.run(task)))
+                .isInstanceOf(CancelledException.class)
+                .satisfies(thrown -> assertThat(thrown.getSuppressed()).noneMatch(RuntimeException.class::isInstance));
+    }
+
+    private void debitAndWait() throws InterruptedException {
+        book(DEBIT);
+        awaitCancellation();
+    }
+
+    private void debitAndCleanUp(TaskRunnable<Exception> cleanup) throws Exception {
+        onInterrupt(this::debitAndWait, cleanup);
+    }
+
+    private static void onInterrupt(TaskRunnable<Exception> block, TaskRunnable<Exception> cleanup) throws Exception {
+        try {
+            block.run();
+        } catch (InterruptedException e) {
+            cleanup.run();
+            throw e;
+        }
+    }
+
+    private void awaitCancellation() throws InterruptedException {
+        request.cancel();
+        new CountDownLatch(1).await();
+    }
+
+    private static void book(int cents) {
+        database.update("insert into booking values (?)", cents);
+    }
+
+    private List<Integer> bookings() {
+        return database.query("select cents from booking order by cents", (row, _) -> row.getInt(1));
+    }
+
+    private static boolean isJobChanged() {
+        return !database.queryForList("select id from Job", Integer.class).equals(List.of(1))
+                || !database.queryForList("select id from Job where cancelled or outcome_id > 0 union select 1 from Job_notes").isEmpty();
+    }
+}
