@@ -1,0 +1,125 @@
+package dev.braid.databases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.Context;
+import dev.braid.databases.Ledger.AtGate;
+import dev.braid.databases.Ledger.Product;
+import dev.braid.jdbc.CancellableJdbc;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionalEventListener;
+
+/** The loop of transactions in {@code docs/jdbc.md}. Each transaction stores an order, and an after-commit listener stores its event. */
+class TransactionLoopTest {
+
+    private static final int CANCELLED_ORDER = 3;
+
+    /** The row of an event is the row of its order plus this offset. */
+    private static final int EVENT = 100;
+
+    enum Point { BEFORE_ORDER, IN_ORDER, AFTER_ORDER, BEFORE_EVENT, IN_EVENT, AFTER_EVENT }
+
+    @EnableTransactionManagement
+    static class Application {}
+
+    static class Orders {
+
+        private final JdbcTemplate database;
+        private final ApplicationEventPublisher events;
+        private final Ledger ledger;
+        private final Point point;
+
+        Orders(DataSource source, ApplicationEventPublisher events, Ledger ledger, Point point) {
+            this.database = new JdbcTemplate(source);
+            this.events = events;
+            this.ledger = ledger;
+            this.point = point;
+        }
+
+        @Transactional(rollbackFor = InterruptedException.class)
+        public void place(int id) {
+            insert(id, Point.BEFORE_ORDER, Point.IN_ORDER, Point.AFTER_ORDER);
+            events.publishEvent(id);
+        }
+
+        @TransactionalEventListener
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public void onPlaced(Integer id) {
+            insert(id + EVENT, Point.BEFORE_EVENT, Point.IN_EVENT, Point.AFTER_EVENT);
+        }
+
+        private void insert(int row, Point before, Point inside, Point after) {
+            Point reached = row % EVENT == CANCELLED_ORDER ? point : null;
+            if (reached == before) {
+                ledger.cancel();
+            }
+            database.update(ledger.insert(reached == inside ? row + " + " + ledger.gate() : row));
+            if (reached == after) {
+                ledger.cancel();
+            }
+        }
+    }
+
+    private interface Loop {
+        void run(Orders orders, List<Integer> ids) throws Exception;
+    }
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @EnumSource
+    void with_the_check_no_order_follows_the_cancellation_and_at_most_one_lacks_its_event(Point point) throws Exception {
+        for (AtGate fate : AtGate.values()) {
+            List<Integer> rows = storedBy(point, fate, (orders, ids) -> {
+                for (int id : ids) {
+                    Context.current().throwIfCancelled();
+                    orders.place(id); // @Transactional(rollbackFor = InterruptedException.class)
+                }
+            });
+
+            assertThat(rows).contains(1, 2, 1 + EVENT, 2 + EVENT).allMatch(row -> row % EVENT <= CANCELLED_ORDER);
+            assertThat(ordersWithoutEvents(rows)).hasSizeLessThanOrEqualTo(1);
+        }
+    }
+
+    /** This is the limitation that the manual describes. */
+    @Test
+    void without_the_check_further_orders_are_stored_without_their_events() throws Exception {
+        List<Integer> rows = storedBy(Point.IN_EVENT, AtGate.STAYS_BLOCKED, (orders, ids) -> ids.forEach(orders::place));
+
+        assertThat(ordersWithoutEvents(rows)).hasSizeGreaterThan(1);
+    }
+
+    private List<Integer> storedBy(Point point, AtGate fate, Loop loop) throws Exception {
+        try (var ledger = new Ledger(Product.POSTGRESQL, directory); var context = new AnnotationConfigApplicationContext()) {
+            DataSource source = CancellableJdbc.wrap(ledger.driver()); // a pool of one could not serve the listener's transaction
+            context.register(Application.class);
+            context.registerBean(JdbcTransactionManager.class, () -> new JdbcTransactionManager(source));
+            context.registerBean(Orders.class, () -> new Orders(source, context, ledger, point));
+            context.refresh();
+
+            ledger.run(fate, () -> loop.run(context.getBean(Orders.class), IntStream.rangeClosed(1, 10).boxed().toList()));
+
+            return ledger.rows();
+        }
+    }
+
+    private static List<Integer> ordersWithoutEvents(List<Integer> rows) {
+        return rows.stream().filter(row -> row < EVENT && !rows.contains(row + EVENT)).toList();
+    }
+}
