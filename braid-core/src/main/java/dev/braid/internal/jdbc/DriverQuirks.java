@@ -57,8 +57,7 @@ public final class DriverQuirks {
      */
     public static boolean skippedReplication(Statement statement) {
         try {
-            Connection connection = statement.getConnection();
-            if (!connection.getMetaData().getDriverName().startsWith("PostgreSQL")) {
+            if (new VendorTypes(statement).wrapped("org.postgresql.PGStatement") == null) {
                 return false;
             }
             for (var warning = statement.getWarnings(); warning != null; warning = warning.getNextWarning()) {
@@ -69,6 +68,7 @@ public final class DriverQuirks {
             }
             String sql = "SELECT 1 WHERE current_setting('synchronous_standby_names') <> '' AND (current_setting('client_min_messages')"
                     + " = 'error' OR " + (statement.getResultSetConcurrency() == ResultSet.CONCUR_UPDATABLE) + ")";
+            Connection connection = statement.getConnection();
             try (Statement probe = connection.createStatement()) { // a pending interrupt would close the socket
                 return connection.getAutoCommit() && !Thread.currentThread().isInterrupted() && probe.executeQuery(sql).next();
             }

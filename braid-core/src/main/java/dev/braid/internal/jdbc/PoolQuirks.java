@@ -51,7 +51,7 @@ final class PoolQuirks {
      * enough: SQLite and H2 ignore it, and Tomcat's pool hands out an aborted connection again unless it is configured to validate.
      */
     void evict() {
-        if (connection.toString().startsWith("Lazy Connection proxy") // Spring has borrowed nothing yet, and any other call would make it
+        if (connection.toString().startsWith("Lazy Connection proxy") // Spring has borrowed none yet, and evicting would borrow one
                 || succeeds(() -> IN_MEMORY.matcher(connection.getMetaData().getURL()).lookingAt())) {
             return;
         }

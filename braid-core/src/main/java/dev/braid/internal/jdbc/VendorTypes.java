@@ -1,24 +1,24 @@
 package dev.braid.internal.jdbc;
 
-import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Wrapper;
 import java.util.Arrays;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the classes of the driver and the pool behind a connection, without depending on them. A lookup that fails is slow. */
+/** Finds the classes of the driver and the pool behind a JDBC object, without depending on them. A lookup that fails is slow. */
 final class VendorTypes {
 
-    private final Connection connection;
+    private final Wrapper wrapper;
 
     /** Finds the driver's classes if a pool from another class loader hides them. */
     private final @Nullable ClassLoader contextLoader = Thread.currentThread().getContextClassLoader();
 
-    VendorTypes(Connection connection) {
-        this.connection = connection;
+    VendorTypes(Wrapper wrapper) {
+        this.wrapper = wrapper;
     }
 
-    /** Returns the named type if the connection wraps an instance of it; otherwise null. */
+    /** Returns the named type if the object wraps an instance of it; otherwise null. */
     @Nullable Class<?> wrapped(String name) {
         return find(name, this::isWrapperFor);
     }
@@ -29,7 +29,7 @@ final class VendorTypes {
     }
 
     private @Nullable Class<?> find(String name, Predicate<Class<?>> matches) {
-        for (ClassLoader loader : Arrays.asList(connection.getClass().getClassLoader(), contextLoader)) {
+        for (ClassLoader loader : Arrays.asList(wrapper.getClass().getClassLoader(), contextLoader)) {
             try {
                 Class<?> type = Class.forName(name, false, loader);
                 if (matches.test(type)) {
@@ -44,7 +44,7 @@ final class VendorTypes {
 
     private boolean isWrapperFor(Class<?> type) {
         try {
-            return connection.isWrapperFor(type);
+            return wrapper.isWrapperFor(type);
         } catch (SQLException closed) {
             return false;
         }

@@ -15,6 +15,7 @@ import dev.braid.fixtures.database.DatabaseServer;
 import dev.braid.jdbc.CancellableJdbc;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -26,7 +27,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The server's synchronous standby never connects. PostgreSQL answers a cancel request during that wait with success and a warning. */
 class SynchronousReplicationTest {
@@ -78,6 +81,16 @@ class SynchronousReplicationTest {
         assertUnacknowledged(() -> statement.execute(sql));
 
         assertThat(driver.isValid(0)).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_unreplicated_write_throws_on_every_pool(Pool kind) throws Exception {
+        try (Pool.Open pool = kind.open(new DriverManagerDataSource(server.url()));
+                Connection connection = CancellableJdbc.wrap(pool.source()).getConnection();
+                PreparedStatement insert = connection.prepareStatement(INSERT)) {
+            assertUnacknowledged(insert::executeUpdate);
+        }
     }
 
     @Test
