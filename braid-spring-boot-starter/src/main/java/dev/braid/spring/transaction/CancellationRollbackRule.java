@@ -56,7 +56,7 @@ final class CancellationRollbackRule extends RollbackRuleAttribute {
         return isAbandoned() ? WEAKEST_MATCH : NO_MATCH;
     }
 
-    /** Spring also asks about a failed future that a method returns, but by then the current status is that of the method's caller. */
+    /** Spring also asks about a failed future that a method returns, but by then it has restored the caller's transaction status. */
     private static boolean isThrown() {
         return StackWalker.getInstance().walk(frames -> frames
                 .filter(frame -> frame.getClassName().equals(TransactionAspectSupport.class.getName()))
