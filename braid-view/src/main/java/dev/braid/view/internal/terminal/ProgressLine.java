@@ -132,8 +132,9 @@ public final class ProgressLine {
         long total = numbers.total().count();
         boolean isFinal = numbers.total().isFinal();
         List<String> parts = new ArrayList<>();
-        parts.add(numbers.ended() + (total == 0 && !isFinal ? "" : "/" + total + (isFinal ? "" : "+")) + " done");
-        parts.add(numbers.running() + " running");
+        String count = numbers.ended() + (total == 0 && !isFinal ? "" : "/" + total + (isFinal ? "" : "+"));
+        parts.add(count + (numbers.countsInputs() ? " inputs done" : " done"));
+        parts.add(numbers.running() + (!numbers.countsInputs() ? "" : numbers.running() == 1 ? " job" : " jobs") + " running");
         addIfAny(parts, numbers.failed(), "failed");
         addIfAny(parts, numbers.exhausted(), EXHAUSTED);
         String waiting = numbers.held()
@@ -159,7 +160,7 @@ public final class ProgressLine {
         }
         parts.add(numbers.left().map(left -> DurationFormat.format(wholeSecondsAbove(left)) + " left").orElse("time left unknown"));
         addIfAny(parts, numbers.retries(), numbers.retries() == 1 ? "retry" : "retries");
-        addIfAny(parts, numbers.total().count() - numbers.ended() - numbers.running(), "waiting");
+        addIfAny(parts, numbers.countsInputs() ? 0 : numbers.total().count() - numbers.ended() - numbers.running(), "waiting");
         for (LongTask task : numbers.longest()) {
             if (task.age().compareTo(LONG) >= 0 && blocker.filter(task::equals).isEmpty()) {
                 parts.add(describe(task));

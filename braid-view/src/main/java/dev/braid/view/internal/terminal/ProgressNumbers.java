@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param left empty if it is unknown
  * @param longest the tasks that have been running longest, the oldest first
  * @param held the outputs that wait for an earlier task, if there are any
+ * @param countsInputs whether {@code ended} and {@code total} count the inputs of the tasks
  */
 record ProgressNumbers(
         long ended,
@@ -30,9 +31,16 @@ record ProgressNumbers(
         Duration elapsed,
         Optional<Duration> left,
         List<LongTask> longest,
-        Optional<HeldCount> held) {
+        Optional<HeldCount> held,
+        boolean countsInputs) {
 
     private static final int MAX_LONGEST = 3;
+
+    ProgressNumbers(
+            long ended, long running, long failed, long exhausted, long retries, TaskTotal total, Duration elapsed, Optional<Duration> left,
+            List<LongTask> longest, Optional<HeldCount> held) {
+        this(ended, running, failed, exhausted, retries, total, elapsed, left, longest, held, false);
+    }
 
     /** A running task. */
     record LongTask(String name, Duration age) {
@@ -50,6 +58,14 @@ record ProgressNumbers(
         return new ProgressNumbers(
                 ended, run.begun() - ended, run.ended().of(TaskEnd.FAILED), run.ended().of(TaskEnd.EXHAUSTED), run.retries(), run.total(),
                 Duration.ofNanos(now - run.start()), run.timeLeft(now), longestOf(List.of(run), now), held);
+    }
+
+    /** Returns a copy that counts inputs. Their number is known long before the number of tasks, so it yields an earlier estimate. */
+    ProgressNumbers ofInputs(long endedInputs, TaskTotal inputs) {
+        Optional<Duration> estimate = !total.isFinal() && inputs.isFinal() && endedInputs > 0
+                ? Optional.of(elapsed.multipliedBy(inputs.count() - endedInputs).dividedBy(endedInputs))
+                : left;
+        return new ProgressNumbers(endedInputs, running, failed, exhausted, retries, inputs, elapsed, estimate, longest, held, true);
     }
 
     /** Returns the tasks that have been running longest in any of these runs, the oldest first. */

@@ -7,11 +7,14 @@ import dev.braid.view.internal.model.RecordedTask;
 import dev.braid.view.internal.model.RunView;
 import dev.braid.view.internal.model.ShortText;
 import dev.braid.view.internal.model.TaskEnd;
+import dev.braid.view.internal.model.TaskTotal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Shows the progress of a run in a terminal. If there are several, shows the one that has lasted longest and is in no other. */
 public final class TerminalProgress implements RunView, AutoCloseable {
@@ -32,6 +35,7 @@ public final class TerminalProgress implements RunView, AutoCloseable {
     private long lastShown; // 0 if the progress of the first run was not shown
     private boolean isClosed;
     private Optional<HeldOutputs> held = Optional.empty();
+    private UnaryOperator<ProgressNumbers> unit = UnaryOperator.identity();
 
     /**
      * Creates a view.
@@ -50,6 +54,11 @@ public final class TerminalProgress implements RunView, AutoCloseable {
     /** For a single run that prints the outputs of its tasks in order: shows which task holds back others, and announces their failures. */
     public synchronized void watchOrder() {
         held = Optional.of(new HeldOutputs());
+    }
+
+    /** For a single run whose tasks each have many inputs: measures the progress in inputs. */
+    public synchronized void countInputs(LongSupplier ended, Supplier<TaskTotal> total) {
+        unit = numbers -> numbers.ofInputs(ended.getAsLong(), total.get());
     }
 
     @Override
@@ -98,7 +107,7 @@ public final class TerminalProgress implements RunView, AutoCloseable {
     }
 
     private ProgressNumbers numbersOf(RecordedRun run, long now) {
-        return ProgressNumbers.of(run, held.flatMap(outputs -> outputs.count(now)), now);
+        return unit.apply(ProgressNumbers.of(run, held.flatMap(outputs -> outputs.count(now)), now));
     }
 
     /** Returns a pipeline's line. It can name the tasks of those stages that share this view. */

@@ -47,6 +47,14 @@ class ProgressLineTest {
     }
 
     @Test
+    void counting_inputs_gives_a_bar_and_a_forecast_before_all_tasks_are_known() {
+        ProgressNumbers inputs = numbers(1, 2, 1, new TaskTotal(4, false), ofSeconds(2)).ofInputs(250, THOUSAND);
+
+        assertThat(ascii.forTerminal(inputs, 100))
+                .isEqualTo("#####............... 250/1000 inputs done, 2 jobs running, 1 failed, 125/s, 6 s left");
+    }
+
+    @Test
     void a_failure_turns_the_bar_red() {
         var coloured = new ProgressLine(Style.COLOURED, Glyphs.ASCII);
 
