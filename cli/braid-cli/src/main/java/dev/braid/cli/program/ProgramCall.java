@@ -64,6 +64,20 @@ public final class ProgramCall {
         return profile().has(Trait.OVERWRITES) || options.stream().anyMatch(profile()::isOverwriteOption);
     }
 
+    /** Returns the file that an option tells the program to replace, unless the program also reads it. */
+    public Optional<String> replacedFile() {
+        String bundle = words.stream().skip(programIndex + 1L).limit(1).filter(word -> word.matches("\\w+")).findAny().orElse("");
+        if (has(Trait.ARCHIVER) && bundle.contains("f")) { // the values follow in the order of their letters, as in jar cmf MANIFEST FILE
+            long earlier = bundle.chars().takeWhile(c -> c != 'f').filter(c -> profile().valueRole("-" + (char) c).isPresent()).count();
+            return words.stream().skip(programIndex + 2 + earlier).findFirst().filter(_ -> bundle.contains("c"));
+        }
+        return words(Role.OUTPUT).stream()
+                .filter(_ -> !has(Trait.ARCHIVER) || bundle.contains("c") || options.contains("-c") || options.contains("--create"))
+                .map(word -> word.replaceFirst("^--\\w+=|^-\\w*?[fo]", ""))
+                .filter(file -> words(Role.FILE).stream().map(ProgramTable::baseName).noneMatch(ProgramTable.baseName(file)::equals))
+                .findFirst();
+    }
+
     public boolean readsCodeFromStdin() {
         boolean hasScriptFile = profile().has(Trait.INTERPRETER)
                 && !operands.isEmpty() && !words.get(operands.getFirst()).equals("-") && !options.contains("-s");

@@ -2,11 +2,13 @@ package dev.braid.cli.program;
 
 import static dev.braid.cli.program.Role.CODE;
 import static dev.braid.cli.program.Role.FILE;
+import static dev.braid.cli.program.Role.OUTPUT;
 import static dev.braid.cli.program.Role.PROGRAM;
 import static dev.braid.cli.program.Role.TEXT;
 import static dev.braid.cli.program.Role.UNKNOWN;
 import static dev.braid.cli.program.Role.URL;
 import static dev.braid.cli.program.Role.VALUE;
+import static dev.braid.cli.program.Trait.ARCHIVER;
 import static dev.braid.cli.program.Trait.CODE_FROM_STDIN;
 import static dev.braid.cli.program.Trait.INTERPRETER;
 import static dev.braid.cli.program.Trait.JOB_RUNNER;
@@ -59,9 +61,10 @@ public final class ProgramTable {
                     .scriptFrom("-[ef]|--(expression|file)").overwritesWith("-i|--in-place");
             case "jq", "yq" -> row(USES_REGEX).operands(TEXT, UNKNOWN);
             case "clang-format", "autopep8", "yapf" -> files().options(VALUE, "--?style").overwritesWith("-i|--in-place");
-            case "tar" -> files().options(VALUE, "-[CfTX]|--(directory|file)")
+            case "tar", "gtar", "bsdtar" -> files(ARCHIVER).options(VALUE, "-[bCgHNTX]|--directory").options(OUTPUT, "-f|--file")
                     .options(TEXT, "-[IV]|--(exclude|label|transform|xform|use-compress-program|wildcards)")
                     .overwritesWith("--remove-files");
+            case "jar" -> row(ARCHIVER).options(VALUE, "-[Cem]").options(OUTPUT, "-f|--file");
             case "zip" -> files(OWN_GLOBS).options(TEXT, "-[inPx]|--(exclude|include|password)").overwritesWith("-m|--move");
 
             // Wrappers
@@ -109,7 +112,9 @@ public final class ProgramTable {
             case "expr", "tr" -> row(OWN_OPERATORS, USES_REGEX, OWN_GLOBS);
             case "test", "[" -> row(OWN_OPERATORS);
             case "cut", "paste" -> files().options(TEXT, "-d");
-            case "join", "sort" -> files().options(TEXT, "-t");
+            case "join" -> files().options(TEXT, "-t");
+            case "sort" -> files().options(TEXT, "-t").options(VALUE, "-[kST]").options(OUTPUT, "-o|--output");
+            case "aws", "borg", "rclone", "restic", "s3cmd" -> row().options(TEXT, "--(exclude|filter|include)");
             case "column" -> files().options(TEXT, "-[os]");
             case "curl" -> row().operands(URL).options(VALUE, "-[AdFHouwX]|--(data.*|header|output)");
             case "7z", "convert", "ffmpeg", "magick", "mogrify", "unzip" -> row(OWN_GLOBS);

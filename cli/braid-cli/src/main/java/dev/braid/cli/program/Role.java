@@ -7,6 +7,8 @@ public enum Role {
     OPTION,
     /** The value of an option, or a wrapper's own operand. */
     VALUE,
+    /** The value of an option that names the file to write. */
+    OUTPUT,
     /** Text in the program's own syntax, such as a regular expression, a sed script or a separator. */
     TEXT,
     /** Code that can run commands. */

@@ -4,6 +4,8 @@ package dev.braid.cli.program;
 public enum Trait {
     /** Always deletes or overwrites file operands. */
     OVERWRITES,
+    /** Replaces its archive only with {@code -c}, and accepts options without a dash, as in {@code tar czf FILE}. */
+    ARCHIVER,
     /** Has another command somewhere among its arguments. */
     WRAPPER,
     /** Does nothing useful until another word follows, which it runs. */

@@ -10,10 +10,14 @@ import dev.braid.cli.script.Markers;
 import dev.braid.cli.script.Outline;
 import dev.braid.cli.text.Bytes;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Finds commands that are safe with one input per job, but would execute, destroy or ignore inputs if a job had several. */
 final class BatchCheck {
+
+    /** Matches the ways in which a script uses all its arguments. */
+    private static final Pattern ALL_ARGUMENTS = Pattern.compile("\\$\\{?[@*]|\\bfor \\w+\\s*[;\\s]\\s*do\\b");
 
     private BatchCheck() {}
 
@@ -48,6 +52,19 @@ final class BatchCheck {
                 .flatMap(_ -> Markers.indexesIn(text).filter(command::isInput).mapToObj(command::symbol).findFirst())
                 .map(symbol -> new Bytes(symbol) + " stands for a single value, so a job's other inputs may be ignored; "
                         + "use {} for all of them, or one input per job");
+    }
+
+    /** Returns a warning about {@code sh -c '… "$@"'} without a word for {@code $0}, which then takes the first input. */
+    static Optional<String> scriptNameWarning(MarkedCommand command) {
+        return command.outline().calls().stream()
+                .flatMap(ProgramCall::possibleCalls)
+                .filter(call -> call.has(Trait.SHELL) && call.role(Math.max(0, call.words().size() - 2)) == Role.CODE)
+                .filter(call -> hasList(command, call.words().getLast()))
+                .filter(call -> call.words(Role.CODE).stream().map(code -> code.replaceAll("'[^']*'", "")) // awk has its own $0
+                        .anyMatch(code -> ALL_ARGUMENTS.matcher(code).find() && !code.contains("$0") && !code.contains("${0")))
+                .findFirst()
+                .map(call -> "the first input of each job becomes $0, so \"$@\" omits it; put _ after the script, as in "
+                        + call.program() + " -c '… \"$@\"' _");
     }
 
     private static boolean hasList(MarkedCommand command, String word) {

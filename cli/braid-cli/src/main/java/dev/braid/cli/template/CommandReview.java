@@ -14,16 +14,17 @@ import java.util.Optional;
  *
  * @param refusal why the command must not run
  * @param globs the words for the {@link GlobWarning}
+ * @param sharedOutput the file that every job would replace
  */
-record CommandReview(Optional<String> refusal, List<String> warnings, List<Word> globs) {
+record CommandReview(Optional<String> refusal, List<String> warnings, List<Word> globs, Optional<Bytes> sharedOutput) {
 
     static CommandReview of(TypedCommand typed, MarkedCommand.Kind kind, Line line) {
         CommandSettings settings = typed.settings();
         var command = new MarkedCommand(typed.template(), kind, settings, line);
-        List<Word> globs = command.isScript() || settings.isLiteral()
-                ? List.of()
-                : GlobWarning.candidates(command).mapToObj(typed.template().words(line)::get).toList();
-        return new CommandReview(findRefusal(command, settings, line), findWarnings(command, settings, line), globs);
+        boolean isPlain = !command.isScript() && !settings.isLiteral();
+        List<Word> globs = isPlain ? GlobWarning.candidates(command).mapToObj(typed.template().words(line)::get).toList() : List.of();
+        Optional<Bytes> sharedOutput = isPlain ? FileLossCheck.sharedOutput(command, line) : Optional.empty();
+        return new CommandReview(findRefusal(command, settings, line), findWarnings(command, settings, line), globs, sharedOutput);
     }
 
     private static Optional<String> findRefusal(MarkedCommand command, CommandSettings settings, Line line) {
@@ -39,6 +40,7 @@ record CommandReview(Optional<String> refusal, List<String> warnings, List<Word>
     private static List<String> findWarnings(MarkedCommand command, CommandSettings settings, Line line) {
         List<String> warnings = new ArrayList<>();
         BatchCheck.unusedInputWarning(command, line).ifPresent(warnings::add);
+        BatchCheck.scriptNameWarning(command).ifPresent(warnings::add);
         if (!settings.isLiteral()) {
             Optional<String> syntax = command.isScript() ? Optional.empty() : LiteralWarning.ofShellSyntax(command);
             syntax.or(() -> settings.replaceText().flatMap(_ -> LiteralWarning.ofLeftover(command, line)))

@@ -8,14 +8,33 @@ import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.ShellQuoter;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Refuses a command in which a shell operator or a leftover placeholder would become a file that is deleted or overwritten. */
+/** Finds commands that would delete or overwrite files by mistake. */
 final class FileLossCheck {
+
+    /** In a job, these names refer to a pipe, even if Braid's own output is redirected to a file. */
+    private static final Pattern STANDARD_STREAM = Pattern.compile("-|/dev/std(?:out|err)|/(?:dev|proc/self)/fd/[12]");
 
     private FileLossCheck() {}
 
-    /** Returns the reason and the corrected command; empty if the command may run. */
+    /** Returns the file that every job would replace, as in {@code tar czf all.tgz}. */
+    static Optional<Bytes> sharedOutput(MarkedCommand command, Line line) {
+        ProgramCall call = command.outline().calls().getFirst();
+        Stream<String> wrappers = call.words().stream().takeWhile(word -> !word.endsWith(call.program())); // env -C {} changes the file
+        return call.replacedFile()
+                .filter(file -> !STANDARD_STREAM.matcher(file).matches() && !varies(command, Stream.concat(wrappers, Stream.of(file))))
+                .filter(_ -> line.isBlock() || varies(command, call.words().stream()))
+                .map(command::typed);
+    }
+
+    private static boolean varies(MarkedCommand command, Stream<String> words) {
+        return words.flatMapToInt(Markers::indexesIn).anyMatch(index -> !command.isLeftover(index));
+    }
+
+    /** Returns the reason and the corrected command if an operator or a leftover placeholder would name a file to delete or overwrite. */
     static Optional<String> refusal(MarkedCommand command, CommandSettings settings, Line line) {
         List<Outline.Target> targets =
                 command.outline().overwrittenFiles().filter(target -> leftovers(command, target).findAny().isPresent()).toList();

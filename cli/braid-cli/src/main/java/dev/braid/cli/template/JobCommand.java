@@ -2,6 +2,7 @@ package dev.braid.cli.template;
 
 import dev.braid.cli.input.Line;
 import dev.braid.cli.os.Environment;
+import dev.braid.cli.os.FileIdentity;
 import dev.braid.cli.os.FileStatus;
 import dev.braid.cli.process.ProgramFinder;
 import dev.braid.cli.process.SpawnException;
@@ -13,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Decides for each job whether the command is a program, an exported function or a shell script. Safe for use by many threads.
@@ -157,6 +159,25 @@ public final class JobCommand {
     /** Returns the job's directory; empty for the working directory. */
     public Optional<Bytes> folder(Line line, int slot) {
         return typed.folder().map(folder -> folder.fillText(line, slot));
+    }
+
+    /** Returns the regular file that every job would replace, as far as the command shows it. */
+    public Optional<Bytes> sharedOutput(Line line) {
+        return (possibleScript(line).isEmpty() ? programReview.get(line).sharedOutput() : Optional.<Bytes>empty())
+                .filter(_ -> location == Location.LOCAL && folderWords(line).allMatch(Word::isFixed))
+                .filter(file -> FileIdentity.of(new Bytes((file.latin1().startsWith("/") ? "" : directoryPrefix(line)) + file.latin1()))
+                        .isPresent());
+    }
+
+    /** Returns whether the command or its directory has a placeholder for a single value, such as <code>{1}</code>. */
+    public boolean usesPositions(Line line) {
+        return Stream.concat(typed.template().words(line).stream(), folderWords(line))
+                .flatMap(word -> word.placeholders().stream())
+                .anyMatch(Placeholder.One.class::isInstance);
+    }
+
+    private Stream<Word> folderWords(Line line) {
+        return typed.folder().stream().flatMap(folder -> folder.words(line).stream());
     }
 
     /** Returns whether a line names a file, in the working directory or in the job's. */

@@ -3,12 +3,14 @@ package dev.braid.cli.template;
 import dev.braid.cli.input.Line;
 import dev.braid.cli.program.ProgramCall;
 import dev.braid.cli.program.Role;
+import dev.braid.cli.program.Trait;
 import dev.braid.cli.script.Markers;
 import dev.braid.cli.text.Bytes;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Warns of text that GNU parallel or its shell would interpret, but that Braid passes to the program unchanged. */
 final class LiteralWarning {
@@ -22,9 +24,10 @@ final class LiteralWarning {
     /** Returns a warning about the first shell syntax in a command that runs without a shell. */
     static Optional<String> ofShellSyntax(MarkedCommand command) {
         var call = new ProgramCall(command.plainWords());
+        String ignored = call.has(Trait.PRINTS_ARGUMENTS) ? "^[\"']" : ""; // echo '"{}"' is meant to print the quotes
         return IntStream.range(1, call.words().size())
-                .filter(i -> ShellOperators.isOperator(call, i)
-                        || (isOrdinaryArgument(command, call, i) && SHELL_SYNTAX.matcher(call.words().get(i)).find()))
+                .filter(i -> ShellOperators.isOperator(call, i) || (isOrdinaryArgument(command, call, i)
+                        && SHELL_SYNTAX.matcher(call.words().get(i).replaceFirst(ignored, "")).find()))
                 .mapToObj(i -> command.typed(command.words().get(i)) + " is passed to " + command.typed(command.words().getFirst())
                         + " as an argument, because no shell runs the command; to use a shell, quote the whole command, "
                         + "as in 'sort {} | uniq > {}.out'. If the text is meant literally, add -q")
@@ -48,7 +51,7 @@ final class LiteralWarning {
     static Optional<String> ofOptionValue(MarkedCommand command) {
         return command.outline().calls().stream()
                 .filter(ProgramCall::overwrites)
-                .flatMap(call -> call.words(Role.VALUE).stream())
+                .flatMap(call -> Stream.concat(call.words(Role.VALUE).stream(), call.words(Role.OUTPUT).stream()))
                 .filter(word -> Markers.indexesIn(word).anyMatch(command::isLeftover))
                 .findFirst()
                 .map(word -> "braces in " + command.typed(word) + " are left as text; to insert the input there, use {} without -I");

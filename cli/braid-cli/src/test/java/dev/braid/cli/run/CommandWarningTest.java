@@ -39,6 +39,11 @@ class CommandWarningTest {
             docker exec db sh -c 'ls $(echo {})'    → to sh as code
             "braid run -j 2 -I@ 'echo @ {}' ::: 1"  → to braid as code
             -X -j1 gzip {1}                         → other inputs may be ignored
+            -X sh -c 'echo "$@"'                    → put _ after the script, as in sh -c '… "$@"' _
+            -n2 bash -ec 'for f; do ls $f; done' {} → the first input of each job becomes $0
+            -X sh -c "awk '{ print \\$0 }' \\$@"     → the first input of each job becomes $0
+            sudo sh -c 'echo $*'                    → the first input of each job becomes $0
+            echo '"$(date) {}"'                     → no shell runs the command
             parallel -a list echo {}                → to parallel as code
             """)
     void a_likely_mistake_causes_one_warning(String command, String warning) throws Exception {
@@ -52,7 +57,9 @@ class CommandWarningTest {
     @ValueSource(strings = {
         "rm -f '{}/*.none'", "-q rm '{}/*.txt'", "find . -path '{}/*'", "git add '{}/*'", "grep '\"{}\"' f", "sed -i 's/a/b/;' {}",
         "-I{} grep -E 'x{2}' {}", "-I% find % -exec ls {} +", "sh -c 'echo \"$1\" {#}' _ {}", "sh -c {}", "ssh {} uptime",
-        "braid run -a {} echo {}", "'parallel echo ::: {}'", "show '--title=My {}'", "show '{\"id\":\"{}\"}'"
+        "braid run -a {} echo {}", "'parallel echo ::: {}'", "show '--title=My {}'", "show '{\"id\":\"{}\"}'",
+        "echo '\"{}\"'", "aws s3 sync . s3://b --exclude '*' --include '{}/*.txt'", "-X sh -c 'echo \"$@\"' _",
+        "-X sh -c 'echo \"$0\" \"$@\"'", "sh -c 'echo \"$@\"' {} {}", "-X sh script.sh"
     })
     void an_ordinary_command_causes_none(String command) throws Exception {
         assertThat(dryRun(command).err()).isEmpty();
