@@ -15,6 +15,33 @@ public final class Help {
 
     private static final int WIDE_COLUMN = 24;
 
+    /** The text for {@code braid run -h}, which must fit a terminal of 24 lines. */
+    public static final String RUN_SUMMARY = """
+            braid run [options] [--] COMMAND [ARG…] [::: LINE…]
+            Runs COMMAND for each line of input, in parallel, and prints the output in
+            order. {} is the line; without it, the line becomes the last argument.
+
+              -j, --jobs N          run at most N jobs at a time (default: one per CPU)
+              -k, --keep-going      run all jobs instead of stopping at the first failure
+              -0, --null            lines end with NUL, as from find -print0
+              -n N, -X              pass N inputs to each job, or as many as fit
+                  --split-words     split lines at blanks, as xargs does
+                  --retries N       run a failing job up to N times in total
+                  --task-timeout T  terminate a job after T, such as 30s
+                  --tag             prefix each output line with the input
+                  --joblog FILE     log the jobs, so that --resume can continue the run
+                  --dry-run         print the commands instead of running them
+
+            Examples
+              find . -name '*.log' -print0 | braid run -0 -j 4 gzip
+              braid run sort -o {.}.sorted {} ::: *.txt      # {.} drops the extension
+              braid run 'gzip -c {} > {}.gz' ::: *.csv       # a quoted command is a script
+
+            A placeholder in code for sh -c, eval or ssh allows command injection.
+            Exit status: 0 on success, 1 if a job failed, 127 if COMMAND was not found.
+            braid run --help describes all options, placeholders and exit statuses.
+            """;
+
     private Help() {}
 
     public static String text(Subcommand command) {

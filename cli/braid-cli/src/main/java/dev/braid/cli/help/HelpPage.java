@@ -31,7 +31,8 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             file name."""),
                     new Paragraph("""
                             A command is rejected if a shell operator, or a placeholder that is left as text, would become a file that
-                            rm, mv, gzip or a similar program deletes or overwrites. The error shows the corrected command."""),
+                            rm, mv, gzip or a similar program deletes or overwrites. The error shows the corrected command. Unless you
+                            pass -q, a run also stops if every job would replace the same file, as with tar czf FILE or sort -o FILE."""),
                     Definitions.ofOptions(Section.COMMAND.options()),
                     new Heading("Placeholders"),
                     Definitions.of(
@@ -63,7 +64,8 @@ record HelpPage(List<String> synopsis, List<Part> parts) {
                             Input may be UTF-8, or UTF-16 with a byte order mark. Lines may end with LF or CRLF, and empty lines are
                             skipped. Input with no LF in its first 2 MB is split at CR, except with -0, -d or --pipe. With :::, -0 or
                             a -d other than newline, every byte is preserved, and empty lines are kept. A job fails if its line
-                            contains NUL or is too long for an argument."""),
+                            contains NUL or is too long for an argument. An empty line is an error if its partner in a paired list is not
+                            empty, or if it falls inside a group of inputs whose command uses positions such as {1}."""),
                     new Heading("Several inputs per job"),
                     Definitions.ofOptions(Section.BATCHES.options()),
                     new Paragraph("""

@@ -1,69 +1,65 @@
 package dev.braid.cli.input;
 
-import java.util.ArrayDeque;
-import java.util.Queue;
+import dev.braid.cli.input.Grouping.Ambiguity;
+import dev.braid.cli.text.Bytes;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
-/** Reports lines that {@code xargs} would split or unquote. A line that names a file is not ambiguous. */
-public final class AmbiguityCheck implements LineSource {
+/** Reports lines that {@code xargs} would split or unquote. A line that names a file is not ambiguous. For use by one thread at a time. */
+public final class AmbiguityCheck {
 
-    private final LineSource source;
-    private final Grouping.Ambiguity ambiguity;
+    /** Checking every line would slow down {@code -X} severalfold, and a line that lists files is usually the only line. */
+    private static final int MAX_FILE_LIST_CHECKS = 100;
+
+    private final Ambiguity ambiguity;
     private final Predicate<Line> namesFile;
     private final Consumer<String> warn;
-
-    // Used by the thread that takes lines.
-    private final Queue<Line> checked = new ArrayDeque<>();
     private long linesToSkip;
+    private long fileListChecks;
     private boolean hasWarned;
 
+    /** Whether the lines have proved to be whole names: one with blanks, or one below an earlier line as in find's output, named a file. */
+    private boolean isListOfNames;
+
+    /** The most recent path that was not below the previous such path, with a trailing slash. No line starts with the initial value. */
+    private String directory = "\n";
+
     /** Skips the first {@code accepted} lines, which an earlier run has checked; its jobs may have removed the files since. */
-    public AmbiguityCheck(
-            LineSource source, Grouping.Ambiguity ambiguity, long accepted, Predicate<Line> namesFile, Consumer<String> warn) {
-        this.source = source;
+    public AmbiguityCheck(Ambiguity ambiguity, long accepted, Predicate<Line> namesFile, Consumer<String> warn) {
         this.ambiguity = ambiguity;
         this.namesFile = namesFile;
         this.warn = warn;
         this.linesToSkip = accepted;
     }
 
-    /** Checks ahead as far as it can without waiting, so that a refusal usually precedes the first job. */
-    @Override
-    public @Nullable Line next() {
-        if (checked.isEmpty()) {
-            do {
-                Line line = source.next();
-                if (line != null) {
-                    checked.add(line);
-                    check(line);
-                }
-            } while (ambiguity == Grouping.Ambiguity.REFUSE && source.isReady());
-        }
-        return checked.poll();
-    }
-
-    private void check(Line line) {
-        if (linesToSkip > 0) {
-            linesToSkip--;
+    /** Warns of the first ambiguous line, or throws an {@link InputException}. */
+    public void check(Line line) {
+        if (ambiguity == Ambiguity.IGNORE || !line.problem().isEmpty()) {
             return;
         }
         String text = line.content().latin1();
-        boolean hasBlanks = ambiguity != Grouping.Ambiguity.WARN_OF_QUOTES && (text.contains(" ") || text.contains("\t"));
-        boolean isRefused = hasBlanks && ambiguity == Grouping.Ambiguity.REFUSE;
-        boolean isReported = isRefused || (!hasWarned && (hasBlanks || hasQuotes(text)));
-        if (!isReported || !line.problem().isEmpty() || namesFile.test(line)) {
+        boolean hasBlanks = ambiguity != Ambiguity.WARN_OF_QUOTES && (text.contains(" ") || text.contains("\t"));
+        if (ambiguity == Ambiguity.WARN_OF_FILE_LISTS && !(hasBlanks && fileListChecks++ < MAX_FILE_LIST_CHECKS && wordsNameFiles(line))) {
             return;
         }
-        String message = line.toShortString()
-                + (hasBlanks ? " has blanks, at which xargs would split it" : " has quotes or backslashes, which xargs would remove")
-                + "; use --split-words to do the same, or -d '\\n' to " + (isRefused ? "pass" : "keep passing") + " each line unchanged";
-        if (isRefused) {
-            throw new InputException(message);
+        boolean isBelow = text.startsWith(directory);
+        directory = isBelow ? directory : text.endsWith("/") ? text : text + "/";
+        boolean mayRefuse = hasBlanks && ambiguity == Ambiguity.REFUSE;
+        boolean isSuspect = mayRefuse || (!hasWarned && (hasBlanks || hasQuotes(text)));
+        if (linesToSkip-- > 0 || ((isSuspect || (isBelow && !isListOfNames)) && namesFile.test(line))) {
+            isListOfNames |= hasBlanks || isBelow;
+        } else if (mayRefuse && (!isListOfNames || wordsNameFiles(line))) {
+            throw new InputException(describe(line, hasBlanks, "pass"));
+        } else if (isSuspect && !hasWarned && !(isBelow && isListOfNames)) { // a job may have removed the whole directory
+            hasWarned = true;
+            warn.accept(describe(line, hasBlanks, "keep passing"));
         }
-        hasWarned = true;
-        warn.accept(message);
+    }
+
+    private boolean wordsNameFiles(Line line) {
+        return Stream.of(line.content().latin1().strip().split("[ \t]+", -1))
+                .allMatch(word -> !word.isEmpty() && namesFile.test(line.replacing(new Bytes(word))));
     }
 
     /** Ignores the quotes in {@code it's} and in JSON objects, which nobody wants removed. */
@@ -71,23 +67,9 @@ public final class AmbiguityCheck implements LineSource {
         return text.startsWith("\"") || text.startsWith("'") || text.contains("\\ ") || text.contains("\\'");
     }
 
-    @Override
-    public long lineCount() {
-        return source.lineCount();
-    }
-
-    @Override
-    public boolean isCountFinal() {
-        return source.isCountFinal();
-    }
-
-    @Override
-    public long emptyLineCount() {
-        return source.emptyLineCount();
-    }
-
-    @Override
-    public void close() {
-        source.close();
+    private static String describe(Line line, boolean hasBlanks, String verb) {
+        return line.toShortString()
+                + (hasBlanks ? " has blanks, at which xargs would split it" : " has quotes or backslashes, which xargs would remove")
+                + "; use --split-words to do the same, or -d '\\n' to " + verb + " each line unchanged";
     }
 }

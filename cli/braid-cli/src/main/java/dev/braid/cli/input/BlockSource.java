@@ -102,11 +102,6 @@ public final class BlockSource implements LineSource {
     }
 
     @Override
-    public long emptyLineCount() {
-        return 0;
-    }
-
-    @Override
     public void close() {
         ahead.close();
         pool.cancel();

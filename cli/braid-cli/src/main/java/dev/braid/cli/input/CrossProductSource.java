@@ -8,9 +8,8 @@ import org.jspecify.annotations.Nullable;
  * Combines each line of one source with each line of another, like two nested loops. The inner lines are kept in memory; the outer source
  * may be long.
  */
-public final class CrossProductSource implements LineSource {
+public final class CrossProductSource extends DerivedSource {
 
-    private final LineSource outer;
     private final LineSource inner;
 
     // Used by the thread that takes lines.
@@ -19,28 +18,29 @@ public final class CrossProductSource implements LineSource {
     private int innerIndex;
 
     public CrossProductSource(LineSource outer, LineSource inner) {
-        this.outer = outer;
+        super(outer, inner);
         this.inner = inner;
     }
 
     @Override
     public @Nullable Line next() {
-        List<Line> lines = innerLines();
+        List<Line> lines = innerLines == null ? readInner() : innerLines;
+        innerLines = lines;
         if (lines.isEmpty()) {
             return null;
         }
         if (outerLine == null || innerIndex == lines.size()) {
-            outerLine = outer.next();
+            outerLine = source.next();
             innerIndex = 0;
         }
         return outerLine == null ? null : outerLine.with(lines.get(innerIndex++), (outerLine.number() - 1) * lines.size() + innerIndex);
     }
 
-    private List<Line> innerLines() {
-        if (innerLines == null) {
-            innerLines = readInner();
-        }
-        return innerLines;
+    @Override
+    public long lastGap() {
+        return innerLines == null || innerIndex < 2
+                ? source.lastGap()
+                : innerLines.get(innerIndex - 1).number() - innerLines.get(innerIndex - 2).number() - 1;
     }
 
     private List<Line> readInner() {
@@ -59,22 +59,6 @@ public final class CrossProductSource implements LineSource {
 
     @Override
     public long lineCount() {
-        return outer.lineCount() * inner.lineCount();
-    }
-
-    @Override
-    public boolean isCountFinal() {
-        return outer.isCountFinal() && inner.isCountFinal();
-    }
-
-    @Override
-    public long emptyLineCount() {
-        return outer.emptyLineCount() + inner.emptyLineCount();
-    }
-
-    @Override
-    public void close() {
-        outer.close();
-        inner.close();
+        return source.lineCount() * inner.lineCount();
     }
 }

@@ -75,7 +75,7 @@ final class CsvDetector {
         return hasSeparatorLine() ? "\n" : sample.toString();
     }
 
-    private boolean hasSeparatorLine() {
+    boolean hasSeparatorLine() {
         int end = SEPARATOR_LINE.length() + 1;
         return sample.length() == end + 1 && sample.indexOf(SEPARATOR_LINE) == 0 && CsvSyntax.isLineEnd(sample.charAt(end));
     }

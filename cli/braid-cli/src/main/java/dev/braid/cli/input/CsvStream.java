@@ -8,12 +8,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends each record of a table with a NUL, because the fields of a record may contain line breaks. Drops records whose fields are all
+ * Ends each record of a table with a NUL, because the fields of a record may contain line breaks. Empties records whose fields are all
  * blank, which is how spreadsheets write an empty row. For use by one thread at a time.
  */
 final class CsvStream extends ChunkStream {
 
-    static final Separator RECORD_END = Separator.NUL;
+    static final Separator RECORD_END = new Separator((byte) 0, Separator.Mode.RECORDS);
 
     private final InputStream text;
     private final Header header;
@@ -26,6 +26,11 @@ final class CsvStream extends ChunkStream {
     private long lineNumber = 1;
     private long quoteLineNumber;
     private boolean isEmptyRecord = true;
+    private byte previous;
+    private boolean hasColumns;
+
+    /** The record ends that are held back. In a table of several columns, empty lines at the end are not rows, and are dropped. */
+    private long pendingEnds;
 
     /** Set with the first record by the reading thread, before any other thread gets that record. */
     private volatile Optional<CsvSyntax> syntax;
@@ -53,6 +58,9 @@ final class CsvStream extends ChunkStream {
             int count = text.read(buffer);
             if (count < 0) {
                 requireClosedQuotes(current);
+                if (isEmptyRecord && undecided.size() > 0) {
+                    keep((byte) '\n', CsvSyntax.Kind.RECORD_END);
+                }
                 break;
             }
             endRecords(current, buffer, count);
@@ -79,6 +87,9 @@ final class CsvStream extends ChunkStream {
         CsvSyntax.Scanner started = found.new Scanner();
         byte[] sample = new Bytes(detector.sampledRows()).toArray();
         endRecords(started, sample, sample.length);
+        if (detector.hasSeparatorLine()) {
+            kept.reset(); // that line is not a row
+        }
         return started;
     }
 
@@ -88,6 +99,7 @@ final class CsvStream extends ChunkStream {
         for (int c = text.read(); c >= 0; c = text.read()) {
             boolean isSeparator = syntax.isEmpty() && CsvSyntax.USUAL.contains(new CsvSyntax((char) c));
             if (scan(skipping, isSeparator ? (byte) ',' : (byte) c) == CsvSyntax.Kind.RECORD_END) {
+                previous = (byte) c;
                 return;
             }
         }
@@ -118,15 +130,23 @@ final class CsvStream extends ChunkStream {
     }
 
     private void keep(byte b, CsvSyntax.Kind kind) throws IOException {
+        boolean isEnd = kind == CsvSyntax.Kind.RECORD_END;
+        pendingEnds += isEnd && !(previous == '\r' && b == '\n') ? 1 : 0; // CR CR LF, which Python writes on Windows, ends one record
+        previous = b;
+        hasColumns |= kind == CsvSyntax.Kind.FIELD_END;
+        boolean isEmptyLine = isEnd && isEmptyRecord && undecided.size() == 0;
+        for (; pendingEnds > 0 && !(isEmptyLine && hasColumns); pendingEnds--) {
+            kept.write(RECORD_END.character());
+        }
         if (isEmptyRecord && kind.isContent((char) (b & 0xff))) {
             isEmptyRecord = false;
             undecided.writeTo(kept);
         }
-        boolean isEnd = kind == CsvSyntax.Kind.RECORD_END;
-        (isEmptyRecord ? undecided : kept).write(isEnd ? RECORD_END.character() : b);
         if (isEnd) {
             isEmptyRecord = true;
             undecided.reset();
+        } else {
+            (isEmptyRecord ? undecided : kept).write(b);
         }
     }
 

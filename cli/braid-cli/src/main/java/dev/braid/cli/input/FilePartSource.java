@@ -130,11 +130,6 @@ public final class FilePartSource implements LineSource {
     }
 
     @Override
-    public long emptyLineCount() {
-        return 0;
-    }
-
-    @Override
     public void close() {
         isClosed = true;
     }

@@ -32,6 +32,8 @@ public record Grouping(int size, Expansion expansion, Splitting splitting, Ambig
     public enum Ambiguity {
         IGNORE,
         WARN_OF_QUOTES,
+        /** Warns only if every word of the line is an existing file. */
+        WARN_OF_FILE_LISTS,
         WARN,
         REFUSE
     }

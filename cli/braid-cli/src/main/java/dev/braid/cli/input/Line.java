@@ -46,6 +46,18 @@ public record Line(
         return arguments.isEmpty();
     }
 
+    /**
+     * Returns whether this is a row of only tabs, or a job made of such rows. They are skipped only after jobs are formed, because the job
+     * numbers and input ranges in stored job logs count them. Blocks have no arguments either, so the caller must rule them out.
+     */
+    public boolean isEmptyRow() {
+        return arguments.isEmpty();
+    }
+
+    public int inputCount() {
+        return batch.isPresent() ? batch.get().inputs().size() : 1;
+    }
+
     public Expansion expansion() {
         return batch.isPresent() ? batch.get().grouping().expansion() : Expansion.JOINED;
     }
@@ -81,7 +93,8 @@ public record Line(
     Line with(Line other, long newNumber) {
         Bytes bothContents = new Bytes(content.latin1() + " " + other.content.latin1());
         List<Bytes> names = columnNames.isEmpty() ? columnNames : concat(columnNames, other.columnNames);
-        return new Line(newNumber, bothContents, concat(arguments, other.arguments), names, readAt, problem, standardInput).withProblem(other.problem);
+        List<Bytes> both = isEmptyRow() || other.isEmptyRow() ? List.of() : concat(arguments, other.arguments);
+        return new Line(newNumber, bothContents, both, names, readAt, problem, standardInput).withProblem(other.problem);
     }
 
     private static List<Bytes> concat(List<Bytes> first, List<Bytes> second) {

@@ -53,6 +53,13 @@ public sealed interface LineFormat {
         public LineSource read(List<Bytes> lines, Header header, Consumer<String> warn) {
             return new MappedSource(ListSource.of(lines), new Splitter(column, warn)::split);
         }
+
+        /** Makes a row of only tabs an {@linkplain Line#isEmptyRow empty row}, if tabs separate the columns. */
+        public Line markIfEmpty(Line line) {
+            String row = line.content().latin1();
+            boolean isEmpty = row.isBlank() && row.contains("\t") && separator.isText() && column.matcher("\t").matches();
+            return isEmpty ? line.withArguments(List.of()) : line;
+        }
     }
 
     /**

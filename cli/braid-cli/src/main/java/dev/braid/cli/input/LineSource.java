@@ -13,9 +13,14 @@ public interface LineSource {
      */
     @Nullable Line next();
 
-    /** Returns true only if {@link #next} certainly has a line without waiting. Must be called by the thread that takes lines. */
+    /** Returns true only if a further line of the input has been read completely. Must be called by the thread that takes lines. */
     default boolean isReady() {
         return false;
+    }
+
+    /** Returns how many empty lines the last call of {@link #next} skipped. Must be called by the thread that takes lines. */
+    default long lastGap() {
+        return 0;
     }
 
     /** Returns the number of lines known so far, without skipped ones. */
@@ -25,7 +30,9 @@ public interface LineSource {
     boolean isCountFinal();
 
     /** Returns how many empty lines were skipped so far. */
-    long emptyLineCount();
+    default long emptyLineCount() {
+        return 0;
+    }
 
     /** Ends a wait for the next line and stops reading. */
     void close();

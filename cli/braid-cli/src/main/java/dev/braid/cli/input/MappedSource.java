@@ -1,38 +1,69 @@
 package dev.braid.cli.input;
 
-import java.util.function.UnaryOperator;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Changes each line of another source, as to split it into columns.
- *
- * @param change must keep the number of the line
- */
-public record MappedSource(LineSource lines, UnaryOperator<Line> change) implements LineSource {
+/** Changes, skips or rejects each line of another source. It can work ahead, so that an error usually precedes the first job. */
+public final class MappedSource extends DerivedSource {
+
+    private final Function<Line, @Nullable Line> change;
+    private final BooleanSupplier looksAhead;
+    private final AtomicLong skippedCount = new AtomicLong(); // incremented by the thread that takes lines
+
+    // Used by the thread that takes lines.
+    private final Queue<Line> ready = new ArrayDeque<>();
+    private @Nullable InputException error;
+
+    public MappedSource(LineSource source, Function<Line, @Nullable Line> change) {
+        this(source, change, () -> false);
+    }
+
+    /**
+     * @param change must keep the line's number; returns null to skip it as empty, or throws an {@link InputException} to end the input
+     * @param looksAhead decides after each line whether to process the next one too
+     */
+    public MappedSource(LineSource source, Function<Line, @Nullable Line> change, BooleanSupplier looksAhead) {
+        super(source);
+        this.change = change;
+        this.looksAhead = looksAhead;
+    }
 
     @Override
     public @Nullable Line next() {
-        Line line = lines.next();
-        return line == null ? null : change.apply(line);
+        if (!ready.isEmpty()) {
+            return ready.remove();
+        }
+        if (error != null) {
+            throw error; // later lines may be mispaired, so they must not even be reported as skipped
+        }
+        try {
+            Line line;
+            while ((ready.isEmpty() || looksAhead.getAsBoolean()) && (line = source.next()) != null) {
+                Line changed = change.apply(line);
+                if (changed == null) {
+                    skippedCount.incrementAndGet();
+                } else {
+                    ready.add(changed);
+                }
+            }
+        } catch (InputException e) {
+            error = e;
+            throw e;
+        }
+        return ready.poll();
     }
 
     @Override
     public long lineCount() {
-        return lines.lineCount();
-    }
-
-    @Override
-    public boolean isCountFinal() {
-        return lines.isCountFinal();
+        return source.lineCount() - skippedCount.get();
     }
 
     @Override
     public long emptyLineCount() {
-        return lines.emptyLineCount();
-    }
-
-    @Override
-    public void close() {
-        lines.close();
+        return source.emptyLineCount() + skippedCount.get();
     }
 }

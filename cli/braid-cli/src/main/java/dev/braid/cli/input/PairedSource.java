@@ -2,37 +2,61 @@ package dev.braid.cli.input;
 
 import org.jspecify.annotations.Nullable;
 
-/** Pairs the lines of two sources by number, up to the end of the shorter one. */
-public final class PairedSource implements LineSource {
+/** Pairs the lines of two sources, up to the end of the shorter one. */
+public final class PairedSource extends DerivedSource {
 
     private final LineSource first;
     private final LineSource second;
 
-    /** The number of pairs taken. Used by the thread that takes lines. */
+    /** In a table, an empty row must not have a partner even if it is at the end. In a plain list, it is just a stray newline there. */
+    private final boolean isTable;
+
+    // Used by the thread that takes lines. The position also counts empty lines.
     private long pairCount;
+    private long position;
+    private long lastGap;
 
     public PairedSource(LineSource first, LineSource second) {
+        this(first, second, new LineFormat.Whole(Separator.NEWLINE));
+    }
+
+    public PairedSource(LineSource first, LineSource second, LineFormat format) {
+        super(first, second);
         this.first = first;
         this.second = second;
+        this.isTable = format instanceof LineFormat.Table;
     }
 
     /** @throws InputException also if only one line of a pair is empty and was skipped: all following lines would get the wrong partner */
     @Override
     public @Nullable Line next() {
-        if (isCountFinal() && pairCount == lineCount()) {
+        lastGap = 0;
+        if (!(isTable && emptyLineCount() > 0) && isCountFinal() && pairCount == lineCount()) {
             return null; // do not wait for a line without a partner
         }
         Line line = first.next();
-        Line partner = line == null ? null : second.next();
+        Line partner = line != null || (isTable && first.lastGap() > 0) ? second.next() : null;
+        Line earlier = first.lastGap() < second.lastGap() ? line : partner;
+        if (first.lastGap() != second.lastGap() && (isTable ? earlier != null : partner != null)) {
+            throw unpaired(position + Math.min(first.lastGap(), second.lastGap()) + 1, "from both");
+        }
         if (line == null || partner == null) {
             return null;
         }
-        if (line.number() != partner.number()) {
-            throw new InputException("line " + Math.min(line.number(), partner.number())
-                    + " cannot be paired: it is empty in only one of the lists; fill it in, or delete it from both");
-        }
         pairCount++;
+        lastGap = first.lastGap();
+        position += lastGap + 1;
         return line.with(partner, line.number());
+    }
+
+    static InputException unpaired(long line, String deletion) {
+        return new InputException(
+                "line " + line + " cannot be paired: it is empty in only one of the lists; fill it in, or delete it " + deletion);
+    }
+
+    @Override
+    public long lastGap() {
+        return lastGap;
     }
 
     @Override
@@ -42,18 +66,7 @@ public final class PairedSource implements LineSource {
 
     @Override
     public boolean isCountFinal() {
-        boolean isFirstShorter = first.lineCount() <= second.lineCount();
-        return isFirstShorter ? first.isCountFinal() : second.isCountFinal();
-    }
-
-    @Override
-    public long emptyLineCount() {
-        return first.emptyLineCount() + second.emptyLineCount();
-    }
-
-    @Override
-    public void close() {
-        first.close();
-        second.close();
+        // Each count must be read after the flag that makes it final, or a source that finishes in between would look like the shorter.
+        return sources.stream().anyMatch(list -> list.isCountFinal() && list.lineCount() == lineCount());
     }
 }

@@ -11,6 +11,8 @@ public record Separator(byte character, Mode mode) {
     public enum Mode {
         /** Every byte counts. */
         BINARY,
+        /** Like {@link #BINARY}, but empty lines are dropped and get no number. */
+        RECORDS,
         /** Byte-order marks, carriage returns before newlines and empty lines are dropped. */
         TEXT,
         /** Like {@link #TEXT}, but carriage returns end the lines if the input has no newline. */
@@ -18,6 +20,6 @@ public record Separator(byte character, Mode mode) {
     }
 
     boolean isText() {
-        return mode != Mode.BINARY;
+        return mode == Mode.TEXT || mode == Mode.TEXT_WITH_CR_FALLBACK;
     }
 }

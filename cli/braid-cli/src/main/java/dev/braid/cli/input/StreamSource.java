@@ -51,6 +51,7 @@ public final class StreamSource implements LineSource {
     private @Nullable Chunk chunk;
     private int position;
     private long number;
+    private long lastGap;
 
     /**
      * Starts to read.
@@ -109,7 +110,7 @@ public final class StreamSource implements LineSource {
         for (int start = 0; start < text.length(); ) {
             int end = text.indexOf(Byte.toUnsignedInt(separator.character()), start);
             if (isAtLineStart) {
-                boolean isSkipped = end == start && separator.isText();
+                boolean isSkipped = end == start && separator.mode() != Separator.Mode.BINARY;
                 lines += isSkipped ? 0 : 1;
                 empty += isSkipped ? 1 : 0;
             }
@@ -147,11 +148,17 @@ public final class StreamSource implements LineSource {
 
     @Override
     public @Nullable Line next() {
-        Line line;
-        do {
-            line = line();
-        } while (line != null && separator.isText() && line.content().latin1().isEmpty());
+        Line line = line();
+        for (lastGap = 0; line != null && separator.mode() != Separator.Mode.BINARY && line.content().latin1().isEmpty(); line = line()) {
+            lastGap++;
+            number -= separator.isText() ? 0 : 1;
+        }
         return line;
+    }
+
+    @Override
+    public long lastGap() {
+        return lastGap;
     }
 
     @Override

@@ -10,9 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Splits lines as POSIX specifies for {@code xargs}: at blanks, except within single or double quotes and after a backslash. Each result
  * has the number of the line on which it starts.
  */
-public final class WordSource implements LineSource {
+public final class WordSource extends DerivedSource {
 
-    private final LineSource source;
     private final Grouping.Splitting splitting;
 
     /** The number of results returned, and whether there are no more; written by the thread that takes lines. */
@@ -26,7 +25,7 @@ public final class WordSource implements LineSource {
     private int position;
 
     public WordSource(LineSource source, Grouping.Splitting splitting) {
-        this.source = source;
+        super(source);
         this.splitting = splitting;
     }
 
@@ -119,15 +118,5 @@ public final class WordSource implements LineSource {
     @Override
     public boolean isCountFinal() {
         return isExhausted;
-    }
-
-    @Override
-    public long emptyLineCount() {
-        return source.emptyLineCount();
-    }
-
-    @Override
-    public void close() {
-        source.close();
     }
 }

@@ -152,7 +152,7 @@ public enum RunOption {
     IGNORED(Section.OTHER, flag("--gnu --keep-order --will-cite", "ignored, for compatibility with GNU parallel")
             .withAliases("-r", "--no-run-if-empty", "--norunifempty", "--bar", "--eta", "--group", "--keeporder", "--silent", "--willcite",
                     "--no-notice", "--nonotice", "--nn", "--plain", "--cleanup")),
-    HELP(Section.OTHER, SubcommandOptions.HELP);
+    HELP(Section.OTHER, SubcommandOptions.HELP.withDetails("-h shows only the common options"));
 
     /** A group of options in the help. */
     public enum Section {

@@ -8,8 +8,11 @@ import dev.braid.cli.input.Grouping.Splitting;
 import dev.braid.cli.option.CommandArguments;
 import dev.braid.cli.option.CommandArguments.GivenOption;
 import dev.braid.cli.option.RunOption;
+import dev.braid.cli.program.ProgramTable;
+import dev.braid.cli.program.Trait;
 import dev.braid.cli.script.Expansion;
 import dev.braid.cli.template.PlaceholderParser;
+import dev.braid.cli.text.Bytes;
 import java.util.List;
 import java.util.Optional;
 
@@ -110,7 +113,11 @@ final class GroupingParser {
             return Ambiguity.WARN_OF_QUOTES;
         }
         if (count.filter(given -> isKnownToXargs(given) && !given.value().equals("0")).isEmpty()) {
-            return Ambiguity.IGNORE;
+            String command = Bytes.join(args.operands()).latin1();
+            boolean maySplitItself = command.contains("$") || ProgramTable.mentionedIn(command)
+                    .anyMatch(program -> program.has(Trait.SHELL) || program.has(Trait.JOINS_CODE) || program.has(Trait.OWN_PLACEHOLDERS));
+            boolean ignoresLine = count.filter(given -> given.value().equals("0")).isPresent();
+            return maySplitItself || ignoresLine ? Ambiguity.IGNORE : Ambiguity.WARN_OF_FILE_LISTS;
         }
         return size == 1 ? Ambiguity.WARN : Ambiguity.REFUSE;
     }

@@ -11,11 +11,12 @@ import java.util.regex.Pattern;
  * @param event which lines count
  * @param threshold the number or percentage of these lines; a number is at least 1
  * @param isPercentage whether {@code threshold} is a percentage of all lines
+ * @param isDefault whether no option has chosen this policy
  */
-public record HaltPolicy(Effect effect, Event event, double threshold, boolean isPercentage) {
+public record HaltPolicy(Effect effect, Event event, double threshold, boolean isPercentage, boolean isDefault) {
 
-    static final HaltPolicy NOW = new HaltPolicy(Effect.NOW, Event.FAIL, 1, false);
-    static final HaltPolicy NEVER = new HaltPolicy(Effect.NEVER, Event.FAIL, 1, false);
+    static final HaltPolicy DEFAULT = new HaltPolicy(Effect.NOW, Event.FAIL, 1, false, true);
+    static final HaltPolicy NEVER = new HaltPolicy(Effect.NEVER, Event.FAIL, 1, false, false);
 
     private static final Pattern SYNTAX = Pattern.compile("(now|soon|never)(?:,(fail|success|done)=(\\d{1,9}(?:\\.\\d{1,9})?)(%?))?");
 
@@ -67,12 +68,13 @@ public record HaltPolicy(Effect effect, Event event, double threshold, boolean i
         }
         Effect effect = Effect.valueOf(match.group(1).toUpperCase(Locale.ROOT));
         if (match.group(2) == null) {
-            return Optional.of(new HaltPolicy(effect, Event.FAIL, 1, false));
+            return Optional.of(new HaltPolicy(effect, Event.FAIL, 1, false, false));
         }
         Event event = Event.valueOf(match.group(2).toUpperCase(Locale.ROOT));
         double threshold = Double.parseDouble(match.group(3));
         boolean isPercentage = !match.group(4).isEmpty();
         boolean isPossible = isPercentage ? threshold > 0 && threshold <= 100 : threshold >= 1 && threshold == Math.rint(threshold);
-        return Optional.of(new HaltPolicy(effect, event, threshold, isPercentage)).filter(_ -> isPossible && effect != Effect.NEVER);
+        return Optional.of(new HaltPolicy(effect, event, threshold, isPercentage, false))
+                .filter(_ -> isPossible && effect != Effect.NEVER);
     }
 }

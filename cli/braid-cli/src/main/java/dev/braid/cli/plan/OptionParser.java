@@ -219,7 +219,7 @@ public final class OptionParser {
     private HaltPolicy halt() throws UsageException {
         Optional<GivenOption> given = args.last(RunOption.HALT);
         if (given.isEmpty()) {
-            return args.has(RunOption.KEEP_GOING) ? HaltPolicy.NEVER : HaltPolicy.NOW;
+            return args.has(RunOption.KEEP_GOING) ? HaltPolicy.NEVER : HaltPolicy.DEFAULT;
         }
         HaltPolicy halt = HaltPolicy.parse(given.get().value()).orElseThrow(() -> given.get().invalidChoice(
                 "must be one of now, soon, never; now and soon can wait for several failures, as in soon,fail=3 or soon,fail=10%, "

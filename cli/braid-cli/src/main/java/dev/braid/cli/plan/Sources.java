@@ -9,6 +9,7 @@ import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.LineFormat;
 import dev.braid.cli.input.LineSource;
 import dev.braid.cli.input.LinkedSource;
+import dev.braid.cli.input.MappedSource;
 import dev.braid.cli.input.PairedSource;
 import dev.braid.cli.os.FdInput;
 import dev.braid.cli.text.Bytes;
@@ -33,13 +34,13 @@ public record Sources(List<Part> parts, LineFormat format, Header header, boolea
     sealed interface Origin {
 
         /** Opens the origin and starts to read. */
-        LineSource open(Console console, LineFormat format, Header header);
+        LineSource open(Console console, LineFormat format, Header header, Consumer<String> warn);
 
         record StandardInput() implements Origin {
 
             @Override
-            public LineSource open(Console console, LineFormat format, Header header) {
-                return format.read(console.in(), header, warnings(console));
+            public LineSource open(Console console, LineFormat format, Header header, Consumer<String> warn) {
+                return format.read(console.in(), header, warn);
             }
         }
 
@@ -47,8 +48,8 @@ public record Sources(List<Part> parts, LineFormat format, Header header, boolea
 
             /** @throws InputException if the file cannot be read */
             @Override
-            public LineSource open(Console console, LineFormat format, Header header) {
-                return format.read(read(), header, warnings(console));
+            public LineSource open(Console console, LineFormat format, Header header, Consumer<String> warn) {
+                return format.read(read(), header, warn);
             }
 
             InputStream read() {
@@ -63,14 +64,10 @@ public record Sources(List<Part> parts, LineFormat format, Header header, boolea
         record Arguments(List<Bytes> lines) implements Origin {
 
             @Override
-            public LineSource open(Console console, LineFormat format, Header header) {
+            public LineSource open(Console console, LineFormat format, Header header, Consumer<String> warn) {
                 int skipped = header.skipsFirstLine() && !lines.isEmpty() ? 1 : 0;
-                return format.read(lines.subList(skipped, lines.size()), header, warnings(console));
+                return format.read(lines.subList(skipped, lines.size()), header, warn);
             }
-        }
-
-        private static Consumer<String> warnings(Console console) {
-            return message -> console.printError("braid run: " + message);
         }
     }
 
@@ -102,7 +99,7 @@ public record Sources(List<Part> parts, LineFormat format, Header header, boolea
      *
      * @throws InputException if a file cannot be read
      */
-    public LineSource open(Console console) {
+    public LineSource open(Console console, Consumer<String> warn) {
         if (hasStandardInput() && console.terminals().in()) {
             console.printError("braid run: reading input from the terminal; press Ctrl-D to finish (see braid run --help for -a and :::)");
         }
@@ -110,10 +107,15 @@ public record Sources(List<Part> parts, LineFormat format, Header header, boolea
             return blocks.get().open(parts.getFirst().origin(), console);
         }
         List<LineSource> groups = new ArrayList<>();
-        for (Part part : parts) {
-            LineSource lines = part.origin().open(console, format, groups.isEmpty() ? header : header.withoutSkipping());
+        for (int i = 0; i < parts.size(); i++) {
+            Part part = parts.get(i);
+            LineSource lines = part.origin().open(console, format, groups.isEmpty() ? header : header.withoutSkipping(), warn);
+            boolean hasPartner = (isLinked && parts.size() > 1) || parts.stream().skip(i).limit(2).anyMatch(Part::isPaired);
+            if (format instanceof LineFormat.Columns columns && !hasPartner && !(part.origin() instanceof Origin.Arguments)) {
+                lines = new MappedSource(lines, columns::markIfEmpty);
+            }
             LineSource source = header.isPresent() ? new HeaderSource(lines) : lines;
-            groups.add(part.isPaired() ? new PairedSource(groups.removeLast(), source) : source);
+            groups.add(part.isPaired() ? new PairedSource(groups.removeLast(), source, format) : source);
         }
         return isLinked && groups.size() > 1 ? new LinkedSource(groups) : groups.stream().reduce(CrossProductSource::new).orElseThrow();
     }

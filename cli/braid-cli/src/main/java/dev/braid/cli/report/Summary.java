@@ -2,6 +2,7 @@ package dev.braid.cli.report;
 
 import dev.braid.Observer;
 import dev.braid.cli.input.Input;
+import dev.braid.cli.input.Line;
 import dev.braid.cli.task.LineOutcome;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.cli.task.TaskTrace;
@@ -32,22 +33,31 @@ public final class Summary {
             return style.faint("braid run: no jobs to run" + skippedLines());
         }
         String text = "braid run: " + counts(counts) + notStarted(counts) + skippedLines() + " in " + DurationText.format(duration);
-        return tally.hasFailures() ? style.failure(text + ": " + tally.failedLines() + failuresByMember()) : style.success(text);
+        String inputs = tally.endedInputs() > counts.ended() ? " (" + tally.endedInputs() + " inputs)" : "";
+        return tally.hasFailures() ? style.failure(text + ": " + tally.failedLines() + failuresByMember()) : style.success(text + inputs);
     }
 
     /** Returns the summary of a run that was stopped because it had failed. */
     public String stopped(String reason, Duration duration) {
-        return style.failure(describeStop(reason, duration) + failuresByMember());
+        return style.failure(describeStop(reason, duration, "") + failuresByMember());
+    }
+
+    /** Like {@link #stopped}, but suggests -k. Blocks always get the hint, because grep fails for any block without a match. */
+    public String stoppedByDefault(String reason, Duration duration, Line failed) {
+        boolean wouldHelp = failed.isBlock() || tally.counts().of(LineOutcome.CANCELLED) > 0 || !tally.hasStartedAll(input);
+        String hint = wouldHelp ? "; use -k or --keep-going to run all jobs" : "";
+        return style.failure(describeStop(reason, duration, hint) + failuresByMember());
     }
 
     /** Returns the summary of a run that was stopped because it had enough. */
     public String satisfied(String reason, Duration duration) {
-        return style.success(describeStop(reason, duration));
+        return style.success(describeStop(reason, duration, ""));
     }
 
-    private String describeStop(String reason, Duration duration) {
+    private String describeStop(String reason, Duration duration, String advice) {
         Tally.Counts counts = tally.counts();
-        return "braid run: " + reason + ": " + counts(counts) + notStarted(counts) + skippedLines() + " (" + DurationText.format(duration) + ")";
+        return "braid run: " + reason + ": " + counts(counts) + notStarted(counts) + skippedLines()
+                + " (" + DurationText.format(duration) + advice + ")";
     }
 
     /** Returns the summary as data for a trace. */

@@ -41,6 +41,7 @@ public final class Tally {
 
     // All guarded by this.
     private long started;
+    private long endedInputs;
     private final Map<LineOutcome, Long> byOutcome = new EnumMap<>(LineOutcome.class);
     private final NavigableMap<Long, String> failedLines = new TreeMap<>(); // descriptions, because a job's inputs may be large
     private final Map<String, Long> failuresByMember = new TreeMap<>();
@@ -52,6 +53,7 @@ public final class Tally {
     /** Counts a finished line; {@code member} is empty unless it ran on a cluster. */
     public synchronized void countEnded(Line line, LineOutcome outcome, String member) {
         byOutcome.merge(outcome, 1L, Long::sum);
+        endedInputs += line.inputCount();
         countAtMember(outcome, member, 1);
         if (outcome.isFailure() && failedLines.size() < MAX_KEPT) {
             failedLines.put(line.number(), line.toShortString());
@@ -66,6 +68,7 @@ public final class Tally {
     /** Takes back {@link #countEnded} for a line that is retried. */
     public synchronized void uncountEnded(Line line, LineOutcome outcome, String member) {
         byOutcome.merge(outcome, -1L, Long::sum);
+        endedInputs -= line.inputCount();
         countAtMember(outcome, member, -1);
         failedLines.remove(line.number());
     }
@@ -75,6 +78,11 @@ public final class Tally {
             failuresByMember.merge(member, change, Long::sum);
             failuresByMember.remove(member, 0L);
         }
+    }
+
+    /** Returns the number of inputs in the jobs that have finished. */
+    public synchronized long endedInputs() {
+        return endedInputs;
     }
 
     public synchronized boolean hasStartedAll(Input input) {

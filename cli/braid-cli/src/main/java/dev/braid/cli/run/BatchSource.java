@@ -1,6 +1,7 @@
 package dev.braid.cli.run;
 
 import dev.braid.cli.input.Batch;
+import dev.braid.cli.input.DerivedSource;
 import dev.braid.cli.input.Grouping;
 import dev.braid.cli.input.Line;
 import dev.braid.cli.input.LineSource;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Combines inputs into jobs. A job is ready as soon as it is full, so a slow producer delays it no more than with {@code xargs}. With
  * {@code -X}, once the number of inputs is known, the remaining ones are divided so that all slots get the same share.
  */
-final class BatchSource implements LineSource {
+final class BatchSource extends DerivedSource {
 
     /** Up to this many inputs per job probably belong together, as a source and its target do, so they are never separated. */
     private static final int MAX_TUPLE_SIZE = 16;
@@ -33,7 +34,6 @@ final class BatchSource implements LineSource {
     /** The jobs and inputs returned so far. */
     private record Progress(long jobs, long inputs) {}
 
-    private final LineSource source;
     private final Grouping grouping;
     private final JobCommand command;
     private final ArgumentLimit limit;
@@ -52,7 +52,7 @@ final class BatchSource implements LineSource {
     private int jobsLeftInRound;
 
     BatchSource(LineSource source, Grouping grouping, JobCommand command, ArgumentLimit limit, IntSupplier slots, LoggedBatches logged) {
-        this.source = source;
+        super(source);
         this.grouping = grouping;
         this.command = command;
         this.limit = limit;
@@ -177,11 +177,6 @@ final class BatchSource implements LineSource {
     @Override
     public boolean isCountFinal() {
         return source.isCountFinal() && (grouping.size() != Grouping.AS_MANY_AS_FIT || progress.inputs() >= source.lineCount());
-    }
-
-    @Override
-    public long emptyLineCount() {
-        return source.emptyLineCount();
     }
 
     @Override

@@ -12,13 +12,9 @@ import dev.braid.cli.console.ExitStatus;
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.console.Version;
 import dev.braid.cli.help.Help;
-import dev.braid.cli.input.AmbiguityCheck;
 import dev.braid.cli.input.Grouping;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.input.InputException;
-import dev.braid.cli.input.LineSource;
-import dev.braid.cli.input.MappedSource;
-import dev.braid.cli.input.WordSource;
 import dev.braid.cli.option.Subcommand;
 import dev.braid.cli.os.Environment;
 import dev.braid.cli.output.OutputException;
@@ -33,7 +29,6 @@ import dev.braid.cli.process.ProgramFinder;
 import dev.braid.cli.process.SpawnException;
 import dev.braid.cli.report.JsonReport;
 import dev.braid.cli.report.LineReport;
-import dev.braid.cli.report.LoggedBatches;
 import dev.braid.cli.report.Report;
 import dev.braid.cli.report.Summary;
 import dev.braid.cli.report.Tags;
@@ -43,7 +38,6 @@ import dev.braid.cli.task.LineRunner;
 import dev.braid.cli.task.LocalProcessRunner;
 import dev.braid.cli.task.ProcessRunner;
 import dev.braid.cli.template.JobCommand;
-import dev.braid.cli.template.Template;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.Invocation;
 import dev.braid.cli.trace.EndedRun;
@@ -95,7 +89,9 @@ public final class RunCommand {
      */
     public static int run(List<Bytes> args, Console console) throws UsageException {
         Optional<RunOptions> options = OptionParser.parse(args, console);
-        return options.isEmpty() ? console.print(Help.text(Subcommand.RUN)) : new RunCommand(args, console, options.get()).execute();
+        return options.isEmpty()
+                ? console.print(args.contains(Bytes.of("-h")) ? Help.RUN_SUMMARY : Help.text(Subcommand.RUN))
+                : new RunCommand(args, console, options.get()).execute();
     }
 
     private int execute() throws UsageException {
@@ -104,9 +100,11 @@ public final class RunCommand {
             if (!options.isDryRun()) {
                 FileConflicts.check(options, arguments, console);
             }
-            try (RecordFiles files = RecordFiles.open(options, command, screen);
-                    Input input = input(command, files)) {
-                return options.isDryRun() ? dryRun(command, input, files) : run(command, input, files);
+            try (RecordFiles files = RecordFiles.open(options, command, screen)) {
+                var reader = new JobReader(options, command, files, console, text -> screen.printError("braid run: " + text));
+                try (Input input = reader.jobs(arguments, ArgumentLimit.of(location()), () -> slots)) {
+                    return options.isDryRun() ? dryRun(command, input, files) : run(command, reader, input, files);
+                }
             }
         } catch (SpawnException e) {
             console.printError("braid run: " + e.getMessage());
@@ -121,25 +119,6 @@ public final class RunCommand {
             console.printError("braid run: " + e.getMessage());
             return ExitStatus.FAILED;
         }
-    }
-
-    private Input input(JobCommand command, RecordFiles files) throws UsageException {
-        Optional<Template> tagString = options.output().tagString();
-        LineSource source = files.verified(grouped(options.sources().open(console), command, files.loggedBatches()), arguments);
-        var lines = new MappedSource(source, line -> command.checkText(tagString, command.check(line)));
-        return new Input(lines, line -> files.isDone(line) && files.unprintedResult(line).isEmpty());
-    }
-
-    private LineSource grouped(LineSource lines, JobCommand command, LoggedBatches logged) {
-        Grouping grouping = options.sources().grouping();
-        LineSource inputs = grouping.splitting() == Grouping.Splitting.NONE ? lines : new WordSource(lines, grouping.splitting());
-        if (grouping.ambiguity() != Grouping.Ambiguity.IGNORE) {
-            inputs = new AmbiguityCheck(
-                    inputs, grouping.ambiguity(), logged.lastInput(), command::namesFile, text -> screen.printError("braid run: " + text));
-        }
-        return grouping.formsBatches()
-                ? new BatchSource(inputs, grouping, command, ArgumentLimit.of(location()), () -> slots, logged)
-                : inputs;
     }
 
     private JobCommand.Location location() {
@@ -169,7 +148,7 @@ public final class RunCommand {
         return status;
     }
 
-    private int run(JobCommand command, Input input, RecordFiles files) throws UsageException {
+    private int run(JobCommand command, JobReader reader, Input input, RecordFiles files) throws UsageException {
         options.pace().room().check(console.machine());
         try (ScratchSpace scratch = new ScratchSpace(console.temporaryFolder());
                 Processes processes = new Processes(programs, options.limits().grace());
@@ -177,7 +156,9 @@ public final class RunCommand {
                 RunViews _ = views) {
             Report report = files.withResultFiles(report(scratch, files));
             RunCanceller canceller = new RunCanceller(console, screen, processes, runner, scratch);
-            progressForm().ifPresent(form -> views.addProgress(form, options.output().delivery(), console));
+            progressForm().map(form -> views.addProgress(form, options.output().delivery(), console))
+                    .filter(_ -> options.sources().grouping().size() == Grouping.AS_MANY_AS_FIT)
+                    .ifPresent(progress -> progress.countInputs(tally::endedInputs, reader::inputTotal));
             views.open(options.views(), canceller);
             files.openJobLog(); // last, because this empties the file
             return runLines(command, input, runner, report, files, canceller);
@@ -323,9 +304,10 @@ public final class RunCommand {
         }
         files.warnOfSkippedFailures();
         String stop = result.reason() + result.detail();
-        if (result.exitStatus() != ExitStatus.OK && !stop.isEmpty()) {
+        if (options.halt().isDefault() && result.decisiveFailure().isPresent()) {
+            screen.printError(summary.stoppedByDefault(stop, duration, result.decisiveFailure().get().line()));
+        } else if (result.exitStatus() != ExitStatus.OK && !stop.isEmpty()) {
             screen.printError(summary.stopped(stop, duration));
-            result.hint().ifPresent(screen::printError);
         } else if (result.exitStatus() != ExitStatus.OK || isSummaryWanted()) {
             screen.printError(stop.isEmpty() ? summary.complete(duration) : summary.satisfied(stop, duration));
         }

@@ -7,7 +7,6 @@ import dev.braid.cli.console.ExitStatus;
 import dev.braid.cli.input.InputException;
 import dev.braid.cli.os.Signal;
 import dev.braid.cli.output.OutputException;
-import dev.braid.cli.task.LineOutcome;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.cli.text.DurationText;
 import java.time.Duration;
@@ -107,15 +106,6 @@ record RunResult(int exitStatus, End end, String reason, String detail, Optional
 
     private static RunResult stopped(int exitStatus, End end, String reason) {
         return new RunResult(exitStatus, end, reason, "", Optional.empty());
-    }
-
-    /** Returns advice to print after the summary. It goes by the exit status, because a script or function may hide the call of grep. */
-    Optional<String> hint() {
-        return decisiveFailure
-                .filter(failure -> failure.line().isBlock() && failure.outcome() == LineOutcome.FAILED)
-                .flatMap(TaskResult::terminationIfAny)
-                .filter(termination -> termination.exitStatus() == 1)
-                .map(_ -> "braid run: if exit status 1 only means no match, as with grep, use --keep-going to process every block");
     }
 
     /** Returns whether nothing is reported, because the reader of the output is gone. */

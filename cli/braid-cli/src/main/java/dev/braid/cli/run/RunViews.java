@@ -53,7 +53,7 @@ final class RunViews implements AutoCloseable {
     }
 
     /** Shows progress in this form. */
-    void addProgress(ProgressForm form, Delivery delivery, Console console) {
+    TerminalProgress addProgress(ProgressForm form, Delivery delivery, Console console) {
         var terminal = new TerminalProgress(
                 new ScreenStatus(screen, console.columns()),
                 form,
@@ -65,6 +65,7 @@ final class RunViews implements AutoCloseable {
         }
         progress = Optional.of(terminal);
         views.add(terminal);
+        return terminal;
     }
 
     /** Opens the files and the page, and prints the page's address. */

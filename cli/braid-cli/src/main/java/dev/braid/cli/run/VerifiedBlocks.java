@@ -1,6 +1,7 @@
 package dev.braid.cli.run;
 
 import dev.braid.cli.console.UsageException;
+import dev.braid.cli.input.DerivedSource;
 import dev.braid.cli.input.FilePartSource;
 import dev.braid.cli.input.InputException;
 import dev.braid.cli.input.Line;
@@ -22,11 +23,10 @@ import org.jspecify.annotations.Nullable;
  * The blocks of a run with a job log. A resumed run skips blocks by number, which loses input unless the numbers still mean the same
  * bytes. So the options and the parts of a file are verified before any job starts, and the blocks of a stream as they arrive.
  */
-final class VerifiedBlocks implements LineSource {
+final class VerifiedBlocks extends DerivedSource {
 
     private static final String REMEDY = "; use the input and block options of the earlier run, or start a new job log";
 
-    private final LineSource source;
     private final String options;
     private final EarlierRun earlier;
     private final LoggedBlocks logged;
@@ -40,7 +40,7 @@ final class VerifiedBlocks implements LineSource {
     private boolean hasWarned;
 
     private VerifiedBlocks(LineSource source, BlockLayout layout, EarlierRun earlier, Screen screen) {
-        this.source = source;
+        super(source);
         this.options = layout.describe(source);
         this.earlier = earlier;
         this.logged = earlier.blocks();
@@ -145,25 +145,5 @@ final class VerifiedBlocks implements LineSource {
     /** Returns the note for the log entry of a block, once. May be called by any thread. */
     Optional<BlockNote> takeNote(Line block) {
         return Optional.ofNullable(notes.remove(block.number()));
-    }
-
-    @Override
-    public long lineCount() {
-        return source.lineCount();
-    }
-
-    @Override
-    public boolean isCountFinal() {
-        return source.isCountFinal();
-    }
-
-    @Override
-    public long emptyLineCount() {
-        return source.emptyLineCount();
-    }
-
-    @Override
-    public void close() {
-        source.close();
     }
 }

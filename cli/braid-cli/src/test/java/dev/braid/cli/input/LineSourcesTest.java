@@ -12,6 +12,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Sources that combine, pair and split lines. */
@@ -30,6 +31,40 @@ class LineSourcesTest {
     void paired_lines_stay_together_to_the_end_of_the_shorter_list() {
         assertThat(shown(new PairedSource(text("a\n\nc\n\n"), text("1\n\n3\n4\n5\n")))).containsExactly("1 a 1", "3 c 3");
         assertThat(shown(new PairedSource(text("a\nb\n"), text("1\n\n\n")))).containsExactly("1 a 1");
+    }
+
+    @Test
+    void no_pair_is_lost_if_one_list_is_read_while_the_counts_are_compared() {
+        assertThat(shown(new PairedSource(new LateSource(true, "a"), new LateSource(false, "1")))).containsExactly("1 a 1");
+    }
+
+    /** A list that is counted only when a line is taken, or optionally at the moment when it is asked whether its count is final. */
+    private static final class LateSource extends DerivedSource {
+
+        private final boolean finishesWhenAsked;
+        private boolean isRead;
+
+        LateSource(boolean finishesWhenAsked, String line) {
+            super(list(line));
+            this.finishesWhenAsked = finishesWhenAsked;
+        }
+
+        @Override
+        public @Nullable Line next() {
+            isRead = true;
+            return source.next();
+        }
+
+        @Override
+        public long lineCount() {
+            return isRead ? source.lineCount() : 0;
+        }
+
+        @Override
+        public boolean isCountFinal() {
+            isRead |= finishesWhenAsked;
+            return isRead;
+        }
     }
 
     @Test

@@ -88,6 +88,18 @@ class ProgressModeTest {
     }
 
     @Test
+    void with_X_a_resumed_run_counts_only_the_remaining_inputs() throws UsageException {
+        String log = folder.resolve("log").toString();
+        Command.reading(numbers(1, 4)).run("--joblog", log, "-X", "-j2", "true");
+
+        String err = untilSeen("3/6 inputs done, 1 job running", numbers(1, 10))
+                .run("--joblog", log, "--resume", "--progress", "plain", "-X", "-j2", "[ {#} = 3 ] || " + wait + "; : {}")
+                .err();
+
+        assertThat(err).contains("3/6 inputs done, 1 job running").containsPattern("2 done, .* \\(6 inputs\\)");
+    }
+
+    @Test
     void progress_without_a_mode_draws_a_bar_on_a_terminal() throws UsageException {
         assertThat(untilSeen("running", "1\n").atTerminal().run("--progress", "sh", "-c", wait).err()).contains("\r" + ESCAPE + "K");
     }

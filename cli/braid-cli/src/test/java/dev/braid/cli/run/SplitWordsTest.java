@@ -3,8 +3,10 @@ package dev.braid.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.braid.cli.run.Command.Result;
+import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +76,68 @@ class SplitWordsTest {
         assertThat(Command.reading("a b\n").runLine(command)).isEqualTo(new Result(0, "", ""));
         assertThat(file).doesNotExist();
         assertThat(Command.reading("a b\n").runLine(command)).isEqualTo(new Result(0, "", ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-X", "-N2"})
+    void a_line_whose_words_all_name_files_causes_one_warning(String options) throws Exception {
+        Files.createFile(directory.resolve("a"));
+        Files.createFile(directory.resolve("b"));
+
+        Result result = Command.reading("a b\nb\ta \n").runLine("--wd " + directory + " " + options + " true");
+
+        assertThat(result.status()).isZero();
+        assertThat(result.err()).hasLineCount(1).contains("line 1", "--split-words");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, a c", "true, a a", "true, ' '", "-0 true, a b", "-I% true %, a b", "-n0 true, a b", "true ::: \"a b\", unused",
+        "sh -c \"cat $1\" _, a b", "\"echo {} | xargs cat\", a b"
+    })
+    void other_lines_with_blanks_cause_no_warning(String args, String line) throws Exception {
+        for (String name : List.of("a", "b", "a a")) {
+            Files.createFile(directory.resolve(name));
+        }
+
+        assertThat(Command.reading(line).runLine("--wd " + directory + " " + args)).isEqualTo(new Result(0, "", ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"top", "top/"})
+    void a_name_that_a_job_has_removed_along_with_its_directory_is_not_ambiguous(String top) throws Exception {
+        Files.createFile(Files.createDirectory(directory.resolve("top")).resolve("my file"));
+        Files.createFile(directory.resolve("top/other"));
+
+        assertThat(removeInTwoSteps(top + "\ntop/other\n", "top/my file\n")).isEqualTo(new Result(0, "removed\nremoved\n", ""));
+    }
+
+    @Test
+    void once_a_line_with_blanks_has_named_a_file_later_ones_only_cause_a_warning() throws Exception {
+        Files.createFile(directory.resolve("my file"));
+
+        Result result = removeInTwoSteps("my file\nother\n", "my file\n");
+
+        assertThat(result.status()).isZero();
+        assertThat(result.err()).hasLineCount(1).contains("line 3", "--split-words");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"top\ntop/a top/b\n", "my file\na b\n"})
+    void a_line_that_no_job_can_have_removed_is_still_an_error(String input) throws Exception {
+        for (String name : List.of("top", "my file", "a", "b")) {
+            Files.createDirectory(directory.resolve(name));
+        }
+
+        assertThat(Command.reading(input).runLine("-n2 --wd " + directory + " true").status()).isEqualTo(1);
+    }
+
+    /** Provides the later lines only after the first job has run. */
+    private Result removeInTwoSteps(String first, String later) throws Exception {
+        Path removed = directory.resolve("removed");
+        return new Command().in(new SequenceInputStream(Command.lines(first), Command.linesAfter(removed, later)))
+                .createWhenPrinted(removed, "removed")
+                .runLine("-j2 -n2 --wd " + directory + " 'rm -rf {}; echo removed'");
     }
 
     @Test

@@ -54,6 +54,23 @@ class StoredSamplesTest {
                 .isEqualTo(new Result(0, "1 2 3\n", ""));
     }
 
+    /** The logs are from a version that ran rows of only tabs as jobs. In each, only the job with {@code b} has failed. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', textBlock = """
+            tab-rows.log       → -C '\\t' echo {1}      → a\\t1\\n\\t\\nb\\t2\\nc\\t3\\n\\t\\n\\t\\n → b
+            tab-row-groups.log → -C '\\t' -N2 echo      → a\\t1\\n\\t\\nb\\t2\\nc\\t3\\n\\t\\n\\t\\n → b 2 c 3
+            csv-empty-rows.log → --csv echo {1}         → a,1\\n,\\n\\nb,2\\nc,3\\n                  → b
+            linked.log         → --link echo :::: IN IN → a\\n\\nb\\nc\\n                            → b b
+            """)
+    void a_log_of_an_input_with_empty_rows_resumes(String log, String args, String input, String out) throws Exception {
+        Path file = Files.writeString(directory.resolve("input"), input.translateEscapes());
+        String resume = "--joblog " + copy(log) + " --resume-failed ";
+
+        Result result = Command.reading(input.translateEscapes()).runLine(resume + args.replace("IN", file.toString()));
+
+        assertThat(result).isEqualTo(new Result(0, out + "\n", ""));
+    }
+
     @Test
     void a_GNU_parallel_log_without_a_header_resumes() throws Exception {
         assertThat(Command.reading("a\nb\nc\nd\n").run("--joblog", "+" + copy("gnu-appended.log"), "--resume-failed", "echo"))

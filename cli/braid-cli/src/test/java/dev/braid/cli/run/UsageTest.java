@@ -10,6 +10,7 @@ import dev.braid.fixtures.os.Errno;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -171,6 +172,16 @@ class UsageTest {
     @Test
     void a_command_beginning_with_a_dash_follows_two_dashes() throws UsageException {
         assertThat(new Command().run("--", "-no-such", ":::", "a").err()).contains("-no-such: command not found");
+    }
+
+    @Test
+    void the_short_help_fits_one_screen_and_the_long_one_has_the_rest() throws UsageException {
+        String summary = new Command().run("-h").out();
+        String all = new Command().run("--help").out();
+
+        assertThat(summary.lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+        assertThat(summary).contains("braid run --help").doesNotContain("--memfree");
+        assertThat(all).contains("--memfree").contains(Stream.of(summary.split("[ ,\n]", -1)).filter(it -> it.startsWith("-")).toList());
     }
 
     @ParameterizedTest

@@ -8,13 +8,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The advice for a run that stops at a block in which grep finds nothing. */
-class NoMatchHintTest {
+/** The advice for a run that stops at its first failure, as when grep finds nothing. */
+class KeepGoingHintTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"grep,b", "cat | grep -c b", "--unordered,grep,b", "-u,grep,b", "--jsonl,grep,b", "--retries,2,grep,b"})
     void a_block_without_a_match_names_keep_going(String command) throws UsageException {
         assertThat(run("--pipe,-N1," + command).err()).contains("stopped at the first failure").containsOnlyOnce("--keep-going");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-j1,false", "-j1,-n2,false", "-j1,-N0,false"})
+    void a_failure_that_leaves_jobs_unfinished_suggests_keep_going(String command) throws UsageException {
+        assertThat(run(command).err()).contains("stopped at the first failure").containsOnlyOnce("use -k or --keep-going");
     }
 
     @Test
@@ -26,8 +32,8 @@ class NoMatchHintTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--pipe,grep,[", "false", "-N0,false"})
-    void other_failures_get_no_advice(String command) throws UsageException {
+    @ValueSource(strings = {"-j1,--halt,now,false", "-j1,test,c,!=,:::,a,c"})
+    void there_is_no_advice_if_the_user_chose_the_policy_or_all_jobs_have_run(String command) throws UsageException {
         assertThat(run(command).err()).contains("stopped at the first failure").doesNotContain("--keep-going");
     }
 

@@ -1,0 +1,100 @@
+package dev.braid.cli.run;
+
+import dev.braid.cli.console.Console;
+import dev.braid.cli.console.UsageException;
+import dev.braid.cli.input.AmbiguityCheck;
+import dev.braid.cli.input.GapCheck;
+import dev.braid.cli.input.Grouping;
+import dev.braid.cli.input.Input;
+import dev.braid.cli.input.InputException;
+import dev.braid.cli.input.Line;
+import dev.braid.cli.input.LineSource;
+import dev.braid.cli.input.MappedSource;
+import dev.braid.cli.input.WordSource;
+import dev.braid.cli.plan.HaltPolicy.Event;
+import dev.braid.cli.plan.RunOptions;
+import dev.braid.cli.template.JobCommand;
+import dev.braid.cli.text.Bytes;
+import dev.braid.view.internal.model.TaskTotal;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+
+/** Turns the input of a run into jobs: splits the lines, groups them, and checks that no input would be lost or misplaced. */
+final class JobReader {
+
+    private final RunOptions options;
+    private final Grouping grouping;
+    private final JobCommand command;
+    private final RecordFiles files;
+    private final LineSource inputs;
+
+    /** The inputs of the jobs that an earlier run has done; written by the thread that takes lines. */
+    private final AtomicLong doneInputs = new AtomicLong();
+
+    /** The file that the previous job replaces, if every job does. Used by the thread that takes lines. */
+    private Optional<Bytes> sharedOutput = Optional.empty();
+
+    /** Starts to read. */
+    JobReader(RunOptions options, JobCommand command, RecordFiles files, Console console, Consumer<String> warn) {
+        this.options = options;
+        this.grouping = options.sources().grouping();
+        this.command = command;
+        this.files = files;
+        LineSource lines = options.sources().open(console, warn);
+        this.inputs = options.sources().blocks().isPresent() ? lines : readInputs(lines, warn);
+    }
+
+    private LineSource readInputs(LineSource lines, Consumer<String> warn) {
+        if (grouping.splitting() != Grouping.Splitting.NONE) {
+            return new WordSource(lines, grouping.splitting());
+        }
+        boolean hasGroups = grouping.size() > 1 && grouping.size() != Grouping.AS_MANY_AS_FIT;
+        var gaps = new GapCheck(hasGroups ? grouping.size() : 1, command::usesPositions);
+        var ambiguity = new AmbiguityCheck(grouping.ambiguity(), files.loggedBatches().lastInput(), command::namesFile, warn);
+        boolean mayReject = hasGroups || options.sources().parts().size() > 1;
+        return new MappedSource(lines, line -> {
+            gaps.check(line, lines.lastGap());
+            ambiguity.check(line);
+            return line;
+        }, () -> mayReject && lines.isReady());
+    }
+
+    /** Returns the jobs that an earlier run has not done. Must be called only once. */
+    Input jobs(List<Bytes> arguments, ArgumentLimit limit, IntSupplier slots) throws UsageException {
+        LineSource all = grouping.formsBatches() ? new BatchSource(inputs, grouping, command, limit, slots, files.loggedBatches()) : inputs;
+        boolean hasBlocks = options.sources().blocks().isPresent();
+        // Reading the second job before starting the first stops the run before a shared file is overwritten. Blocks are an exception,
+        // because the second one may not fit in memory until the first job has finished.
+        var jobs = new MappedSource(
+                files.verified(all, arguments), job -> !hasBlocks && job.isEmptyRow() ? null : check(job),
+                () -> sharedOutput.isPresent() && !hasBlocks);
+        return new Input(jobs, this::isDone);
+    }
+
+    private Line check(Line job) {
+        if (sharedOutput.isPresent()) {
+            String remedy = grouping.size() == Grouping.AS_MANY_AS_FIT && options.pace().jobs() == 1
+                    ? "the list is too long for one job, so let the program read it, as with tar -T or sort --files0-from"
+                    : "use -X -j 1 without -n, -N or -L to pass all inputs to one job";
+            throw new InputException("every job would overwrite " + sharedOutput.get() + "; "
+                    + (job.isBlock() ? "put {#} in the name to write one file per block" : remedy) + ", or add -q to overwrite it anyway");
+        }
+        sharedOutput = options.halt().event() == Event.SUCCESS ? Optional.empty() : command.sharedOutput(job); // one result is enough
+        return command.checkText(options.output().tagString(), command.check(job));
+    }
+
+    private boolean isDone(Line job) {
+        boolean isDone = files.isDone(job) && files.unprintedResult(job).isEmpty();
+        doneInputs.addAndGet(isDone ? job.inputCount() : 0);
+        return isDone;
+    }
+
+    /** Returns how many inputs this run has to process, as far as they have been read. */
+    TaskTotal inputTotal() {
+        boolean isFinal = inputs.isCountFinal(); // read first, because the count is complete by then
+        return new TaskTotal(inputs.lineCount() - doneInputs.get(), isFinal);
+    }
+}

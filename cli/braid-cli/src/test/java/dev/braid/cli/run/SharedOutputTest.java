@@ -1,0 +1,90 @@
+package dev.braid.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.cli.run.Command.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Commands such as {@code tar czf all.tgz}, which {@code xargs} runs once, and in which each job would undo the previous one. */
+class SharedOutputTest {
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @BeforeEach
+    void createFiles() throws IOException {
+        Files.writeString(directory.resolve("a"), "2\n");
+        Files.writeString(directory.resolve("b"), "1\n");
+        Files.writeString(directory.resolve("out"), "earlier\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "tar czf out", "tar cfz out", "tar -czvf out", "tar -cfout", "tar --create --file=out", "tar --file out -c -C .",
+        "-I% nice -n 5 /bin/tar cf out %", "-k sort -o out", "sort -uo out {}", "sort -k 2 --output=out", "--dry-run jar cf out",
+        "-X -j2 tar cf out", "-j1 --split-words sort -o out", "tar cfC out .", "tar cbf 20 out", "tar cz -f out",
+        "--dry-run jar cmf manifest out", "--dry-run jar cvfe out Main"
+    })
+    void the_run_stops_before_the_file_is_replaced(String command) throws Exception {
+        Result result = run("a\nb\n", command);
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.err()).hasLineCount(1).contains("every job would overwrite out;", "-X -j 1", "add -q");
+        assertThat(directory.resolve("out")).hasContent("earlier\n");
+    }
+
+    @Test
+    void a_file_that_does_not_exist_yet_is_protected_too() throws Exception {
+        assertThat(run("a\nb\n", "sort -o new").err()).contains("every job would overwrite new;");
+        assertThat(directory.resolve("new")).doesNotExist();
+    }
+
+    @Test
+    void blocks_get_their_own_advice() throws Exception {
+        assertThat(run("a\nb\n", "--pipe -N1 sort -o out").err()).contains("every job would overwrite out;", "put {#} in the name");
+    }
+
+    @Test
+    void the_suggested_form_writes_one_complete_file() throws Exception {
+        assertThat(run("a\nb\n", "-X -j 1 sort -o out")).isEqualTo(new Result(0, "", ""));
+        assertThat(directory.resolve("out")).hasContent("1\n2\n");
+    }
+
+    @Test
+    void a_list_too_long_for_one_job_is_rejected_even_with_X_and_one_slot() throws Exception {
+        assertThat(run("a\n".repeat(100_000), "-X -j 1 sort -o out").err()).contains("every job would overwrite out;", "tar -T");
+    }
+
+    @Test
+    void a_single_job_runs() throws Exception {
+        assertThat(run("a\n", "sort -o out")).isEqualTo(new Result(0, "", ""));
+        assertThat(directory.resolve("out")).hasContent("2\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "-q tar czf out", "'tar czf out {}'", "tar czf -", "tar cf /dev/null", "tar cf /dev/zero", "sort -o /dev/stdout", "tar cz",
+        "tar czf {}.tgz {}", "sort -o out.{#} {}", "tar rf out", "tar -xf out", "tar -tvf archive.c", "sort -m -o out out", "sort -T/foo",
+        "--wd {} tar czf out .", "env -C {} tar czf out .", "-n0 sort -o out a", "curl -o out", "--header : tar czf {a}.tgz {a}",
+        "--cluster localhost:1 --no-secret tar czf out", "tar xf out", "sort -m -o out ./out", "--halt now,success=1 tar czf out"
+    })
+    void other_commands_are_not_affected(String command) throws Exception {
+        String options = command.startsWith("--cluster") ? "" : "--wd " + directory + " ";
+
+        Result result = Command.reading("a\nb\nc\n").runLine("--dry-run " + options + command);
+
+        assertThat(result.status()).isZero();
+        assertThat(result.err()).isEmpty();
+    }
+
+    private Result run(String input, String command) throws Exception {
+        return Command.reading(input).runLine("--wd " + directory + " " + command);
+    }
+}
