@@ -164,6 +164,24 @@ class CompatibilityIT {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '→', quoteCharacter = '´', textBlock = """
+            find . -name '*.log' -print0 | xargs -0 tar czf all.tgz           → -X -j 1
+            xargs sort -o words.txt < files.txt                               → -X -j 1
+            printf '\\nx\\n' | parallel --link mv :::: files.txt -            → fill it in
+            printf 'app.log\\n\\nraw\\n' | parallel -N2 mv {1} {2}            → fill in the empty line
+            """)
+    void braid_stops_instead_of_losing_files(String original, String advice) throws Exception {
+        Path here = copy("here");
+        Map<String, String> before = files(here);
+
+        Result result = run(withBraid(original), here);
+
+        assertThat(result.status()).as(result.err()).isEqualTo(1);
+        assertThat(result.err()).contains(advice);
+        assertThat(files(here)).isEqualTo(before);
+    }
+
+    @ParameterizedTest
     @CsvSource({"parallel, braid run", "braid run -k, parallel"})
     void braid_and_parallel_resume_each_others_logs(String first, String second) throws Exception {
         requireOriginal("parallel");
