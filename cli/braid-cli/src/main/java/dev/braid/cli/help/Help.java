@@ -28,7 +28,6 @@ public final class Help {
                   --split-words     split lines at blanks, as xargs does
                   --retries N       run a failing job up to N times in total
                   --task-timeout T  terminate a job after T, such as 30s
-                  --tag             prefix each output line with the input
                   --joblog FILE     log the jobs, so that --resume can continue the run
                   --dry-run         print the commands instead of running them
 

@@ -70,9 +70,9 @@ final class CsvDetector {
         return choose();
     }
 
-    /** Returns the sampled text, with an empty line in place of a line that names the separator. */
+    /** Returns the sampled text, without a line that names the separator. */
     String sampledRows() {
-        return hasSeparatorLine() ? "\n" : sample.toString();
+        return hasSeparatorLine() ? "" : sample.toString();
     }
 
     boolean hasSeparatorLine() {

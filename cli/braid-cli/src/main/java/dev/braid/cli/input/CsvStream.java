@@ -17,6 +17,7 @@ final class CsvStream extends ChunkStream {
 
     private final InputStream text;
     private final Header header;
+    private final boolean keepsTrailingLines;
     private final byte[] buffer = new byte[65_536];
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
 
@@ -27,9 +28,8 @@ final class CsvStream extends ChunkStream {
     private long quoteLineNumber;
     private boolean isEmptyRecord = true;
     private byte previous;
-    private boolean hasColumns;
 
-    /** The record ends that are held back. In a table of several columns, empty lines at the end are not rows, and are dropped. */
+    /** The ends of empty lines that are held back, because they are dropped if no row follows. */
     private long pendingEnds;
 
     /** Set with the first record by the reading thread, before any other thread gets that record. */
@@ -37,11 +37,11 @@ final class CsvStream extends ChunkStream {
 
     private CsvSyntax.@Nullable Scanner scanner;
 
-    /** @param syntax empty to find it out from the beginning of the text */
-    CsvStream(InputStream text, Optional<CsvSyntax> syntax, Header header) {
+    CsvStream(InputStream text, LineFormat.Table table, Header header) {
         this.text = text;
         this.header = header;
-        this.syntax = syntax;
+        this.syntax = table.syntax();
+        this.keepsTrailingLines = table.isLinked();
     }
 
     /** Returns the syntax of the table. Must be called after a record was read. */
@@ -85,11 +85,9 @@ final class CsvStream extends ChunkStream {
                 "cannot detect the column separator; specify it, as in --colsep ';', or omit --csv for a plain list"));
         syntax = Optional.of(found);
         CsvSyntax.Scanner started = found.new Scanner();
+        lineNumber += detector.hasSeparatorLine() ? 1 : 0;
         byte[] sample = new Bytes(detector.sampledRows()).toArray();
         endRecords(started, sample, sample.length);
-        if (detector.hasSeparatorLine()) {
-            kept.reset(); // that line is not a row
-        }
         return started;
     }
 
@@ -133,9 +131,8 @@ final class CsvStream extends ChunkStream {
         boolean isEnd = kind == CsvSyntax.Kind.RECORD_END;
         pendingEnds += isEnd && !(previous == '\r' && b == '\n') ? 1 : 0; // CR CR LF, which Python writes on Windows, ends one record
         previous = b;
-        hasColumns |= kind == CsvSyntax.Kind.FIELD_END;
         boolean isEmptyLine = isEnd && isEmptyRecord && undecided.size() == 0;
-        for (; pendingEnds > 0 && !(isEmptyLine && hasColumns); pendingEnds--) {
+        for (; pendingEnds > 0 && (!isEmptyLine || keepsTrailingLines); pendingEnds--) {
             kept.write(RECORD_END.character());
         }
         if (isEmptyRecord && kind.isContent((char) (b & 0xff))) {

@@ -8,9 +8,18 @@ public abstract class DerivedSource implements LineSource {
     protected final List<LineSource> sources;
     protected final LineSource source; // the first of them
 
+    /** Set by the thread that takes lines once it has rejected one. Later lines may be misplaced, so none is returned any more. */
+    protected boolean hasRejected;
+
     protected DerivedSource(LineSource... sources) {
         this.source = sources[0];
         this.sources = List.of(sources);
+    }
+
+    InputException mispaired(long line, String deletion) {
+        hasRejected = true;
+        return new InputException(
+                "line " + line + " cannot be paired: it is empty in only one of the lists; fill it in, or delete it " + deletion);
     }
 
     @Override

@@ -66,12 +66,17 @@ public sealed interface LineFormat {
      * A table as spreadsheets write it.
      *
      * @param syntax empty to find it out from the beginning
+     * @param isLinked whether empty lines at the end count as rows, because {@code --link} would otherwise wrap around
      */
-    record Table(Optional<CsvSyntax> syntax) implements LineFormat {
+    record Table(Optional<CsvSyntax> syntax, boolean isLinked) implements LineFormat {
+
+        public Table(Optional<CsvSyntax> syntax) {
+            this(syntax, false);
+        }
 
         @Override
         public LineSource read(InputStream in, Header header, Consumer<String> warn) {
-            var records = new CsvStream(new TextStream(in), syntax, header);
+            var records = new CsvStream(new TextStream(in), this, header);
             var splitter = new CsvSplitter(syntax, header, warn);
             return new MappedSource(new StreamSource(records, CsvStream.RECORD_END), line -> splitter.split(line, records.syntax()));
         }

@@ -3,7 +3,6 @@ package dev.braid.cli.input;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -29,48 +28,46 @@ public final class LinkedSource extends DerivedSource {
     @Override
     public @Nullable Line next() {
         long nextPosition = position + 1;
-        while (rows.isEmpty() || position <= lastEmptyPosition) {
-            Line row = readRow();
-            if (row == null && rows.isEmpty()) {
-                return null;
-            } else if (row == null) {
-                throw PairedSource.unpaired(nextPosition, "to make that list wrap around");
-            }
+        Line row;
+        while (!hasRejected && (rows.isEmpty() || position <= lastEmptyPosition) && (row = readRow()) != null) {
             rows.add(row);
         }
-        return rows.poll();
+        if (!hasRejected && !rows.isEmpty() && position <= lastEmptyPosition) {
+            throw mispaired(nextPosition, "to make that list wrap around");
+        }
+        return hasRejected ? null : rows.poll();
     }
 
     private @Nullable Line readRow() {
         List<Line> row = new ArrayList<>();
-        var gaps = new LongSummaryStatistics();
-        boolean hasNew = false;
+        long gap = -1; // stays negative if all sources have ended
         for (int i = 0; i < sources.size(); i++) {
-            Line line = sources.get(i).next();
+            LineSource list = sources.get(i);
             List<Line> earlier = kept.get(i);
-            hasNew |= line != null;
-            if (line != null && !(isCountFinal() && sources.get(i).lineCount() == lineCount())) {
-                earlier.add(line);
-            }
-            if (line != null || earlier.size() > 1) { // a one-line list pairs with every row, so gaps cannot mispair it
-                gaps.accept(line == null ? 0 : sources.get(i).lastGap());
-            }
-            if (line == null && !earlier.isEmpty()) {
-                lastEmptyPosition = Math.max(lastEmptyPosition, position + sources.get(i).lastGap());
-                line = earlier.get(count % earlier.size());
-            }
+            Line line = list.next();
             if (line != null) {
+                gap = Math.max(gap, list.lastGap());
                 row.add(line);
+                if (!isCountFinal() || list.lineCount() < lineCount()) {
+                    earlier.add(line);
+                }
+            } else if (!earlier.isEmpty()) {
+                lastEmptyPosition = Math.max(lastEmptyPosition, position + list.lastGap());
+                row.add(earlier.get(count % earlier.size()));
             }
         }
-        if (!hasNew || row.size() < sources.size()) {
+        if (gap < 0 || row.size() < sources.size()) {
             return null;
         }
-        if (gaps.getMin() != gaps.getMax()) {
-            throw PairedSource.unpaired(position + gaps.getMin() + 1, "from both");
+        for (LineSource list : sources) {
+            long ownGap = list.lastGap();
+            // A one-line list pairs with every row, so a gap cannot mispair it. If the list has a further line, the run stops anyway.
+            if (ownGap < gap && !(list.next() == null && list.lineCount() == 1 && (count > 0 || list.emptyLineCount() == 0))) {
+                throw mispaired(position + ownGap + 1, "from both");
+            }
         }
         count++;
-        position += gaps.getMax() + 1;
+        position += gap + 1;
         return row.stream().reduce((all, line) -> all.with(line, count)).orElse(null);
     }
 

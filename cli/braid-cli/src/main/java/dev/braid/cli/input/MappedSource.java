@@ -16,7 +16,6 @@ public final class MappedSource extends DerivedSource {
 
     // Used by the thread that takes lines.
     private final Queue<Line> ready = new ArrayDeque<>();
-    private @Nullable InputException error;
 
     public MappedSource(LineSource source, Function<Line, @Nullable Line> change) {
         this(source, change, () -> false);
@@ -34,25 +33,18 @@ public final class MappedSource extends DerivedSource {
 
     @Override
     public @Nullable Line next() {
-        if (!ready.isEmpty()) {
-            return ready.remove();
-        }
-        if (error != null) {
-            throw error; // later lines may be mispaired, so they must not even be reported as skipped
-        }
-        try {
-            Line line;
-            while ((ready.isEmpty() || looksAhead.getAsBoolean()) && (line = source.next()) != null) {
-                Line changed = change.apply(line);
-                if (changed == null) {
-                    skippedCount.incrementAndGet();
-                } else {
-                    ready.add(changed);
-                }
+        Line line;
+        boolean needsLine = ready.isEmpty();
+        while (needsLine && !hasRejected && (line = source.next()) != null) {
+            hasRejected = true; // stays set if the change throws
+            Line changed = change.apply(line);
+            hasRejected = false;
+            if (changed == null) {
+                skippedCount.incrementAndGet();
+            } else {
+                ready.add(changed);
             }
-        } catch (InputException e) {
-            error = e;
-            throw e;
+            needsLine = ready.isEmpty() || looksAhead.getAsBoolean();
         }
         return ready.poll();
     }

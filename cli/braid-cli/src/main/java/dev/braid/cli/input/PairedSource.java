@@ -5,9 +5,6 @@ import org.jspecify.annotations.Nullable;
 /** Pairs the lines of two sources, up to the end of the shorter one. */
 public final class PairedSource extends DerivedSource {
 
-    private final LineSource first;
-    private final LineSource second;
-
     /** In a table, an empty row must not have a partner even if it is at the end. In a plain list, it is just a stray newline there. */
     private final boolean isTable;
 
@@ -22,8 +19,6 @@ public final class PairedSource extends DerivedSource {
 
     public PairedSource(LineSource first, LineSource second, LineFormat format) {
         super(first, second);
-        this.first = first;
-        this.second = second;
         this.isTable = format instanceof LineFormat.Table;
     }
 
@@ -31,14 +26,16 @@ public final class PairedSource extends DerivedSource {
     @Override
     public @Nullable Line next() {
         lastGap = 0;
-        if (!(isTable && emptyLineCount() > 0) && isCountFinal() && pairCount == lineCount()) {
+        if (hasRejected || (!(isTable && emptyLineCount() > 0) && isCountFinal() && pairCount == lineCount())) {
             return null; // do not wait for a line without a partner
         }
+        LineSource first = sources.getFirst();
+        LineSource second = sources.getLast();
         Line line = first.next();
         Line partner = line != null || (isTable && first.lastGap() > 0) ? second.next() : null;
         Line earlier = first.lastGap() < second.lastGap() ? line : partner;
-        if (first.lastGap() != second.lastGap() && (isTable ? earlier != null : partner != null)) {
-            throw unpaired(position + Math.min(first.lastGap(), second.lastGap()) + 1, "from both");
+        if (first.lastGap() != second.lastGap() && (isTable ? earlier : partner) != null) {
+            throw mispaired(position + Math.min(first.lastGap(), second.lastGap()) + 1, "from both");
         }
         if (line == null || partner == null) {
             return null;
@@ -49,11 +46,6 @@ public final class PairedSource extends DerivedSource {
         return line.with(partner, line.number());
     }
 
-    static InputException unpaired(long line, String deletion) {
-        return new InputException(
-                "line " + line + " cannot be paired: it is empty in only one of the lists; fill it in, or delete it " + deletion);
-    }
-
     @Override
     public long lastGap() {
         return lastGap;
@@ -61,7 +53,7 @@ public final class PairedSource extends DerivedSource {
 
     @Override
     public long lineCount() {
-        return Math.min(first.lineCount(), second.lineCount());
+        return Math.min(sources.getFirst().lineCount(), sources.getLast().lineCount());
     }
 
     @Override

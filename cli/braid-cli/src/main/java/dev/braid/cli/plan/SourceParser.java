@@ -91,8 +91,9 @@ final class SourceParser {
             parts.add(new Part(new Origin.StandardInput(), false));
         }
         Header header = header(args);
+        boolean needsNames = Bytes.join(args.operands()).latin1().matches("(?s).*(?<!\\$)\\{[A-Za-z_\\x80-\\xff].*"); // as in {name}
         Sources sources = new Sources(
-                parts, format(args), header, args.has(RunOption.LINK), Blocks.parse(args, parts, header, jobs),
+                parts, format(args), header, needsNames, args.has(RunOption.LINK), Blocks.parse(args, parts, header, jobs),
                 GroupingParser.parse(args, parts, console));
         validate(sources, args);
         return sources;
@@ -160,7 +161,7 @@ final class SourceParser {
             Optional<CsvSyntax> syntax = column.isEmpty()
                     ? Optional.empty()
                     : Optional.of(new CsvSyntax(character(column.get(), "must be a single character with --csv, such as ';' or '\\t'")));
-            return new LineFormat.Table(syntax);
+            return new LineFormat.Table(syntax, args.has(RunOption.LINK));
         }
         if (column.isPresent()) {
             return new LineFormat.Columns(separator(args), columnPattern(column.get()));

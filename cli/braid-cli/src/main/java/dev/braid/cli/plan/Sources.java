@@ -25,10 +25,13 @@ import java.util.function.Consumer;
  *
  * @param parts each is combined with the ones before it
  * @param header whether each part begins with the names of its columns. As in GNU parallel, a line is skipped in the first part only
+ * @param needsNames whether the command may use column names. If not, a first row of only tabs is a header of unnamed columns
  * @param isLinked whether the parts are taken side by side, and shorter ones begin again
  * @param blocks is present if processes read pieces of the only part from their standard input
  */
-public record Sources(List<Part> parts, LineFormat format, Header header, boolean isLinked, Optional<Blocks> blocks, Grouping grouping) {
+public record Sources(
+        List<Part> parts, LineFormat format, Header header, boolean needsNames, boolean isLinked, Optional<Blocks> blocks,
+        Grouping grouping) {
 
     /** Standard input, a file, or arguments. */
     sealed interface Origin {
@@ -107,12 +110,13 @@ public record Sources(List<Part> parts, LineFormat format, Header header, boolea
             return blocks.get().open(parts.getFirst().origin(), console);
         }
         List<LineSource> groups = new ArrayList<>();
+        boolean keepsFirstRow = header.isPresent() && !needsNames;
         for (int i = 0; i < parts.size(); i++) {
             Part part = parts.get(i);
             LineSource lines = part.origin().open(console, format, groups.isEmpty() ? header : header.withoutSkipping(), warn);
             boolean hasPartner = (isLinked && parts.size() > 1) || parts.stream().skip(i).limit(2).anyMatch(Part::isPaired);
             if (format instanceof LineFormat.Columns columns && !hasPartner && !(part.origin() instanceof Origin.Arguments)) {
-                lines = new MappedSource(lines, columns::markIfEmpty);
+                lines = new MappedSource(lines, row -> row.number() == 1 && keepsFirstRow ? row : columns.markIfEmpty(row));
             }
             LineSource source = header.isPresent() ? new HeaderSource(lines) : lines;
             groups.add(part.isPaired() ? new PairedSource(groups.removeLast(), source, format) : source);

@@ -19,6 +19,9 @@ final class BatchCheck {
     /** Matches the ways in which a script uses all its arguments. */
     private static final Pattern ALL_ARGUMENTS = Pattern.compile("\\$\\{?[@*]|\\bfor \\w+\\s*[;\\s]\\s*do\\b");
 
+    /** Matches quoted code and function bodies, which have their own arguments. */
+    private static final String OTHER_SCOPES = "(?s)'[^']*'|\\(\\)\\s*\\{.*?[;\\n]\\s*}";
+
     private BatchCheck() {}
 
     /** Returns why an input would become code; empty if none visibly does. */
@@ -60,7 +63,7 @@ final class BatchCheck {
                 .flatMap(ProgramCall::possibleCalls)
                 .filter(call -> call.has(Trait.SHELL) && call.role(Math.max(0, call.words().size() - 2)) == Role.CODE)
                 .filter(call -> hasList(command, call.words().getLast()))
-                .filter(call -> call.words(Role.CODE).stream().map(code -> code.replaceAll("'[^']*'", "")) // awk has its own $0
+                .filter(call -> call.words(Role.CODE).stream().map(code -> code.replaceAll(OTHER_SCOPES, ""))
                         .anyMatch(code -> ALL_ARGUMENTS.matcher(code).find() && !code.contains("$0") && !code.contains("${0")))
                 .findFirst()
                 .map(call -> "the first input of each job becomes $0, so \"$@\" omits it; put _ after the script, as in "

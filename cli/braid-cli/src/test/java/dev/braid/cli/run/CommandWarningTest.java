@@ -42,6 +42,7 @@ class CommandWarningTest {
             -X sh -c 'echo "$@"'                    → put _ after the script, as in sh -c '… "$@"' _
             -n2 bash -ec 'for f; do ls $f; done' {} → the first input of each job becomes $0
             -X sh -c "awk '{ print \\$0 }' \\$@"     → the first input of each job becomes $0
+            -X bash -c 'f() { ls "$@"; }; f "$@"'   → the first input of each job becomes $0
             sudo sh -c 'echo $*'                    → the first input of each job becomes $0
             echo '"$(date) {}"'                     → no shell runs the command
             parallel -a list echo {}                → to parallel as code
@@ -59,7 +60,8 @@ class CommandWarningTest {
         "-I{} grep -E 'x{2}' {}", "-I% find % -exec ls {} +", "sh -c 'echo \"$1\" {#}' _ {}", "sh -c {}", "ssh {} uptime",
         "braid run -a {} echo {}", "'parallel echo ::: {}'", "show '--title=My {}'", "show '{\"id\":\"{}\"}'",
         "echo '\"{}\"'", "aws s3 sync . s3://b --exclude '*' --include '{}/*.txt'", "-X sh -c 'echo \"$@\"' _",
-        "-X sh -c 'echo \"$0\" \"$@\"'", "sh -c 'echo \"$@\"' {} {}", "-X sh script.sh"
+        "-X sh -c 'echo \"$0\" \"$@\"'", "sh -c 'echo \"$@\"' {} {}", "-X sh script.sh",
+        "bash -c 'log() { echo \"${p}$@\"; }; log started'"
     })
     void an_ordinary_command_causes_none(String command) throws Exception {
         assertThat(dryRun(command).err()).isEmpty();

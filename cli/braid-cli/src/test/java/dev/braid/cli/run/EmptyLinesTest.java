@@ -35,6 +35,8 @@ class EmptyLinesTest {
             --link echo :::: A ::::+ A :::: B     → a¶b¶c¶       → x¶¶z¶       → line 2
             --link --header : echo :::: A B       → h¶a¶b¶c¶     → i¶x¶¶z¶     → line 2
             --link --csv echo :::: A B            → a,1¶b,2¶c,3¶ → x,1¶,¶z,3¶  → line 2
+            --link --csv echo :::: A B            → a,1¶b,2¶c,3¶ → x,1¶y,2¶¶   → line 3
+            --link echo :::: A B                  → ¶b¶          → x¶¶         → line 1
             --csv echo :::: A ::::+ B             → a,1¶b,2¶c,3¶ → x,1¶,¶z,3¶  → line 2
             --csv echo :::: A ::::+ B             → a,1¶¶c,3¶    → x¶y¶z¶      → line 2
             --csv echo :::: A ::::+ B             → a¶""¶c¶      → x¶y¶z¶      → line 2
@@ -55,6 +57,9 @@ class EmptyLinesTest {
             --link             → :::: A B        → a¶b¶c¶d¶        → x¶y¶¶          → 1 a x¶2 b y¶3 c x¶4 d y¶
             --link             → :::: A B        → a¶¶c¶           → x¶             → 1 a x¶2 c x¶
             --link             → :::: A ::::+ A :::: B → a¶¶c¶     → x¶¶y¶z¶        → 1 a a x¶2 c c y¶3 a a z¶
+            --link             → :::: A B        → ¶a¶b¶           → x¶             → 1 a x¶2 b x¶
+            --link             → :::: A ::: k    → ¶a¶b¶           → unused         → 1 a k¶2 b k¶
+            --csv              → :::: A ::::+ B  → a¶b¶¶           → x¶y¶z¶         → 1 a x¶2 b y¶
             --link --header :  → :::: A B        → ¶h¶a¶b¶         → i¶x¶y¶         → 1 a x¶2 b y¶
             -j1                → :::: A ::::+ B  → a¶b¶c¶          → x¶y¶¶          → 1 a x¶2 b y¶
             --csv              → :::: A ::::+ B  → a,1¶,¶c,3¶      → x,1¶¶z,3¶      → 1 a 1 x 1¶2 c 3 z 3¶
@@ -107,12 +112,19 @@ class EmptyLinesTest {
         Result result = run("-a A --jsonl -N2 echo {1} {2}", "a¶x¶b¶¶c¶z¶d¶w¶", "");
 
         assertThat(result.status()).isEqualTo(1);
-        assertThat(result.out()).doesNotContain("b c", "z d");
+        assertThat(result.out()).contains("\"input\":\"a x\"").doesNotContain("b c", "z d");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"echo :::: A ::::+ B", "--link echo :::: A B"})
+    void jobs_that_were_not_started_are_never_reported_with_the_wrong_partner(String args) throws Exception {
+        assertThat(run("--jsonl " + args, "a¶b¶c¶d¶", "w¶¶y¶z¶").out()).contains("\"input\":\"a w\"").hasLineCount(1);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '→', textBlock = """
             --header : echo {#} out/{name} :::: A     → name⇥n¶a⇥1¶⇥¶b⇥2¶⇥¶ → 1 out/a¶3 out/b¶
+            --header : echo {#} {1} :::: A            → ⇥¶a⇥1¶⇥¶b⇥2¶        → 1 a¶3 b¶
             --header : echo {name} :::: A             → ⇥¶name⇥n¶a⇥1¶       → a¶
             -C '\\t' 'echo {#} {1}' :::: A            → ⇥⇥␍¶ ⇥ ¶a⇥1¶⇥b      → 3 a¶4¶
             -C '\\t' echo {#} {1} {3} :::: A A        → a⇥1¶⇥¶b⇥2¶          → 1 a a¶3 a b¶7 b a¶9 b b¶
@@ -145,7 +157,7 @@ class EmptyLinesTest {
     @ParameterizedTest
     @CsvSource({
         "--link echo :::: A B, ''", "echo :::: A ::::+ B, ''", "--csv --link echo :::: A B, '\"\"'", "--csv echo :::: A ::::+ B, ','",
-        "--csv echo :::: A ::::+ B, ''"
+        "--csv echo :::: A ::::+ B, ''", "--csv --link echo :::: A B, ''"
     })
     void no_empty_line_changes_the_partner_of_a_value(String args, String empty) throws Exception {
         var random = new Random(113);
