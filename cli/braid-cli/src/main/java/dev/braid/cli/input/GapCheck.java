@@ -6,24 +6,28 @@ import java.util.function.Predicate;
 public final class GapCheck {
 
     private final int size;
+    private final long logged;
     private final Predicate<Line> usesPositions;
-    private long inputs;
 
-    /** The number of {@linkplain Line#isEmptyRow empty rows} since the last input. Unlike skipped lines, they take up places in a group. */
+    // The places taken in all groups so far, and how many of the last ones are empty rows. Skipped lines take no place.
+    private long places;
     private long emptyRows;
 
-    public GapCheck(int size, Predicate<Line> usesPositions) {
+    /** @param logged the places that an earlier run has covered; empty rows there are accepted unless they displace a line */
+    public GapCheck(int size, long logged, Predicate<Line> usesPositions) {
         this.size = size;
+        this.logged = logged;
         this.usesPositions = usesPositions;
     }
 
     /** Throws an {@link InputException} if a line would change its position, given how many empty lines were skipped before it. */
     public void check(Line line, long gap) {
-        if (!line.isEmptyRow() && gap + emptyRows > 0 && (inputs % size != 0 || emptyRows % size != 0) && usesPositions.test(line)) {
+        boolean isInsideGroup = places % size != 0 || (emptyRows % size != 0 && places > logged);
+        if (!line.isEmptyRow() && gap + emptyRows > 0 && isInsideGroup && usesPositions.test(line)) {
             throw new InputException(line.toShortString() + " follows an empty line inside a group of " + size + " inputs, so it "
                     + "would go to the wrong placeholder; fill in the empty line, delete it, or delete the whole group");
         }
         emptyRows = line.isEmptyRow() ? emptyRows + 1 : 0;
-        inputs += line.isEmptyRow() ? 0 : 1;
+        places++;
     }
 }

@@ -33,9 +33,8 @@ public final class MappedSource extends DerivedSource {
 
     @Override
     public @Nullable Line next() {
-        Line line;
         boolean needsLine = ready.isEmpty();
-        while (needsLine && !hasRejected && (line = source.next()) != null) {
+        for (Line line; needsLine && !hasRejected && (line = source.next()) != null; ) {
             hasRejected = true; // stays set if the change throws
             Line changed = change.apply(line);
             hasRejected = false;

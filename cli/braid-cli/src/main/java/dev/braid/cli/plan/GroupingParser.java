@@ -109,15 +109,14 @@ final class GroupingParser {
         if (!isReadableByXargs || args.operands().isEmpty() || args.has(RunOption.SPLIT_WORDS) || otherSeparator().isPresent()) {
             return Ambiguity.IGNORE;
         }
-        if (args.has(RunOption.REPLACE)) {
-            return Ambiguity.WARN_OF_QUOTES;
+        if (args.has(RunOption.REPLACE) || count.filter(given -> given.value().equals("0")).isPresent()) {
+            return args.has(RunOption.REPLACE) ? Ambiguity.WARN_OF_QUOTES : Ambiguity.IGNORE;
         }
-        if (count.filter(given -> isKnownToXargs(given) && !given.value().equals("0")).isEmpty()) {
+        if (count.filter(GroupingParser::isKnownToXargs).isEmpty()) {
             String command = Bytes.join(args.operands()).latin1();
             boolean maySplitItself = command.contains("$") || ProgramTable.mentionedIn(command)
                     .anyMatch(program -> program.has(Trait.SHELL) || program.has(Trait.JOINS_CODE) || program.has(Trait.OWN_PLACEHOLDERS));
-            boolean ignoresLine = count.filter(given -> given.value().equals("0")).isPresent();
-            return maySplitItself || ignoresLine ? Ambiguity.IGNORE : Ambiguity.WARN_OF_FILE_LISTS;
+            return maySplitItself ? Ambiguity.IGNORE : Ambiguity.WARN_OF_FILE_LISTS;
         }
         return size == 1 ? Ambiguity.WARN : Ambiguity.REFUSE;
     }

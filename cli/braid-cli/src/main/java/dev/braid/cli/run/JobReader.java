@@ -52,14 +52,13 @@ final class JobReader {
             return new WordSource(lines, grouping.splitting());
         }
         boolean hasGroups = grouping.size() > 1 && grouping.size() != Grouping.AS_MANY_AS_FIT;
-        var gaps = new GapCheck(hasGroups ? grouping.size() : 1, command::usesPositions);
+        var gaps = new GapCheck(hasGroups ? grouping.size() : 1, files.loggedBatches().lastInput(), command::usesPositions);
         var ambiguity = new AmbiguityCheck(grouping.ambiguity(), files.loggedBatches().lastInput(), command::namesFile, warn);
-        boolean mayReject = hasGroups || options.sources().parts().size() > 1;
         return new MappedSource(lines, line -> {
             gaps.check(line, lines.lastGap());
             ambiguity.check(line);
             return line;
-        }, () -> mayReject && lines.isReady());
+        }, () -> (hasGroups || options.sources().parts().size() > 1) && lines.isReady());
     }
 
     /** Returns the jobs that an earlier run has not done. Must be called only once. */
@@ -78,7 +77,7 @@ final class JobReader {
         if (sharedOutput.isPresent()) {
             String remedy = grouping.size() == Grouping.AS_MANY_AS_FIT && options.pace().jobs() == 1
                     ? "the list is too long for one job, so let the program read it, as with tar -T or sort --files0-from"
-                    : "use -X -j 1 without -n, -N or -L to pass all inputs to one job";
+                    : "use -X -j 1, and no count such as -n 10, to pass all inputs to one job";
             throw new InputException("every job would overwrite " + sharedOutput.get() + "; "
                     + (job.isBlock() ? "put {#} in the name to write one file per block" : remedy) + ", or add -q to overwrite it anyway");
         }

@@ -59,6 +59,7 @@ class StoredSamplesTest {
     @CsvSource(delimiter = '→', textBlock = """
             tab-rows.log       → -C '\\t' echo {1}      → a\\t1\\n\\t\\nb\\t2\\nc\\t3\\n\\t\\n\\t\\n → b
             tab-row-groups.log → -C '\\t' -N2 echo      → a\\t1\\n\\t\\nb\\t2\\nc\\t3\\n\\t\\n\\t\\n → b 2 c 3
+            tab-row-groups.log → -C '\\t' -N2 echo {3}  → a\\t1\\n\\t\\nb\\t2\\nc\\t3\\n\\t\\n\\t\\n → c
             csv-empty-rows.log → --csv echo {1}         → a,1\\n,\\n\\nb,2\\nc,3\\n                  → b
             linked.log         → --link echo :::: IN IN → a\\n\\nb\\nc\\n                            → b b
             """)
