@@ -68,7 +68,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Input.</b> Each input element becomes one task. A collection or map is copied when the call starts. An iterator or stream is read
  * one element at a time as threads become free, so it can be lazy or infinite. The run's threads take turns reading it, and each sees the
- * previous thread's writes. An input stream is closed when the run finishes.
+ * previous thread's writes. An input stream is closed when the run finishes. A stream's {@code flatMap} {@linkplain TaskForms is not lazy}
+ * when it is read in this way.
  *
  * <p>If a run is cancelled after it has taken an element from an iterator or stream, the function is still called, in a cancelled context,
  * so that it can requeue the element. However, the element is dropped if its task is still waiting for {@linkplain #withPermits permits} or

@@ -19,6 +19,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Iterators and streams are read by the run's threads, so they cannot use a transaction or session that is bound to the calling thread.
  * To process query results from the caller's transaction, read them into lists on the calling thread and pass one list at a time.
+ *
+ * <p id="flat-map">A stream is read through its {@link Stream#iterator() iterator}. If the stream contains {@code flatMap} or
+ * {@code mapMulti}, that iterator buffers all elements of an inner stream before it returns the first. So
+ * {@code files.flatMap(Files::lines)} holds a whole file in memory, a failure loses the buffered lines, and an endless inner stream
+ * exhausts the heap. A pipeline reads inner elements on demand:
+ *
+ * <pre>{@code
+ * Pipeline.from(files).flatMap(Pipeline::lines).parallel(policy, this::store).count();
+ * }</pre>
  */
 public sealed interface TaskForms permits CallForms {
 
@@ -92,8 +101,9 @@ public sealed interface TaskForms permits CallForms {
     }
 
     /**
-     * Like {@link #forEach(Collection, TaskConsumer)}, for elements from a stream. Memory use is independent of input size. The run's
-     * threads read the stream, so its rows cannot belong to the caller's transaction.
+     * Like {@link #forEach(Collection, TaskConsumer)}, for elements from a stream. Memory use is independent of input size, unless the
+     * stream <a href="#flat-map">contains {@code flatMap}</a>. The run's threads read the stream, so its rows cannot belong to the caller's
+     * transaction.
      */
     default <T, X extends Exception> void forEach(Stream<? extends T> tasks, TaskConsumer<? super T, X> consumer)
             throws X, InterruptedException {
@@ -252,7 +262,10 @@ public sealed interface TaskForms permits CallForms {
         return Forms.<T, R, C>collect(Policy.planOf(this), TaskInput.<T>of(tasks), function, collector);
     }
 
-    /** Like {@link #collect(Collection, TaskFunction, Collector)}, for elements from a stream. Memory use is independent of input size. */
+    /**
+     * Like {@link #collect(Collection, TaskFunction, Collector)}, for elements from a stream. Memory use is independent of input size,
+     * unless the stream <a href="#flat-map">contains {@code flatMap}</a>.
+     */
     default <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(
             Stream<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function, Collector<? super R, ?, ? extends C> collector)
             throws X, InterruptedException {

@@ -173,6 +173,9 @@ public final class Pipeline<T> extends Stages<T> {
      *
      * <p>Threads other than the caller's may read the stream. Where that is a problem, as for database rows whose transaction is bound to
      * the caller's thread, use a {@link #gatherer}, which leaves the reading to the caller's thread.
+     *
+     * <p>If the stream contains {@code flatMap}, its iterator buffers each inner stream in full. Use {@link #flatMap this class's flatMap}
+     * for large inner streams: {@code Pipeline.from(files).flatMap(Pipeline::lines)}.
      */
     public static <T> Pipeline<T> from(Stream<? extends T> elements) {
         Objects.requireNonNull(elements, "elements");
@@ -329,8 +332,16 @@ public final class Pipeline<T> extends Stages<T> {
     /**
      * Returns this pipeline with {@code policy} applied to the run as a whole. The policy supplies the run's name, task names, deadline and
      * timeout, grace period, observers, interrupt behavior, the values to propagate to its threads, and the handler for discarded
-     * results that their own stage does not handle. Parallel stages propagate the values specified by their own policies. Settings for
-     * concurrency, attempts, task failures and unstarted tasks have no effect.
+     * results that their own stage does not handle. Settings for concurrency, attempts, task failures and unstarted tasks have no
+     * effect.
+     *
+     * <p>A parallel stage propagates the values that its own policy lists. Inside {@link #using}, {@link #flatMap} or {@link #groupBy}, it
+     * captures them on one of the pipeline's threads, which has the caller's values only if this policy lists them too:
+     *
+     * <pre>{@code
+     * FanOut queries = FanOut.limit(4).withPropagator(Propagator.of(TENANT));
+     * pages.flatMap(page -> idsOn(page).parallel(queries, this::load)).under(queries).toList();
+     * }</pre>
      *
      * <p>{@link FanOut#withoutInterrupts} and {@link FanOut#withCleanUpTime} also cover the stages upstream of a parallel stage, even
      * though they run on that stage's threads. The function of a parallel stage follows the stage's own policy.

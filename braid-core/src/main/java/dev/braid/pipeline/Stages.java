@@ -180,6 +180,9 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * many are buffered behind a slow element. Elements whose failure the policy tolerates are omitted, unless a stage downstream
      * {@linkplain #outcomes handles} failed elements, in which case that stage receives all of them.
      *
+     * <p>Inside {@link Pipeline#using using}, {@link #flatMap} or {@link #groupBy}, the policy propagates the caller's scoped values and
+     * thread-locals only if the {@linkplain Pipeline#under pipeline's policy} lists them too.
+     *
      * <p>No call starts while the window is full, so a few slow calls can make this stage several times slower than
      * {@link #parallelUnordered(FanOut, TaskFunction) parallelUnordered} (head-of-line blocking). If you need the order, set the window to
      * the concurrency limit times the ratio of a slow call's duration to a typical one's.

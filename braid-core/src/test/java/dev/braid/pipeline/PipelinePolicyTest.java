@@ -14,6 +14,7 @@ import dev.braid.Propagator;
 import dev.braid.Simulation;
 import dev.braid.pipeline.PipelineProbe.Place;
 import java.io.IOException;
+import java.io.StringReader;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The policy of a whole pipeline, and the context around it. */
 class PipelinePolicyTest {
@@ -238,6 +241,22 @@ class PipelinePolicyTest {
                 .count());
 
         assertThat(bound).hasValue(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"using", "flatMap", "groupBy"})
+    void P11_a_nested_parallel_stage_gets_the_callers_values_through_the_pipelines_policy(String nesting) throws Exception {
+        ThreadLocal<String> tenant = new ThreadLocal<>();
+        FanOut queries = FanOut.limit(4).withPropagator(Propagator.of(tenant)).withScopedValues(USER);
+        UnaryOperator<Pipeline<String>> query = ids -> ids.parallel(queries, _ -> tenant.get() + "/" + USER.orElse("nobody"));
+        Pipeline<String> nested = switch (nesting) {
+            case "using" -> Pipeline.using(() -> new StringReader(""), _ -> query.apply(Pipeline.of("id")));
+            case "flatMap" -> Pipeline.of("id").flatMap(id -> query.apply(Pipeline.of(id)));
+            default -> Pipeline.of("id").groupBy(id -> id, 4, (_, group) -> query.apply(group));
+        };
+        tenant.set("acme");
+
+        assertThat(ScopedValue.where(USER, "ann").call(nested.under(queries)::toList)).containsExactly("acme/ann");
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -70,6 +71,22 @@ class ReadAheadTest {
                     .count();
 
             assertThat(taken.get() - given.get()).as(how).isBetween(0, bound);
+        });
+    }
+
+    /** The form that P8 recommends in place of {@code Stream.flatMap}, whose iterator would read all 100,000 rows first. */
+    @Test
+    void P8_flatMap_reads_an_inner_stream_on_demand() {
+        Simulation.inManySchedules(_ -> {
+            var read = new AtomicInteger();
+
+            Pipeline.from(Stream.of("monday.csv", "tuesday.csv"))
+                    .flatMap(_ -> Pipeline.from(IntStream.range(0, 100_000).peek(_ -> read.incrementAndGet()).boxed()))
+                    .parallel(FanOut.limit(3).withWindow(7), row -> row)
+                    .take(5)
+                    .count();
+
+            assertThat(read).hasValueBetween(5, 5 + 7);
         });
     }
 }
