@@ -7,6 +7,7 @@ import dev.braid.internal.attempt.RetryRule;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.SafeText;
+import dev.braid.internal.plan.BoxedTypes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -161,11 +162,11 @@ public final class Retry {
      * @param type the exception or result type to which {@code delay} applies
      */
     public <T> Retry delayFrom(Class<T> type, Function<? super T, Optional<Duration>> delay) {
-        Objects.requireNonNull(type, "type");
+        Class<T> boxed = BoxedTypes.of(Objects.requireNonNull(type, "type"));
         Objects.requireNonNull(delay, "delay");
         String problem = "the function passed to Retry.delayFrom returned null; return an empty Optional to use the backoff";
         return new Retry(rule.withDelayFrom(answer ->
-                type.isInstance(answer) ? Objects.requireNonNull(delay.apply(type.cast(answer)), problem) : Optional.empty()));
+                boxed.isInstance(answer) ? Objects.requireNonNull(delay.apply(boxed.cast(answer)), problem) : Optional.empty()));
     }
 
     /**

@@ -12,7 +12,9 @@ import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.pipeline.Pipeline;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,6 +103,7 @@ class EqualIdsTest {
                 "a large number", () -> 7000L,
                 "a BigInteger", () -> new BigInteger("7000"),
                 "a string", () -> "A.JPG".toLowerCase(Locale.ROOT),
+                "a path", () -> Path.of("cache", "logo.png"),
                 "a UUID", () -> new UUID(1, 2));
         return Stream.of(Call.values()).flatMap(call ->
                 ids.keySet().stream().sorted().map(name -> Arguments.argumentSet(call + ", " + name, call, ids.get(name))));
@@ -262,5 +265,61 @@ class EqualIdsTest {
 
     private static FanOut undoing(List<Object> undone) {
         return FanOut.limit(4).handlingDiscarded(Object.class, undone::add);
+    }
+
+    /** The duplicate is discarded when its group stops, while the first ID still waits in the buffer before {@code distinct}. */
+    @Test
+    void an_ID_is_not_undone_while_an_equal_one_is_on_its_way_to_distinct() {
+        inManySchedules(_ -> {
+            List<Object> undone = new ArrayList<>();
+
+            List<String> kept = Pipeline.of("ann", "bob", "bob", "cy")
+                    .groupBy(_ -> "eu", 1, (_, group) -> group.parallel(undoing(undone), name -> "customer " + name)
+                            .peek(_ -> sleep(1))
+                            .take(2))
+                    .distinct()
+                    .peek(_ -> sleep(10))
+                    .toList();
+
+            assertThat(kept).containsExactly("customer ann", "customer bob");
+            assertThat(undone).containsExactly("customer cy");
+        });
+    }
+
+    @Test
+    void distinct_by_key_protects_a_long_string_without_retaining_it() throws InterruptedException {
+        List<Object> undone = new ArrayList<>();
+        List<WeakReference<String>> documents = new ArrayList<>();
+
+        Pipeline.of("a", "b", "a", "c")
+                .parallel(undoing(undone), letter -> letter.repeat(1_000))
+                .distinct(document -> document.charAt(0))
+                .forEach(document -> {
+                    documents.add(new WeakReference<>(document));
+                    if (document.startsWith("c")) {
+                        System.gc();
+                        assertThat(documents.get(1).get()).isNull();
+                    }
+                });
+
+        assertThat(undone).isEmpty();
+    }
+
+    @Test
+    void equal_IDs_of_two_tables_are_both_undone_although_distinct_follows() {
+        inManySchedules(_ -> {
+            List<Object> orders = new ArrayList<>();
+            List<Object> invoices = new ArrayList<>();
+            Pipeline<Long> ids = Pipeline.range(1000, 1002);
+
+            ids.parallel(undoing(orders), id -> id)
+                    .zip(ids.parallel(undoing(invoices), id -> id), (order, invoice) -> order + "/" + invoice)
+                    .distinct()
+                    .peek(_ -> sleep(1))
+                    .first();
+
+            assertThat(orders).containsExactly(1001L);
+            assertThat(invoices).containsExactly(1001L);
+        });
     }
 }

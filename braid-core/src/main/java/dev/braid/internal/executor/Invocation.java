@@ -69,7 +69,7 @@ final class Invocation<V extends @Nullable Object> {
         @Override
         DiscardHandler discardHandler(DiscardHandler ofPolicy) {
             // Any other object may have gone back to a pool by the time that this task returns it.
-            return ofPolicy.except(result -> ResultIds.isId(result) && result.equals(returned));
+            return ofPolicy.except(result -> ResultIds.isComparedByValue(result) && result.equals(returned));
         }
 
         @Override

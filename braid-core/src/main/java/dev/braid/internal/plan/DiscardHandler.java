@@ -43,7 +43,7 @@ public final class DiscardHandler {
         Objects.requireNonNull(type, "type");
         Objects.requireNonNull(action, "action");
         List<Rule> all = new ArrayList<>(rules);
-        all.add(new Rule(type, _ -> true, (TaskConsumer<Object, ?>) action));
+        all.add(new Rule(BoxedTypes.of(type), _ -> true, (TaskConsumer<Object, ?>) action));
         return new DiscardHandler(objects, List.copyOf(all));
     }
 

@@ -1,14 +1,18 @@
 package dev.braid.internal.plan;
 
+import java.io.File;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes results that are IDs: strings, numbers and UUIDs. An ID stands for something outside the JVM, so undoing one also undoes
- * every equal ID. Any other result is a resource in itself: two equal connections both need closing.
+ * every equal ID. So do paths and URIs, but they cannot be mistaken for another table's IDs. Any other result is a resource in
+ * itself: two equal connections both need closing.
  */
 public final class ResultIds {
 
@@ -16,15 +20,22 @@ public final class ResultIds {
             String.class, UUID.class, Long.class, Integer.class, Short.class, Byte.class, Double.class, Float.class, BigInteger.class,
             BigDecimal.class);
 
+    private static final Set<Class<?>> LOCATION_TYPES = Set.of(Path.of("").getClass(), File.class, URI.class);
+
     private ResultIds() {}
 
     public static boolean isId(@Nullable Object result) {
         return result != null && TYPES.contains(result.getClass());
     }
 
-    /** Returns whether two results are the same object, or equal IDs. Calls no user code. */
+    /** Returns whether undoing this result also undoes every equal one: an ID, a path or a URI. Comparing it calls no user code. */
+    public static boolean isComparedByValue(@Nullable Object result) {
+        return isId(result) || (result != null && LOCATION_TYPES.contains(result.getClass()));
+    }
+
+    /** Returns whether two results are the same object, or are {@linkplain #isComparedByValue compared by value} and equal. */
     public static boolean areSame(@Nullable Object one, @Nullable Object other) {
-        return one == other || (one != null && isId(one) && one.equals(other));
+        return one == other || (one != null && isComparedByValue(one) && one.equals(other));
     }
 
     /**

@@ -124,8 +124,8 @@ public final class UndeliveredResults {
         synchronized (this) {
             answer.forEach(result -> deliver(toValue.apply(result)));
             if (!undelivered.isEmpty()) {
-                Set<?> ids = answer.stream().map(toValue).filter(ResultIds::isId).collect(Collectors.toSet());
-                undelivered.keySet().removeIf(other -> ResultIds.isId(other) && ids.contains(other));
+                Set<?> ids = answer.stream().map(toValue).filter(ResultIds::isComparedByValue).collect(Collectors.toSet());
+                undelivered.keySet().removeIf(other -> ResultIds.isComparedByValue(other) && ids.contains(other));
             }
         }
     }

@@ -240,6 +240,18 @@ class DiscardHandlersTest {
         });
     }
 
+    @Test
+    void count_keeps_a_shared_object_open_until_the_end_if_only_another_stage_asks_for_closing() {
+        inManySchedules(_ -> {
+            var calls = new Calls();
+            Connection report = calls.open("report");
+
+            producing(PLAIN.closingDiscarded(), "a", "b").parallel(PLAIN, _ -> report).peek(_ -> calls.all.add("write")).count();
+
+            assertThat(calls.all).containsExactly("write", "write", "close creport");
+        });
+    }
+
     // Shared objects
 
     @Test

@@ -78,7 +78,8 @@ public final class DiscardScope {
         boolean closes = under.closes() || level.handlers().closes() || outer.closes();
         DiscardHandler closing = closes ? DiscardHandler.CLOSING : DiscardHandler.NONE;
         DiscardHandler all = own.and(under).and(outer == DiscardHandler.NONE ? outer : outer.except(ResultIds::isId)).and(closing);
-        return all == DiscardHandler.NONE ? null : new ResultOwner(tracker, all, closing, kept, inBroadcast);
+        boolean asksForClosing = own.closes() || under.closes();
+        return all == DiscardHandler.NONE ? null : new ResultOwner(tracker, own, all, closing, asksForClosing, kept, inBroadcast);
     }
 
     /** Called when the group that has this scope is evicted, so that what its {@code distinct} stages have kept can be forgotten. */

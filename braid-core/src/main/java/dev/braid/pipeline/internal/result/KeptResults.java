@@ -11,10 +11,13 @@ import org.jspecify.annotations.Nullable;
  * The results that one {@code distinct} stage has kept. Discarding a duplicate would undo the kept result too, so duplicates are not
  * discarded, whether the stage drops them or the pipeline stops before they reach it.
  *
- * <p>It remembers IDs, and objects that are their own keys, which the stage keeps in memory anyway. Any other object may have gone back
- * to a pool by the time that a task returns it again.
+ * <p>It remembers IDs, paths, and objects that are their own keys, which the stage keeps in memory anyway. Any other object may have gone
+ * back to a pool by the time that a task returns it again.
  */
 public final class KeptResults {
+
+    /** A longer string is probably a document. */
+    private static final int MAX_ID_LENGTH = 256;
 
     private final ResultTracker tracker;
     private final NestingLevel level;
@@ -36,7 +39,7 @@ public final class KeptResults {
         List<Object> entries = new ArrayList<>(results.size());
         for (PendingResult result : results) {
             Object value = tracker.valueOf(result);
-            if (value == key || ResultIds.isId(value)) {
+            if (value == key || ResultIds.isComparedByValue(value)) {
                 entries.add(entryOf(value));
                 kept.put(entries.getLast(), result);
                 result.owner.onKept(this);
@@ -57,7 +60,7 @@ public final class KeptResults {
     public void protectDuplicates(List<PendingResult> results, @Nullable Object keptId) {
         for (PendingResult result : results) {
             Object value = tracker.valueOf(result);
-            if (hasDuplicateOf(result, value) || (value == keptId && !kept.containsKey(value))) {
+            if (hasDuplicateOf(result, value) || (ResultIds.areSame(keptId, value) && !kept.containsKey(entryOf(value)))) {
                 tracker.lend(List.of(result));
             }
         }
@@ -78,6 +81,12 @@ public final class KeptResults {
     }
 
     private static Object entryOf(Object value) {
-        return ResultIds.isId(value) ? value : new ResultKey(value, null);
+        if (value instanceof String text && text.length() > MAX_ID_LENGTH) {
+            return new Digest(text.length(), text.hashCode());
+        }
+        return ResultIds.isComparedByValue(value) ? value : ResultKey.byIdentity(value, null);
     }
+
+    /** Stands for a long string, so that the stage does not retain every document. A collision only keeps a result from being discarded. */
+    private record Digest(int length, int hash) {}
 }

@@ -12,7 +12,11 @@ public final class ResultOwner {
     private final ResultTracker tracker;
     private final DiscardHandler handler;
     private final DiscardHandler closing;
+    private final boolean asksForClosing;
     private final boolean inBroadcast;
+
+    /** The handler of the stage's own policy if a {@code distinct} stage follows; otherwise null. */
+    private final @Nullable DiscardHandler duplicateScope;
 
     /** The {@code distinct} stages that its results may reach: those downstream, and those in branches and groups that have kept one. */
     private final Set<KeptResults> distinctStages = ConcurrentHashMap.newKeySet();
@@ -20,16 +24,27 @@ public final class ResultOwner {
     /**
      * Creates an owner.
      *
+     * @param own the handler of the stage's own policy
      * @param handler the handler for the stage's results, which falls back to others in its scope
      * @param closing the handler for results that {@code count()} has counted
+     * @param asksForClosing whether the stage's own policy or the pipeline's has {@code closingDiscarded()}
      * @param kept what the nearest {@code distinct} downstream has kept
      * @param inBroadcast whether other branches may have received the stage's inputs
      */
-    ResultOwner(ResultTracker tracker, DiscardHandler handler, DiscardHandler closing, @Nullable KeptResults kept, boolean inBroadcast) {
+    ResultOwner(
+            ResultTracker tracker,
+            DiscardHandler own,
+            DiscardHandler handler,
+            DiscardHandler closing,
+            boolean asksForClosing,
+            @Nullable KeptResults kept,
+            boolean inBroadcast) {
         this.tracker = tracker;
         this.handler = handler;
         this.closing = closing;
+        this.asksForClosing = asksForClosing;
         this.inBroadcast = inBroadcast;
+        this.duplicateScope = kept == null ? null : own;
         for (KeptResults each = kept; each != null; each = each.downstream()) {
             distinctStages.add(each);
         }
@@ -56,6 +71,26 @@ public final class ResultOwner {
             handler.discard(value);
             throw full;
         }
+    }
+
+    /**
+     * Returns the key of one of its results. Equal IDs with the same handler are one result if a {@code distinct} stage follows, or
+     * discarding one would undo the other before that stage has kept it. Otherwise an ID belongs to this stage, since two stages may return
+     * the same number for different rows. Any other object is the same result whichever stage returns it.
+     */
+    ResultKey keyOf(Object value) {
+        if (duplicateScope != null && ResultIds.isComparedByValue(value)) {
+            return ResultKey.byValue(value, duplicateScope);
+        }
+        return ResultKey.byIdentity(value, ResultIds.isId(value) ? this : null);
+    }
+
+    /**
+     * Returns whether a counted result stays open until the run finishes. A stage that did not ask for closing may return an object that
+     * its tasks still share, such as the {@code PrintWriter} from {@code printf}.
+     */
+    boolean closesCountedAtEnd(Object value) {
+        return !asksForClosing && closing.handles(value);
     }
 
     /** Called when a {@code distinct} stage keeps one of its results. */

@@ -2,7 +2,6 @@ package dev.braid.pipeline.internal.result;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.host.IntrusiveList;
-import dev.braid.internal.plan.ResultIds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +36,9 @@ public final class ResultTracker {
 
     /** Returns the pending result for an object that a task has returned, with one new reference. */
     synchronized PendingResult track(Object value, ResultOwner owner) {
-        var key = new ResultKey(value, ResultIds.isId(value) ? owner : null);
+        ResultKey key = owner.keyOf(value);
         PendingResult known = latest.get(key);
-        if (known != null && known.borrowers == 0) {
+        if (known != null && (known.borrowers == 0 || key.isByValue())) {
             known.references++;
             return known;
         }
@@ -104,8 +103,12 @@ public final class ResultTracker {
 
     /** Records that {@code count()} has counted these results, so that they may be closed but not undone. */
     public synchronized void markCounted(List<PendingResult> results) {
-        for (PendingResult result : results) {
-            result.current().counted = true;
+        for (PendingResult each : results) {
+            PendingResult result = each.current();
+            if (!result.counted && result.owner.closesCountedAtEnd(valueOf(result))) {
+                result.references++; // released by discardRest
+            }
+            result.counted = true;
         }
     }
 
