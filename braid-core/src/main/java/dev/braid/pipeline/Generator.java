@@ -23,9 +23,11 @@ public interface Generator<T> {
     interface Emitter<T> {
 
         /**
-         * Emits an element, blocking while the generator's output buffer is full.
+         * Emits an element, blocking while the generator's output buffer is full. Any thread may call this method, until the generator
+         * returns. Later elements are lost, so a generator that registers a callback must wait for its last call.
          *
-         * @throws InterruptedException if the pipeline needs no more elements
+         * @throws InterruptedException if the pipeline needs no more elements. Only the generator and its tasks get this exception. On any
+         *     other thread the element is dropped instead, so stop such threads in the generator's {@code finally} block
          */
         void emit(T element) throws InterruptedException;
     }

@@ -68,6 +68,10 @@ import java.util.stream.Stream;
  * Upstream of branches, this holds if all branches handle failed elements, or a stage after the branches does. A branch that is read during
  * the run by a function, such as the one passed to {@link #using}, is treated as not handling them.
  *
+ * <p>If the input of branches or groups fails, they first finish the elements that they have received, as if the input had ended. So
+ * {@code concat} in a group goes on to its next pipeline, and a gatherer's finisher emits what it holds. Use {@link #collecting} for
+ * totals, because it emits nothing in that case.
+ *
  * <p><b>Discarded results.</b> The result of a parallel stage is either received by user code, or {@linkplain FanOut#handlingDiscarded
  * discarded} once, as soon as no stage can deliver it: when a stage skips it, or when the stage or buffer that holds it is closed. The
  * stages before a {@code take} are closed when the sink, branch, group or inner pipeline that reads it finishes. Source elements and the
@@ -208,6 +212,10 @@ public final class Pipeline<T> extends Stages<T> {
      * Emits the elements of a publisher. Each run creates a new subscription, requests up to 256 elements ahead, and cancels the
      * subscription if it finishes before the publisher does. If the publisher fails, so does the stream, after all elements received until
      * then.
+     *
+     * <p>If the publisher emits inside {@code request} and blocks there, as {@code Flux.generate} does when it reads a socket, no element
+     * is passed on until that call returns. Append {@code buffer(1)} to request one element at a time, or give the publisher its own
+     * thread.
      */
     public static <T> Pipeline<T> from(Flow.Publisher<? extends T> publisher) {
         return of(PublisherPull.of(Objects.requireNonNull(publisher, "publisher")));
@@ -310,11 +318,12 @@ public final class Pipeline<T> extends Stages<T> {
      * results downstream, and waits for the rest at the end. If the pipeline fails, the stream's terminal operation receives the results
      * that precede the failure and then throws as a sink would. If its thread is interrupted while it waits, it throws a
      * {@link dev.braid.FanOutException} caused by the interrupt. The run is cancelled and joined when the pipeline or the stages downstream
-     * need no more elements, or when a downstream stage throws. No part of the run outlives the terminal operation.
+     * need no more elements, or when a downstream stage throws.
      *
-     * <p>A gatherer cannot detect that the stream failed <em>upstream</em> of it, or that the stream's {@link Stream#iterator() iterator}
-     * was abandoned before its end. The run is then cancelled and reported once the garbage collector finds it unreachable. Where that
-     * matters, start with {@link #from(Stream)}, whose sinks always join.
+     * <p>A gatherer cannot detect that the stream failed <em>upstream</em> of it, or that the stream's iterator or spliterator was
+     * abandoned before its end, as happens in {@code Stream.concat(header, gathered).limit(n)}. The run then outlives the terminal
+     * operation and keeps processing the elements that it has received. It is cancelled and reported once the garbage collector finds it
+     * unreachable. Where that matters, start with {@link #from(Stream)}, whose sinks always join.
      *
      * @param stages called for each run, by the thread that runs the stream; may use the given pipeline once
      */

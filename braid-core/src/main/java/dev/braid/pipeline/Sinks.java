@@ -120,8 +120,9 @@ public abstract sealed class Sinks<T> permits Stages {
     }
 
     /**
-     * Returns the number of elements. {@link FanOut#closingDiscarded()} closes each result once it has been counted, but counted results
-     * are never passed to a {@link FanOut#handlingDiscarded} action, which might undo them.
+     * Returns the number of elements. Counted results are never passed to a {@link FanOut#handlingDiscarded} action, which might undo them.
+     * If their stage's policy or the pipeline's has {@link FanOut#closingDiscarded()}, each is closed once it has been counted. If only
+     * another stage's policy has it, they are closed at the end.
      */
     public final long count() throws InterruptedException {
         return run("count", FoldingSinks::count);
@@ -202,8 +203,9 @@ public abstract sealed class Sinks<T> permits Stages {
      * can be signaled without another request.
      *
      * <p>All signals are sent by a single thread of the run, and cancelling the subscription does not interrupt that thread during a
-     * signal. The subscriber may block in a signal, which stalls only its own run. {@code onError} receives failures unwrapped, even
-     * checked exceptions.
+     * signal. Nor does it cancel the calls that {@code onSubscribe} and {@code onNext} make, although the pipeline's deadline does. The
+     * subscriber may block in a signal, which stalls only its own run. {@code onError} receives failures unwrapped, even checked
+     * exceptions.
      *
      * <p>Cancelling the subscription does not block. The run stops, joins its tasks and closes its resources in the background. Failures
      * during this cleanup are logged, as are exceptions that the subscriber throws. A subscriber that stops requesting elements must cancel

@@ -116,7 +116,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
         return then(Steps.takeWhile(last(), Objects.requireNonNull(predicate, "predicate")));
     }
 
-    /** Skips the first {@code count} elements. */
+    /** Skips the first {@code count} elements. Failed elements do not count, so drop a header line before you parse the lines. */
     public final Pipeline<T> drop(long count) {
         return then(FilterPull.drop(last(), count));
     }
@@ -338,7 +338,12 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
 
     // Several pipelines
 
-    /** Merges this pipeline with others: emits elements as they arrive. Each pipeline is read ahead in its own task and keeps its order. */
+    /**
+     * Merges this pipeline with others: emits elements as they arrive. Each pipeline is read ahead in its own task and keeps its order.
+     *
+     * <p>If elements of several pipelines are waiting, the pipelines take turns of up to 64 elements, so their order is not exactly the
+     * order of arrival. The same holds for the results of branches and groups. For an exact order, let the producers share a channel.
+     */
     @SafeVarargs
     @SuppressWarnings("varargs") // the array is only read
     public final Pipeline<T> merge(Pipeline<? extends T>... others) {
@@ -448,7 +453,8 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * Groups the elements by key, sends each group through a pipeline that {@code perGroup} builds, and emits the results as they arrive.
      * Each group runs in its own task. At most {@code mostOpen} groups are open at a time: to open another one, the group that has gone
      * without an element for the longest time is closed. Later elements with its key form a new group. When the pipeline of an open group
-     * needs no more elements ({@code take}), further ones are dropped.
+     * needs no more elements ({@code take}), further ones are dropped. The unread results of closed groups together count as one more
+     * buffer, and no group opens while it is full, unless that would deadlock branches. They then accumulate without bound.
      *
      * <p>A group may have its own resource, which is closed no matter how the group terminates:
      *

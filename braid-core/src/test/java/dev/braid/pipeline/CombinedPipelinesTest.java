@@ -256,4 +256,14 @@ class CombinedPipelinesTest {
     void a_large_buffer_needs_no_memory_until_it_fills() throws Exception {
         assertThat(from(0, 3).buffer(Integer.MAX_VALUE).toList()).containsExactly(0, 1, 2);
     }
+
+    @Test
+    void merge_does_not_let_new_elements_overtake_one_that_waits_for_a_slow_sink() {
+        Simulation.inManySchedules(_ -> {
+            Pipeline<String> polls = Pipeline.range(0, 100).peek(_ -> Simulation.sleep(2)).map(second -> "poll " + second);
+            Pipeline<String> commands = Pipeline.of("stop").peek(_ -> Simulation.sleep(3));
+
+            assertThat(polls.merge(commands).peek(_ -> Simulation.sleep(10)).take(3).toList()).containsExactly("poll 0", "stop", "poll 1");
+        });
+    }
 }

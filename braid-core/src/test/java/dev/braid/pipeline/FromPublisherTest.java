@@ -8,6 +8,7 @@ import dev.braid.CancelledException;
 import dev.braid.Context;
 import dev.braid.FanOut;
 import dev.braid.FanOutException;
+import dev.braid.Simulation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class FromPublisherTest {
 
     /** Emits integers in the thread that requests them. */
-    private static final class CountingPublisher implements Flow.Publisher<Integer>, Flow.Subscription {
+    private static class CountingPublisher implements Flow.Publisher<Integer>, Flow.Subscription {
 
         final List<Long> requests = Collections.synchronizedList(new ArrayList<>());
         final AtomicInteger cancels = new AtomicInteger();
@@ -75,6 +76,22 @@ class FromPublisherTest {
 
         assertThat(publisher.requests.subList(0, 4)).containsExactly(256L, 128L, 128L, 128L);
         assertThat(publisher.cancels).as("the publisher has ended by itself").hasValue(0);
+    }
+
+    /** Like a server that reads requests from a socket inside {@code request}, and whose client waits for each response. */
+    @Test
+    void with_a_buffer_of_one_each_element_is_passed_on_before_a_blocking_publisher_produces_the_next() {
+        Simulation.inManySchedules(simulation -> {
+            var publisher = new CountingPublisher(3) {
+                @Override
+                public void request(long n) {
+                    simulation.sleepUninterruptibly(1);
+                    super.request(n);
+                }
+            };
+
+            assertThat(Pipeline.from(publisher).buffer(1).map(_ -> simulation.seconds()).toList()).containsExactly(1L, 2L, 3L);
+        });
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.braid.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Named.named;
 
 import dev.braid.FanOut;
 import dev.braid.FanOutException;
@@ -13,10 +14,15 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.stream.Gatherer;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Pipelines as gatherers of Java streams. */
 class GathererTest {
@@ -99,6 +105,33 @@ class GathererTest {
 
         assertThat(ended.getCount()).isZero();
         assertThat(closed).hasValue(1);
+    }
+
+    static Stream<Named<UnaryOperator<Stream<Integer>>>> adjacentGatherers() {
+        return Stream.of(
+                named("scan", in -> in.gather(Gatherers.scan(() -> 0, Integer::sum))),
+                named("windowFixed", in -> in.gather(Gatherers.windowFixed(2)).map(List::getFirst)),
+                named("two gatherers", in -> in.gather(Gatherers.scan(() -> 0, Integer::sum))
+                        .gather(Gatherers.windowFixed(2))
+                        .map(List::getFirst)));
+    }
+
+    /** The JDK fuses adjacent gatherers, and hides from the first one that a stage after a greedy second one has stopped. */
+    @ParameterizedTest
+    @MethodSource("adjacentGatherers")
+    void an_early_stop_reaches_the_run_through_the_gatherers_that_follow(UnaryOperator<Stream<Integer>> following) {
+        var read = new AtomicInteger();
+        Stream<Integer> rows = Stream.of("file")
+                .gather(Pipeline.gatherer(files -> files.flatMap(_ -> Pipeline.from(MANY).peek(_ -> read.incrementAndGet()))));
+
+        assertThat(following.apply(rows).findFirst()).contains(0);
+        assertThat(read).hasValueLessThan(300);
+    }
+
+    @Test
+    void the_gatherer_that_follows_gets_every_element_and_runs_its_finisher() {
+        assertThat(Stream.of(1, 2, 3).gather(Pipeline.<Integer, Integer>gatherer(in -> in)).gather(Gatherers.windowFixed(2)))
+                .containsExactly(List.of(1, 2), List.of(3));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.braid.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.CancellableContext;
 import dev.braid.CancelledException;
@@ -9,6 +10,8 @@ import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
 import dev.braid.Observer;
+import dev.braid.Simulation;
+import dev.braid.channel.Channel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -185,6 +188,46 @@ class PublisherTest {
         });
 
         assertThat(interrupted.join()).isFalse();
+    }
+
+    /** As in Reactor's {@code rows.take(1).concatMap(…)}, which cancels the subscription and then goes on with the element. */
+    @Test
+    void cancelling_a_subscription_does_not_cancel_the_calls_that_the_subscriber_makes() {
+        var lengths = new CompletableFuture<List<Integer>>();
+        Pipeline.of("Oslo", "Lima").publisher().subscribe(new RecordingSubscriber<>(1) {
+
+            @Override
+            public void onNext(String city) {
+                subscription().cancel();
+                try {
+                    lengths.complete(FanOut.limit(2).map(List.of(city), String::length));
+                } catch (Throwable thrown) {
+                    lengths.completeExceptionally(thrown);
+                }
+            }
+        });
+
+        assertThat(lengths.join()).containsExactly(4);
+    }
+
+    @Test
+    void P9_the_deadline_of_the_pipeline_aborts_a_wait_in_the_subscriber() {
+        Simulation.inManySchedules(simulation -> {
+            var aborted = new CompletableFuture<Throwable>();
+            Channel<Integer> unread = Channel.rendezvous();
+            FanOut timed = FanOut.unlimited().withTimeout(Duration.ofSeconds(3)).withoutInterrupts();
+
+            Pipeline.of(1).under(timed).publisher().subscribe(new RecordingSubscriber<>(1) {
+
+                @Override
+                public void onNext(Integer element) {
+                    aborted.complete(catchThrowable(() -> unread.send(element)));
+                }
+            });
+
+            assertThat(aborted.join()).isInstanceOf(DeadlineExceededException.class);
+            assertThat(simulation.seconds()).isEqualTo(3);
+        });
     }
 
     @Test

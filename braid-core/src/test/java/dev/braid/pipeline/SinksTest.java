@@ -473,4 +473,25 @@ class SinksTest {
 
         assertThat(plain).isEqualTo(IntStream.range(0, 1_000).toArray());
     }
+
+    @Test
+    void a_failure_to_flush_is_not_handled_as_the_failure_of_an_element() {
+        Simulation.inFewSchedules(_ -> {
+            var full = new IOException("No space left on device");
+            var out = new ByteArrayOutputStream() {
+                @Override
+                public void flush() throws IOException {
+                    throw full;
+                }
+            };
+            List<Throwable> dropped = new ArrayList<>();
+            Pipeline<String> lines = Pipeline.of("a.csv", "b.csv").flatMap(file -> Pipeline.of(file).parallel(FanOut.limit(2), line -> {
+                Simulation.sleep(1);
+                return line;
+            }));
+
+            assertThatThrownBy(() -> lines.dropFailed(dropped::add).writeTo(out)).cause().isSameAs(full);
+            assertThat(dropped).isEmpty();
+        });
+    }
 }

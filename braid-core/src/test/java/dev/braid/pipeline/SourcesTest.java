@@ -26,6 +26,7 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -493,5 +494,36 @@ class SourcesTest {
         for (int i = 0; i < 2; i++) {
             assertThat(pipeline.take(early ? 3 : 9).toList()).isEqualTo(early ? List.of(1, 1, 2) : List.of(1, 1, 2, 2));
         }
+    }
+
+    @Test
+    void several_threads_may_emit_the_elements_of_a_generator() {
+        Simulation.inManySchedules(_ -> {
+            Pipeline<Integer> lines = Pipeline.generate(out -> FanOut.unlimited().forEach(List.of(0, 10, 20, 30), first -> {
+                for (int line = first; line < first + 10; line++) {
+                    out.emit(line);
+                }
+            }));
+
+            assertThat(lines.buffer(2).toList()).containsExactlyInAnyOrderElementsOf(IntStream.range(0, 40).boxed().toList());
+        });
+    }
+
+    @Test
+    void P4_an_early_stop_releases_another_thread_that_waits_in_emit_without_telling_it_to_stop() {
+        Simulation.inManySchedules(simulation -> {
+            var worker = new CompletableFuture<Throwable>();
+            Pipeline<String> lines = Pipeline.generate(out -> {
+                simulation.runConcurrently(() -> worker.complete(catchThrowable(() -> {
+                    for (int line = 0; line < 100; line++) {
+                        out.emit("line");
+                    }
+                })));
+                worker.join(); // ignores the interrupt
+            });
+
+            assertThat(lines.buffer(2).first()).contains("line");
+            assertThat(worker.join()).isNull();
+        });
     }
 }

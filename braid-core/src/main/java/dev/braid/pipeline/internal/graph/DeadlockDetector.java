@@ -101,11 +101,9 @@ final class DeadlockDetector {
         }
     }
 
-    /** Makes room in a full lane whose {@code buffer(n)} is smaller than the default; returns false if there is none. */
+    /** Makes room for one of the segments, for example in a lane with a small {@code buffer(n)}; returns false if none allows that. */
     private static boolean extendOne(Map<Segment, ActiveWait> stuck) {
-        return stuck.values().stream()
-                .map(active -> active.wait.fullLane())
-                .anyMatch(lane -> lane != null && lane.extend());
+        return stuck.values().stream().anyMatch(active -> active.wait.makeRoom().getAsBoolean());
     }
 
     /**

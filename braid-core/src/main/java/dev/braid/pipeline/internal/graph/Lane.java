@@ -81,6 +81,9 @@ public final class Lane {
     /** Written by the writer: no more elements follow those in the lane. */
     private volatile boolean ended;
 
+    /** Whether the end is due to a failure upstream; written before {@link #ended}. */
+    private boolean truncated;
+
     /** Written by the reader: it wants no more elements. */
     private volatile boolean closed;
 
@@ -176,6 +179,11 @@ public final class Lane {
         return laterReaders == null ? List.of() : laterReaders.segments();
     }
 
+    /** Records that the end, which follows, is a {@link Truncation}. */
+    public void truncate() {
+        truncated = true;
+    }
+
     /** Marks the end: no more elements follow. */
     public void end() {
         ended = true;
@@ -250,6 +258,18 @@ public final class Lane {
         return next != null && SLOT.getVolatile((@Nullable Object[]) next, 0) != null;
     }
 
+    /** Returns how many elements can be taken now, up to {@code max} and the end of a block. Does not read the writer's position. */
+    int countReady(int max) {
+        if (peek() == null) {
+            return 0;
+        }
+        int count = 1;
+        while (count < max && headIndex + count < blockSize && SLOT.getAcquire(headBlock, headIndex + count) != null) {
+            count++;
+        }
+        return count;
+    }
+
     private @Nullable Object peek() {
         if (headIndex == blockSize) {
             Object next = SLOT.getAcquire(headBlock, blockSize);
@@ -279,6 +299,11 @@ public final class Lane {
     /** Whether the writer has marked the end. Elements that it put before may still be in the lane. */
     public boolean hasEnded() {
         return ended;
+    }
+
+    /** Returns whether the end is a {@link Truncation}. Called after {@link #hasEnded}. */
+    boolean isTruncated() {
+        return truncated;
     }
 
     /** Declares that the reader wants no more elements. */

@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +30,10 @@ public final class LaneMerger {
     // Before the reader unlists an empty lane, it resets `isListed` and, after a full fence, checks the lane once more. So either the
     // writer sees the reset and announces the lane, or the reader sees the element.
 
-    /** The maximum number of elements taken from one lane before moving on to the next. */
+    /**
+     * The maximum number of elements taken from one lane before moving on to the next. A turn covers only the elements that were there when
+     * it started, so that later ones cannot overtake another lane. Exact arrival order would need a counter that all writers share.
+     */
     private static final int ELEMENTS_PER_TURN = 64;
 
     private final OpeningContext opening;
@@ -54,8 +59,17 @@ public final class LaneMerger {
     /** Whether all tasks have finished; written by the last task's thread. */
     private volatile boolean closed;
 
-    /** The segment of the feeder that finished last; written by that feeder before it ends its lane. */
-    private volatile @Nullable Segment lastWriter;
+    /** The lane of the feeder that finished last; written by that feeder before it ends the lane. */
+    private volatile @Nullable Lane lastEnded;
+
+    /** The sum of {@link Input#leftover} over the inputs. Increased by feeders that finish, decreased by the reader. */
+    private final AtomicInteger backlog = new AtomicInteger();
+
+    /** The {@link #backlog} at which no more feeders are added; raised by the deadlock detector. */
+    private volatile long maxBacklog;
+
+    /** Where a feeder waits for the {@link #backlog} to shrink. */
+    private final Gate backlogGate = new Gate();
 
     // Used only by the reader: the inputs waiting for a turn, the current input, and how many more elements it may deliver in this turn.
     private final Deque<Input> ready = new ArrayDeque<>();
@@ -75,6 +89,9 @@ public final class LaneMerger {
 
         /** The next input on the stack of announced ones. Written by the writer that pushes this one, then by the reader. */
         private @Nullable Input nextAnnounced;
+
+        /** How many elements the feeder left in the lane, but at least 1 for the lane itself. Written before the lane ends. */
+        private int leftover;
 
         private Input(Segment segment, int laneCapacity) {
             lane = new Lane(name, laneCapacity, this, segment);
@@ -119,6 +136,7 @@ public final class LaneMerger {
         this.opening = opening;
         this.name = name;
         this.capacity = capacity;
+        this.maxBacklog = capacity;
     }
 
     // Called by feeders, and before the start
@@ -149,7 +167,9 @@ public final class LaneMerger {
             try {
                 feeder.feed(element -> lane.put(element));
             } finally {
-                lastWriter = segment;
+                lastEnded = lane;
+                input.leftover = Math.max(1, lane.size());
+                backlog.addAndGet(input.leftover);
                 lane.end();
                 segment.end();
             }
@@ -163,6 +183,24 @@ public final class LaneMerger {
             segment.markStarted();
             running.add(body);
         }
+    }
+
+    /**
+     * Waits until the lanes of finished feeders together hold less than one full lane. Called by a feeder before it adds another, because
+     * each new lane would otherwise bring new room, and a slow reader would never apply backpressure.
+     */
+    public void awaitBacklog(Segment feeder) throws InterruptedException {
+        if (backlog.get() >= maxBacklog) {
+            BooleanSupplier hasRoom = () -> backlog.get() < maxBacklog;
+            feeder.await(backlogGate, hasRoom, new Wait(hasRoom, () -> List.of(opening.segment()), lastEnded, this::extendBacklog));
+        }
+    }
+
+    /** Called if branches would deadlock because the reader needs another branch first. The backlog then has to cover that lag. */
+    private boolean extendBacklog() {
+        maxBacklog = 4 * Math.max(maxBacklog, Lane.CAPACITY);
+        backlogGate.wake();
+        return true;
     }
 
     private static void drain(Pull input, Output output) throws Exception {
@@ -240,7 +278,7 @@ public final class LaneMerger {
     /** Returns whether there may be something to read. Also called by the deadlock detector while the reader waits. */
     private boolean isReady() {
         Input reading = current;
-        return closed || isOtherListed() || (reading != null && reading.lane.isReady());
+        return closed || isOtherListed() || (reading != null && (reading.lane.isReady() || reading.lane.hasEnded()));
     }
 
     private boolean isOtherListed() {
@@ -253,10 +291,10 @@ public final class LaneMerger {
             if (input == null) {
                 takeAnnounced();
                 current = input = ready.poll();
-                remainingTurn = ELEMENTS_PER_TURN;
                 if (input == null) {
                     return null;
                 }
+                remainingTurn = input.lane.countReady(ELEMENTS_PER_TURN);
             }
             boolean inputEnded = input.lane.hasEnded(); // read first: if true, an empty lane stays empty
             Object element = remainingTurn > 0 ? input.lane.poll() : null;
@@ -266,13 +304,16 @@ public final class LaneMerger {
             }
             if (inputEnded && !input.lane.isReady()) {
                 inputs.remove(input);
+                backlog.addAndGet(-input.leftover);
+                backlogGate.wake();
             } else if (isOtherListed()) {
                 endTurn(input);
-            } else if (remainingTurn == 0) {
-                remainingTurn = ELEMENTS_PER_TURN;
-                continue;
             } else {
-                return null; // the input stays current, and the reader waits for it without an announcement
+                remainingTurn = input.lane.countReady(ELEMENTS_PER_TURN);
+                if (remainingTurn == 0) {
+                    return null; // the input stays current, and the reader waits for it without an announcement
+                }
+                continue;
             }
             current = null;
         }
@@ -304,6 +345,7 @@ public final class LaneMerger {
                 return;
             }
         }
+        takeAnnounced(); // the others have waited longer
         ready.add(input);
     }
 
@@ -317,8 +359,8 @@ public final class LaneMerger {
                 .filter(lane -> !lane.hasEnded())
                 .flatMap(lane -> lane.writers().stream())
                 .toList();
-        Segment last = lastWriter;
-        return active.isEmpty() && last != null ? List.of(last) : active;
+        Lane last = lastEnded;
+        return active.isEmpty() && last != null ? last.writers() : active;
     }
 
     /** Cancels and joins the tasks, and releases the elements in their lanes. */
@@ -328,6 +370,11 @@ public final class LaneMerger {
             closing.addSecondary(running.close());
             inputs.forEach(input -> input.lane.close(closing));
         }
+    }
+
+    /** Makes the lanes reject further elements, and wakes their writers. Called by any thread. */
+    public void closeLanes() {
+        inputs.forEach(input -> input.lane.close());
     }
 
     /** Returns how many elements the lanes hold, approximately. Called by any thread. */

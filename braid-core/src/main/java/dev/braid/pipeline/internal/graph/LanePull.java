@@ -8,6 +8,7 @@ public final class LanePull extends Pull {
 
     private final Lane lane;
     private final Gate gate;
+    private final OpeningContext opening;
     private final Segment segment;
     private final Runnable close;
 
@@ -18,13 +19,14 @@ public final class LanePull extends Pull {
      * Creates the reader of {@code lane}.
      *
      * @param gate where the lane's reader waits
-     * @param segment the segment that reads
+     * @param opening the context of the stage that reads
      * @param capacity how many elements the lane holds from now on
      */
-    public LanePull(Lane lane, Gate gate, Segment segment, int capacity) {
+    public LanePull(Lane lane, Gate gate, OpeningContext opening, int capacity) {
         this.lane = lane;
         this.gate = gate;
-        this.segment = segment;
+        this.opening = opening;
+        this.segment = opening.segment();
         this.close = lane::close;
         if (!lane.setOnlyReader(segment)) {
             throw new IllegalStateException(
@@ -45,6 +47,9 @@ public final class LanePull extends Pull {
             if (inputEnded) {
                 Context.current().throwIfCancelled(); // a cancelled writer ends its lane early
                 ended = true;
+                if (lane.isTruncated()) {
+                    opening.reportTruncation();
+                }
                 return Signal.END;
             }
             BooleanSupplier ready = () -> lane.isReady() || lane.hasEnded();

@@ -62,10 +62,14 @@ public final class OpenedPipeline {
     /** Runs {@code loop} on the last stage, and closes the stages from which it has pulled. Called in the run's task. */
     public <A extends @Nullable Object> A run(PipelineRun.Loop<A> loop) throws Exception {
         try {
-            return PipelineRun.runAndClose(last, opening.segment(), loop);
+            return run.runAndClose(last, opening.segment(), loop);
         } finally {
             run.deadlocks().end();
         }
+    }
+
+    public CloseFailures closeFailures() {
+        return run.closeFailures();
     }
 
     /** Closes the stages that the run has left open. Called after the run, or if it never started. */

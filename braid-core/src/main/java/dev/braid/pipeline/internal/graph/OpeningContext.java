@@ -29,6 +29,9 @@ public final class OpeningContext {
     /** The stage that is being opened; null in the inner pipelines of elements, unless the pipeline has observers. */
     private final @Nullable StagePosition position;
 
+    /** The nearest stage downstream in the same branch that has to know of a truncated input; null if there is none. */
+    private final @Nullable Truncation truncation;
+
     private DiscardScope discards;
 
     /**
@@ -48,6 +51,7 @@ public final class OpeningContext {
             @Nullable UnreadBranches unread,
             @Nullable List<Pull> inner,
             @Nullable StagePosition position,
+            @Nullable Truncation truncation,
             DiscardScope discards) {
         this.run = run;
         this.failuresHandled = failuresHandled;
@@ -56,13 +60,14 @@ public final class OpeningContext {
         this.unread = unread;
         this.inner = inner;
         this.position = position;
+        this.truncation = truncation;
         this.discards = discards;
     }
 
     /** Returns the context for the last stage of a run. */
     static OpeningContext of(PipelineRun run, Stage last) {
         var position = new StagePosition(run, null, last, last.unnamed(), true);
-        return new OpeningContext(run, false, new Segment(run.deadlocks()), null, null, null, position, run.discards());
+        return new OpeningContext(run, false, new Segment(run.deadlocks()), null, null, null, position, null, run.discards());
     }
 
     /** Opens a stage and all stages upstream. */
@@ -91,7 +96,7 @@ public final class OpeningContext {
         if (position == null || plain instanceof FusedStage || (plain.inputs().isEmpty() && !plain.has(Trait.READS_LATER))) {
             return this;
         }
-        return new OpeningContext(run, failuresHandled, segment, split, unread, inner, position.at(plain), discards());
+        return new OpeningContext(run, failuresHandled, segment, split, unread, inner, position.at(plain), truncation, discards());
     }
 
     /** Returns the position of the stage that is being opened, if it is tracked. */
@@ -129,7 +134,7 @@ public final class OpeningContext {
         List<Pull> opened = new ArrayList<>();
         try {
             StagePosition inside = position == null ? null : position.inside(stage);
-            var opening = new OpeningContext(run, failuresHandled, segment, split, unread, opened, inside, discards());
+            var opening = new OpeningContext(run, failuresHandled, segment, split, unread, opened, inside, truncation, discards());
             opening.needsNestedScope = true;
             return open.apply(opening, stage);
         } catch (Throwable thrown) {
@@ -161,12 +166,12 @@ public final class OpeningContext {
 
     /** Returns the context for the inputs of a stage that handles failed elements. */
     public OpeningContext handlingFailures() {
-        return new OpeningContext(run, true, segment, split, unread, inner, position, discards());
+        return new OpeningContext(run, true, segment, split, unread, inner, position, truncation, discards());
     }
 
     /** Returns the context for stages that the threads of another segment pull. */
     public OpeningContext withSegment(Segment other) {
-        return new OpeningContext(run, failuresHandled, other, split, unread, inner, position, discards());
+        return new OpeningContext(run, failuresHandled, other, split, unread, inner, position, truncation, discards());
     }
 
     /** Creates a segment for stages that will be pulled by threads which this segment's thread starts. */
@@ -189,7 +194,27 @@ public final class OpeningContext {
     }
 
     public OpeningContext withDiscards(DiscardScope other) {
-        return other == discards() ? this : new OpeningContext(run, failuresHandled, segment, split, unread, inner, position, other);
+        if (other == discards()) {
+            return this;
+        }
+        return new OpeningContext(run, failuresHandled, segment, split, unread, inner, position, truncation, other);
+    }
+
+    /** Returns the flag for a stage that opens its input with {@link #withTruncation}. */
+    public Truncation newTruncation() {
+        return new Truncation(truncation);
+    }
+
+    /** Returns the context for the input of a stage that checks {@code flag}. Null is for a group, whose failure is thrown at the join. */
+    public OpeningContext withTruncation(@Nullable Truncation flag) {
+        return new OpeningContext(run, failuresHandled, segment, split, unread, inner, position, flag, discards());
+    }
+
+    /** Called by a branch or group that was opened in this context, before it returns an end that is due to a failure. */
+    public void reportTruncation() {
+        if (truncation != null) {
+            truncation.report();
+        }
     }
 
     public PipelineRun run() {
@@ -200,12 +225,15 @@ public final class OpeningContext {
     public OpeningContext withBranches(SplitterStage splitter, Branches branches) {
         run.deadlocks().enable();
         DiscardScope ofBranches = branches.sharesElements() ? discards().inBroadcast() : discards();
-        return new OpeningContext(run, failuresHandled, segment, new Split(splitter, branches, split), unread, inner, position, ofBranches);
+        var nested = new Split(splitter, branches, split);
+        // The stages after the branches get the input's failure itself, so they are not told of a truncation.
+        return new OpeningContext(run, failuresHandled, segment, nested, unread, inner, position, null, ofBranches);
     }
 
     /** Returns the context for stages whose functions may read branches during the run. {@code closer} closes any that stay unread. */
     public OpeningContext withUnreadBranches(UnreadBranches.Closer closer) {
-        return new OpeningContext(run, failuresHandled, segment, split, new UnreadBranches(closer, unread), inner, position, discards());
+        var more = new UnreadBranches(closer, unread);
+        return new OpeningContext(run, failuresHandled, segment, split, more, inner, position, truncation, discards());
     }
 
     /** Returns the branches that functions may read during the run, as set by {@link #withUnreadBranches}. */

@@ -30,6 +30,7 @@ public final class PipelineRun {
     private final ResultTracker results = new ResultTracker();
     private final DiscardScope discards;
     private final DeadlockDetector deadlocks = new DeadlockDetector();
+    private final CloseFailures closeFailures = new CloseFailures();
 
     /** All stages opened so far, to be closed if one of them cannot be opened. */
     private final List<Pull> opened = new ArrayList<>();
@@ -121,7 +122,7 @@ public final class PipelineRun {
     }
 
     /** Runs a sink's loop, and closes the stages from which it has pulled. */
-    static <A extends @Nullable Object> A runAndClose(Pull pull, Segment segment, Loop<A> loop) throws Exception {
+    <A extends @Nullable Object> A runAndClose(Pull pull, Segment segment, Loop<A> loop) throws Exception {
         A answer;
         try {
             answer = loop.run(pull, segment);
@@ -129,8 +130,14 @@ public final class PipelineRun {
             PipelineCloser.closeLast(pull).attachTo(thrown);
             throw thrown;
         }
-        PipelineCloser.closeLast(pull).throwFailure();
+        PipelineCloser closing = PipelineCloser.closeLast(pull);
+        closeFailures.copyTo(closing);
+        closing.throwFailure();
         return answer;
+    }
+
+    public CloseFailures closeFailures() {
+        return closeFailures;
     }
 
     /** Called for each stage that is opened, before the run starts. */

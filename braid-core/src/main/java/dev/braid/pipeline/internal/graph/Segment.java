@@ -68,6 +68,9 @@ public final class Segment {
     /** True once no thread will pull here again. Written before the end actions run, so that {@link #onEnd} misses none. */
     private volatile boolean ended;
 
+    /** Whether an action of {@link #onBeforeWaiting} has thrown; used only by the segment's thread. */
+    private boolean hasSinkFailed;
+
     /** Creates a segment whose thread already exists. */
     Segment(DeadlockDetector deadlocks) {
         this.deadlocks = deadlocks;
@@ -175,7 +178,12 @@ public final class Segment {
     /** Called by the segment's thread before it waits for another thread, for something outside the pipeline, or for a delay to elapse. */
     public void beforeWaiting() {
         for (Runnable action : beforeWaiting) {
-            action.run();
+            try {
+                action.run();
+            } catch (Throwable thrown) {
+                hasSinkFailed = true;
+                throw thrown;
+            }
         }
         Segment other = puller;
         if (other != null) {
@@ -183,7 +191,12 @@ public final class Segment {
         }
     }
 
-    /** Registers an action to be run before each wait. */
+    /** Returns whether the sink's action has failed before a wait. Its exception passes through the stages, and none may handle it. */
+    public boolean hasSinkFailed() {
+        return hasSinkFailed;
+    }
+
+    /** Registers a sink's action, to be run before each wait. */
     public void onBeforeWaiting(Runnable action) {
         beforeWaiting.add(action);
     }

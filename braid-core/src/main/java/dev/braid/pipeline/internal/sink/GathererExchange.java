@@ -35,7 +35,7 @@ final class GathererExchange implements ResultSource {
         var once = new SingleUseGuard();
         StageDescription.Opener opener = (opening, capacity) -> {
             once.useIn("Pipeline.gatherer", "use the given pipeline only once in its function");
-            return new LanePull(input, pipelineGate, opening.segment(), capacity);
+            return new LanePull(input, pipelineGate, opening, capacity);
         };
         return StageDescription.source("gatherer", opener, Stage.Trait.UNREPEATABLE, Stage.Trait.FILLED_BY_TASK);
     }

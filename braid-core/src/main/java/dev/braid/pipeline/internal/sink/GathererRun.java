@@ -40,8 +40,7 @@ public final class GathererRun<T, R> {
 
     /** Returns a gatherer that runs, for each stream, the pipeline that {@code stages} makes of its input. */
     public static <T, R> Gatherer<T, ?, R> of(Function<Stage, PipelineDescription> stages) {
-        return Gatherer.<T, GathererRun<T, R>, R>ofSequential(
-                () -> new GathererRun<>(stages), GathererRun::integrate, GathererRun::finish);
+        return new PipelineGatherer<T, GathererRun<T, R>, R>(() -> new GathererRun<>(stages), GathererRun::integrate, GathererRun::finish);
     }
 
     private boolean integrate(T element, Gatherer.Downstream<? super R> downstream) {

@@ -35,6 +35,9 @@ final class Outlet {
      */
     private volatile @Nullable Throwable unreported;
 
+    /** Whether the reader has read to the end, where it gets the run's failure; written by the reader, read by the closing thread. */
+    private volatile boolean isExhausted;
+
     /** The failure that terminated the pipeline before any cancellation; the pipeline may still be closing. Used by the task only. */
     private @Nullable Throwable failure;
 
@@ -61,7 +64,11 @@ final class Outlet {
         boolean ended = lane.hasEnded(); // read before poll(): if that then finds nothing, nothing will come
         Object next = lane.poll();
         if (next == null) {
-            return ended ? ResultSource.END : null;
+            if (!ended) {
+                return null;
+            }
+            isExhausted = true;
+            return ResultSource.END;
         }
         return Objects.requireNonNullElse(Ownership.tryReceive(next), ResultSource.END); // END if another thread has closed the pipeline
     }
@@ -123,6 +130,8 @@ final class Outlet {
         if (thrown != null) {
             unreported = null;
             closing.addFailure(thrown);
+        } else if (!isExhausted) {
+            opened.closeFailures().copyTo(closing);
         }
         try {
             closing.throwFailure();

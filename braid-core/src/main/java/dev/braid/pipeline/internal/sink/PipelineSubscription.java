@@ -4,6 +4,8 @@ import dev.braid.CancellableContext;
 import dev.braid.Context;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.context.SwitchableBinding;
+import dev.braid.internal.context.ThreadContext;
 import dev.braid.internal.host.ContextClassLoader;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.run.LocalRun;
@@ -27,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * waits for demand), and finally to {@code OVER} (it sends the terminal signal). Before that, a thread that cancels can move it to
  * {@code CANCELLED}, or to a phase that records a protocol violation; then no more elements are sent. That thread then cancels the
  * pipeline's context, which is a child of the run's context, so that upstream work stops at once. It cancels the run itself, which
- * interrupts the task, only if the task was {@code PULLING}: the subscriber's code must not be interrupted.
+ * interrupts the task, only if the task was {@code PULLING}: the subscriber's code must not be interrupted. That code runs in the run's
+ * context and not in the pipeline's, because operators such as {@code take} cancel and then keep working.
  */
 public final class PipelineSubscription implements Flow.Subscription {
 
@@ -143,12 +146,14 @@ public final class PipelineSubscription implements Flow.Subscription {
     // The task's side
 
     private @Nullable Object serve() throws Exception {
+        ThreadContext ofRun = Objects.requireNonNull(CurrentContext.binding());
         CancellableContext context = Context.current().withCancel();
         context.run(() -> {
             pipelineContext = context;
             Throwable thrown = null;
             try {
-                opened.run((pull, _) -> deliver(pull));
+                var binding = new SwitchableBinding(ofRun);
+                binding.call(() -> opened.run((pull, _) -> deliver(pull, binding)));
             } catch (Throwable t) {
                 thrown = t;
             }
@@ -157,8 +162,8 @@ public final class PipelineSubscription implements Flow.Subscription {
         return null;
     }
 
-    private @Nullable Object deliver(Pull pull) throws Exception {
-        signal(() -> {
+    private @Nullable Object deliver(Pull pull, SwitchableBinding binding) throws Exception {
+        signal(binding, () -> {
             lastSignal.markSubscribed();
             subscriber.onSubscribe(this);
         });
@@ -175,7 +180,7 @@ public final class PipelineSubscription implements Flow.Subscription {
                 break;
             }
             demand.getAndUpdate(now -> now == Long.MAX_VALUE ? now : now - 1);
-            signal(() -> subscriber.onNext(Ownership.receive(next)));
+            signal(binding, () -> subscriber.onNext(Ownership.receive(next)));
         }
         return null;
     }
@@ -192,12 +197,15 @@ public final class PipelineSubscription implements Flow.Subscription {
     /**
      * Calls the subscriber in the {@code SIGNALLING} phase. A subscriber that throws, which it must not, is treated as if it had cancelled.
      */
-    private void signal(Runnable call) {
+    private void signal(SwitchableBinding binding, Runnable call) {
+        binding.setSwitched(true);
         try {
             call.run();
         } catch (Throwable thrown) {
             stop(CANCELLED);
             throw thrown;
+        } finally {
+            binding.setSwitched(false);
         }
         phase.compareAndSet(SIGNALLING, PULLING);
     }

@@ -31,9 +31,9 @@ public final class IteratorPull extends SourcePull {
      */
     public static Stage of(String label, Supplier<? extends Iterator<?>> iterator, @Nullable Callable<?> closeAction) {
         var once = new SingleUseGuard();
-        StageDescription.Opener opener = (_, _) -> {
+        StageDescription.Opener opener = (opening, _) -> {
             once.use("from", label);
-            return new IteratorPull(iterator, closeAction);
+            return new IteratorPull(iterator, closeAction == null ? null : opening.run().closeFailures().recording(closeAction));
         };
         return StageDescription.source(label, opener, Trait.UNREPEATABLE).withDiscard(closing -> {
             if (closeAction != null && once.isFirstUse()) {

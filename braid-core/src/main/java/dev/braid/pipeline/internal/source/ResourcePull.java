@@ -73,7 +73,7 @@ public final class ResourcePull extends Pull {
                 return true;
             };
             resource = null;
-            closing.run(closeResource);
+            closing.run(opening.run().closeFailures().recording(closeResource));
         }
     }
 }

@@ -117,24 +117,26 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
     /** Returns the next element or {@link Signal#END}, waiting if necessary. Throws the publisher's failure after the last element. */
     Object take(Segment segment) throws Exception {
         while (true) {
+            // A synchronous publisher may block in request(), so the previous element has to be passed on first.
+            if (needsDemand() && !lane.hasEnded()) {
+                request();
+            }
             boolean ended = lane.hasEnded(); // read before poll(): if that then finds nothing, nothing will come
             Object element = lane.poll();
             if (element != null) {
-                if (--requested <= capacity / 2 && !ended) {
-                    request();
-                }
+                requested--;
                 return element;
             }
             if (ended) {
                 return end();
             }
-            if (requested == 0 && subscription.get() != null) {
-                request();
-            } else {
-                segment.beforeWaiting();
-                gate.awaitOrCancel(this::isReady);
-            }
+            segment.beforeWaiting();
+            gate.awaitOrCancel(this::isReady);
         }
+    }
+
+    private boolean needsDemand() {
+        return requested <= capacity / 2 && subscription.get() != null;
     }
 
     private void request() {
@@ -144,7 +146,7 @@ public final class SubscriberInbox implements Flow.Subscriber<Object> {
     }
 
     private boolean isReady() {
-        return lane.isReady() || lane.hasEnded() || (requested == 0 && subscription.get() != null);
+        return lane.isReady() || lane.hasEnded() || needsDemand();
     }
 
     private Object end() throws Exception {

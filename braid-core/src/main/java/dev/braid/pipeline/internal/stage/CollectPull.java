@@ -1,13 +1,13 @@
 package dev.braid.pipeline.internal.stage;
 
 import dev.braid.pipeline.internal.graph.ElementFailures;
-import dev.braid.pipeline.internal.graph.FailureHandling;
 import dev.braid.pipeline.internal.graph.FusedPull;
-import dev.braid.pipeline.internal.graph.FusedStage;
+import dev.braid.pipeline.internal.graph.OpeningContext;
 import dev.braid.pipeline.internal.graph.Ownership;
-import dev.braid.pipeline.internal.graph.Pull;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
+import dev.braid.pipeline.internal.graph.StageDescription;
+import dev.braid.pipeline.internal.graph.Truncation;
 import dev.braid.pipeline.internal.graph.UserFunctions;
 import java.util.function.BiConsumer;
 import java.util.stream.Collector;
@@ -18,20 +18,23 @@ public final class CollectPull<A extends @Nullable Object> extends FusedPull {
 
     private final Collector<?, A, ?> collector;
     private final ElementFailures failures;
+    private final Truncation truncation;
     private @Nullable Container<A> container;
     private boolean emitted;
 
     /** The collector's container, which may itself be null. */
     private record Container<A extends @Nullable Object>(A value) {}
 
-    private CollectPull(Pull upstream, FailureHandling handling, Collector<?, A, ?> collector) {
-        super(upstream);
+    private CollectPull(OpeningContext opening, Stage input, Truncation truncation, Collector<?, A, ?> collector) {
+        super(opening.withTruncation(truncation).open(input));
+        this.truncation = truncation;
         this.collector = collector;
-        this.failures = new ElementFailures("collecting", upstream, handling);
+        this.failures = new ElementFailures("collecting", upstream, opening.failureHandling());
     }
 
     public static <A extends @Nullable Object> Stage of(Stage input, Collector<?, A, ?> collector) {
-        return new FusedStage("collecting", input, (upstream, handling) -> new CollectPull<>(upstream, handling, collector));
+        return StageDescription.of(
+                "collecting", input, (opening, _) -> new CollectPull<>(opening, input, opening.newTruncation(), collector));
     }
 
     @Override
@@ -56,6 +59,9 @@ public final class CollectPull<A extends @Nullable Object> extends FusedPull {
             }
         }
         emitted = true;
+        if (truncation.hasOccurred()) {
+            return Signal.END;
+        }
         try {
             return emit(UserFunctions.requireResult(
                     (Object) collector.finisher().apply(filling.value()),

@@ -12,6 +12,7 @@ import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
+import dev.braid.pipeline.internal.graph.StageFailures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,9 +87,13 @@ public final class FlatMapPull extends FusedPull {
 
     /** Closes an element's pipeline that has failed, and returns the element as failed. */
     private Object failElement(Pull open, Throwable thrown) throws Exception {
+        if (opening.segment().hasSinkFailed()) {
+            throw StageFailures.sneakyThrow(thrown); // the element is not the cause
+        }
         Signal failed = failures.toSignal(thrown, outer);
         inner = null;
         PipelineCloser.close(open).attachTo(thrown);
+        opening.run().closeFailures().onHandled(thrown);
         return failed;
     }
 

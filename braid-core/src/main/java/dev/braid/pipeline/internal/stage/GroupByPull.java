@@ -22,6 +22,7 @@ import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.Stage.Trait;
 import dev.braid.pipeline.internal.graph.StageDescription;
 import dev.braid.pipeline.internal.graph.StageFailures;
+import dev.braid.pipeline.internal.graph.Truncation;
 import dev.braid.pipeline.internal.graph.UnreadBranches;
 import dev.braid.pipeline.internal.graph.UserFunctions;
 import dev.braid.pipeline.internal.graph.Wait;
@@ -43,8 +44,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>When the maximum number of groups is open, that task evicts the least recently used group, and the next one takes its place: its
  * elements are dispatched at once, but its pipeline starts only when the evicted group's pipeline has finished. So the dispatching task
- * need not wait for each group to finish. It does wait in two cases: if the group to evict has not started yet, so that each group has at
- * most one waiting successor; and if the key's previous group has not finished, because two groups with the same key may use the same file.
+ * need not wait for each group to finish. It does wait in three cases: if the group to evict has not started yet, so that each group has
+ * at most one waiting successor; if the key's previous group has not finished, because two groups with the same key may use the same file;
+ * and if finished groups have left too many unread results.
  */
 public final class GroupByPull extends Pull {
 
@@ -52,6 +54,7 @@ public final class GroupByPull extends Pull {
     private final int capacity;
     private final OpeningContext opening;
     private final Pull input;
+    private final Truncation truncation;
     private final Segment inputSegment;
     private final ElementFailures failures;
     private final LaneMerger merger;
@@ -82,7 +85,8 @@ public final class GroupByPull extends Pull {
         this.capacity = capacity;
         this.opening = opening;
         this.inputSegment = opening.newSegment();
-        this.input = opening.withSegment(inputSegment).open(upstream);
+        this.truncation = opening.newTruncation();
+        this.input = opening.withSegment(inputSegment).withTruncation(truncation).open(upstream);
         this.failures = new ElementFailures("groupBy", input, opening.failureHandling());
         this.merger = new LaneMerger(opening, "groupBy", capacity);
         this.perGroup = opening.withSegment(inputSegment).newLateReader();
@@ -146,7 +150,7 @@ public final class GroupByPull extends Pull {
 
         @Override
         public Pull open(OpeningContext opening, int capacity) {
-            return new LanePull(lane, gate, opening.segment(), capacity);
+            return new LanePull(lane, gate, opening, capacity);
         }
 
         /** A group is not {@code UNREPEATABLE} by itself: the sources upstream decide that. */
@@ -260,6 +264,9 @@ public final class GroupByPull extends Pull {
             }
             pending = t; // next() throws it after the groups have returned their last elements
         }
+        if (pending != null || truncation.hasOccurred()) {
+            openGroups.values().forEach(group -> group.lane.truncate());
+        }
         openGroups.values().forEach(group -> group.lane.end());
         perGroup.end();
     }
@@ -274,6 +281,7 @@ public final class GroupByPull extends Pull {
             Object key = UserFunctions.requireKey(grouping.key.apply(Ownership.valueOf(element)));
             group = openGroups.get(key);
             if (group == null) {
+                merger.awaitBacklog(inputSegment);
                 Group last = endingGroups.get(key);
                 if (last != null) {
                     last.awaitEnd();
@@ -316,7 +324,7 @@ public final class GroupByPull extends Pull {
         Group group = new Group(before);
         Stage last = grouping.pipelineFactory.create(key, group);
         Segment segment = group.segment;
-        OpeningContext inner = opening.withSegment(segment).withDiscards(group.discards);
+        OpeningContext inner = opening.withSegment(segment).withDiscards(group.discards).withTruncation(null);
         if (!BranchStage.requireUsed(last, List.of(group), "groupBy")) {
             inner = inner.withUnreadBranches(group);
             group.lane.setLaterReaders(inner.unreadBranches());

@@ -17,6 +17,7 @@ import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageFailures;
 import dev.braid.pipeline.internal.graph.StageTask;
+import dev.braid.pipeline.internal.graph.Truncation;
 import dev.braid.pipeline.internal.graph.UnreadBranches;
 import dev.braid.pipeline.internal.graph.UserFunctions;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ final class RoutingBranches implements Branches {
     private final String label;
     private final Segment inputSegment;
     private final Routing routing;
+    private final Truncation truncation;
     private @Nullable Pull input;
 
     /** Whether all branches that receive failed elements handle them. */
@@ -57,6 +59,7 @@ final class RoutingBranches implements Branches {
         this.handling = opening.handlingFailures().failureHandling();
         this.label = label;
         this.routing = routing;
+        this.truncation = opening.newTruncation();
         this.inputSegment = opening.newSegment();
         for (String edge : edges) {
             Gate gate = new Gate();
@@ -137,6 +140,9 @@ final class RoutingBranches implements Branches {
             }
             pending = t;
         }
+        if (pending != null || truncation.hasOccurred()) {
+            lanes.forEach(Lane::truncate);
+        }
         return true;
     }
 
@@ -158,7 +164,7 @@ final class RoutingBranches implements Branches {
     public void openInput(OpeningContext opening, Stage stage) {
         handled &= branches.size() == lanes.size();
         handled |= opening.areFailuresHandled();
-        input = (handled ? opening.handlingFailures() : opening).withSegment(inputSegment).open(stage);
+        input = (handled ? opening.handlingFailures() : opening).withSegment(inputSegment).withTruncation(truncation).open(stage);
     }
 
     @Override
@@ -166,7 +172,7 @@ final class RoutingBranches implements Branches {
         if (input == null) {
             handled &= number >= routing.failureRecipients || opening.areFailuresHandled();
         }
-        LanePull branch = new LanePull(lanes.get(number), gates.get(number), opening.segment(), capacity);
+        LanePull branch = new LanePull(lanes.get(number), gates.get(number), opening, capacity);
         branches.add(branch);
         return branch;
     }

@@ -10,6 +10,7 @@ import dev.braid.pipeline.internal.graph.Segment;
 import dev.braid.pipeline.internal.graph.Signal;
 import dev.braid.pipeline.internal.graph.Stage;
 import dev.braid.pipeline.internal.graph.StageFailures;
+import dev.braid.pipeline.internal.graph.Truncation;
 import dev.braid.pipeline.internal.graph.UnreadBranches;
 import dev.braid.pipeline.internal.graph.Wait;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ final class SharedBranches implements Branches {
     private final int number;
     private final ReentrantLock lock = new ReentrantLock();
     private final Segment inputSegment;
+    private final Truncation truncation;
 
     /** The segments that read branches and have not ended. Once the set is empty, nothing pulls the input any more. */
     private final Set<Segment> readers = ConcurrentHashMap.newKeySet();
@@ -47,6 +49,7 @@ final class SharedBranches implements Branches {
 
     SharedBranches(OpeningContext opening, int number) {
         this.number = number;
+        this.truncation = opening.newTruncation();
         this.inputSegment = opening.newSegment();
         inputSegment.setIdleWait(new Wait(lock::isLocked, this::readers, null)); // while no branch pulls
     }
@@ -84,7 +87,7 @@ final class SharedBranches implements Branches {
     @Override
     public void openInput(OpeningContext opening, Stage stage) {
         handled &= opened.size() == number;
-        input = (handled ? opening.handlingFailures() : opening).withSegment(inputSegment).open(stage);
+        input = (handled ? opening.handlingFailures() : opening).withSegment(inputSegment).withTruncation(truncation).open(stage);
     }
 
     @Override
@@ -103,7 +106,11 @@ final class SharedBranches implements Branches {
 
             @Override
             public Object next() throws Exception {
-                return forward(SharedBranches.this.next(segment));
+                Object next = SharedBranches.this.next(segment);
+                if (next == Signal.END && (pending != null || truncation.hasOccurred())) { // pending does not change after the end
+                    opening.reportTruncation();
+                }
+                return forward(next);
             }
 
             @Override

@@ -1,0 +1,55 @@
+package dev.braid.internal.context;
+
+import dev.braid.TaskCallable;
+import dev.braid.internal.host.Cancellation;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a loop alternate between its own context and an enclosing one. Entering that context for each element would make a publisher three
+ * times slower. Used by one thread, which must be in a context.
+ */
+public final class SwitchableBinding implements ThreadContext {
+
+    private final ThreadContext own = Objects.requireNonNull(CurrentContext.binding());
+    private final ThreadContext enclosing;
+    private boolean isSwitched;
+
+    /** Creates a binding that can switch to {@code enclosing}, which the current thread has entered before its current context. */
+    public SwitchableBinding(ThreadContext enclosing) {
+        this.enclosing = enclosing;
+    }
+
+    /** Runs {@code loop} in the calling code's context, except where it has {@linkplain #setSwitched switched} to the enclosing one. */
+    public <R extends @Nullable Object> R call(TaskCallable<R, Exception> loop) throws Exception {
+        return ScopedValue.where(CurrentContext.BINDING, this).<R, Exception>call(loop::call);
+    }
+
+    public void setSwitched(boolean now) {
+        isSwitched = now;
+    }
+
+    private ThreadContext current() {
+        return isSwitched ? enclosing : own;
+    }
+
+    @Override
+    public ContextNode context() {
+        return current().context();
+    }
+
+    @Override
+    public @Nullable Cancellation cancellation() {
+        return current().cancellation();
+    }
+
+    @Override
+    public @Nullable RunningTask runningTask() {
+        return own.runningTask();
+    }
+
+    @Override
+    public boolean takeInterrupt() {
+        return own.takeInterrupt();
+    }
+}
