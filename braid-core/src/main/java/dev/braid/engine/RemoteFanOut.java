@@ -32,12 +32,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Serialization</h2>
  *
- * <p>The function, the elements and the results are serialized, so each task works on copies. Anything that cannot be serialized is
- * rejected with an {@link dev.braid.EngineException} that identifies the class and the field, if possible before anything is sent. If a
- * member cannot deserialize an element, the task moves to another member, and fails if none is left.
+ * <p>The function, the elements and the results are serialized. Each task gets its own copy of its element, but the tasks on one member
+ * share a copy of the function, so the objects that it captures must be thread-safe. Anything that cannot be serialized is rejected with an
+ * {@link dev.braid.EngineException} that identifies the class and the field, if possible before anything is sent. If a member cannot
+ * deserialize an element, the task moves to another member, and fails if none is left. As with any serialized record, a reference to an
+ * {@code Optional} from within its own value arrives as null. A {@code Path} is sent as text, so a JVM needs a UTF-8 locale to receive
+ * non-ASCII names.
  *
- * <p>Large objects are sent in chunks of 256 KB per round trip. The transfer has no timeout of its own, but cancellation aborts it. If a
- * heap cannot hold both an object and its serialized form, the task fails with a message that gives the size.
+ * <p>Large objects are sent in chunks of 256 KB per round trip. The transfer has no timeout of its own, but cancellation aborts it, and the
+ * task then counts as cancelled. A cancelled call still waits for smaller results, and for all results if the policy
+ * {@linkplain FanOut#handlingDiscarded handles discarded ones}. Set a concurrency limit to keep that wait short. If a heap cannot hold both
+ * an object and its serialized form, the task fails with a message that gives the size.
  *
  * <h2>Policy options</h2>
  *

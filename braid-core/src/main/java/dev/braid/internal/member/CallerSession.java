@@ -155,19 +155,28 @@ final class CallerSession {
                 if (running != null) {
                     running.run().cancel(running);
                 }
-                responder.dropLargeResults(result -> result.task() == task);
+                responder.dropLargeResults(result -> result.task() == task && dropsResults(result.run()));
             }
             case Command.End(int run) -> {
                 MemberRun ended = runs.remove(run);
                 if (ended != null) {
                     ended.end();
                 }
-                responder.dropLargeResults(result -> result.run() == run);
+                if (ended == null || !ended.keepsResults()) {
+                    responder.dropLargeResults(result -> result.run() == run);
+                }
             }
+            case Command.KeepResults(int run) -> Optional.ofNullable(runs.get(run)).ifPresent(MemberRun::keepResults);
             case Command.Reserve reserve -> reserve(reserve);
             case Command.Standby(long id, List<Need> needs) -> send(member.resources().addStandby(newReservation(id, needs)));
             case Command.Release(long reservation) -> release(takeReservation(reservation));
         }
+    }
+
+    /** Returns false for a run that has ended, because its end has already dropped the unwanted results. */
+    private boolean dropsResults(int run) {
+        MemberRun open = runs.get(run);
+        return open != null && !open.keepsResults();
     }
 
     private void begin(Command.Begin begin) {

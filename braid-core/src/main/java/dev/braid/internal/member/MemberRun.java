@@ -66,6 +66,9 @@ final class MemberRun implements Source {
     /** Whether the caller has closed the run, so that it does not want its tasks to run elsewhere; written before the run is cancelled. */
     private volatile boolean endedByCaller;
 
+    /** Whether the caller wants large results even after it has cancelled their tasks; written before the first task is added. */
+    private volatile boolean keepsResults;
+
     /** Whether this member has cancelled the run, so that its task outcomes are meaningless; written before the run is cancelled. */
     private volatile boolean abandoned;
 
@@ -121,7 +124,17 @@ final class MemberRun implements Source {
 
     /** Returns a new run for the remaining tasks. */
     MemberRun reopen() {
-        return new MemberRun(session, new Command.Open(open.run(), settings, open.function(), remainingNanos()));
+        var next = new MemberRun(session, new Command.Open(open.run(), settings, open.function(), remainingNanos()));
+        next.keepsResults = keepsResults;
+        return next;
+    }
+
+    void keepResults() {
+        keepsResults = true;
+    }
+
+    boolean keepsResults() {
+        return keepsResults;
     }
 
     private long remainingNanos() {
@@ -247,7 +260,7 @@ final class MemberRun implements Source {
         var event = new Event.Returned(task.id(), open.run(), task.nanos(), result);
         if (abandoned) { // the result may be incomplete, and the caller does not know of the cancellation
             notRun(task);
-        } else if (Outbox.isLarge(event) && (endedByCaller || task.isCancelled())) { // it would only delay the caller
+        } else if (Outbox.isLarge(event) && !keepsResults && (endedByCaller || task.isCancelled())) { // it would only delay the caller
             notRun(task);
         } else {
             session.onEnded(task, event);

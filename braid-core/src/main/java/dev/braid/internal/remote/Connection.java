@@ -273,6 +273,10 @@ final class Connection {
         return revision > 0;
     }
 
+    boolean supportsKeepingResults() {
+        return revision > 1;
+    }
+
     boolean supportsStandby() {
         return otherTasks != Response.NOT_REPORTED;
     }

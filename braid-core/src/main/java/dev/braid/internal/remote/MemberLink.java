@@ -195,6 +195,9 @@ final class MemberLink {
         if (runs.put(task.run, siblings + 1) == null) {
             task.run.links.add(this);
             connection.send(new Command.Open(task.run.id, task.run.settings, task.run.function, task.remainingNanos()));
+            if (task.run.hasDiscardHandler && connection.supportsKeepingResults()) {
+                connection.send(new Command.KeepResults(task.run.id));
+            }
         }
         task.link = this;
         task.run.tasksAtMembers++;

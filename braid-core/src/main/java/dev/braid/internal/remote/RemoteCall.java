@@ -9,6 +9,7 @@ import dev.braid.internal.context.Failures;
 import dev.braid.internal.host.ContextClassLoader;
 import dev.braid.internal.limit.RemoteTokens;
 import dev.braid.internal.observe.TaskObservation;
+import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.remote.RateGate.Pacing;
 import dev.braid.internal.remote.SentTask.Answer;
 import dev.braid.internal.run.AttemptTokens;
@@ -62,6 +63,9 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         RetryPlacement retry = retried == null ? RetryPlacement.FIRST_ATTEMPT : RetryPlacement.of(retried);
         String owner = run.affinity.ownerOf(HedgeSource.taskOf(worker), element);
         var task = new SentTask(run, index, element.getClass(), owner, retry, pacing, argument, run.captureObservers());
+        if (HedgeSource.taskOf(worker).plan().discardHandler() != DiscardHandler.NONE) {
+            run.hasDiscardHandler = true;
+        }
         if (hedge != null) {
             task.sibling = run.addAttempt(task, hedge);
         }

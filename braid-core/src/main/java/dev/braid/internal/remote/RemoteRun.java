@@ -62,6 +62,9 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
     /** Whether the last task waited for longer than its tokens count; written by the {@link RateGate}, read by starting tasks. */
     volatile boolean expectsLateTasks;
 
+    /** Written by each task before it is sent, because a pipeline stage finds its handler only when it starts. */
+    volatile boolean hasDiscardHandler;
+
     // Used only while the cluster's lock is held. Other classes hold it, so Error Prone cannot check that.
     MemberGroup group; // the members that meet its requirements
     final OutlierDetector outliers;

@@ -40,7 +40,7 @@ public sealed interface Command extends Message {
     record Begin(long task, int run, long index, int attempt, long reservation, Payload argument, Payload observed, long startBy)
             implements Command {
 
-        /** The only value that members before {@link Response#REVISION} 1 can read. */
+        /** The only value that members before {@linkplain Response#REVISION revision} 1 can read. */
         public static final long ANY_TIME = Long.MAX_VALUE;
 
         @Override
@@ -64,6 +64,9 @@ public sealed interface Command extends Message {
 
     /** Ends a run. Cancels its tasks, if it has any. */
     record End(int run) implements Command {}
+
+    /** Asks for a run's large results even after a cancellation, because the caller has to undo them. Needs revision 2 of the member. */
+    record KeepResults(int run) implements Command {}
 
     /**
      * Asks for all of {@code needs} at once. {@link Event.Granted} follows when it is this reservation's turn.
@@ -110,6 +113,10 @@ public sealed interface Command extends Message {
                 out.writeByte(3);
                 out.writeInt(run);
             }
+            case KeepResults(int run) -> {
+                out.writeByte(8);
+                out.writeInt(run);
+            }
             case Reserve(long reservation, List<Need> needs, boolean isInUse) -> {
                 out.writeByte(4);
                 out.writeLong(reservation);
@@ -146,6 +153,7 @@ public sealed interface Command extends Message {
             case 4 -> new Reserve(in.readLong(), Frames.readList(in, Need::read), in.readBoolean());
             case 5 -> new Release(in.readLong());
             case 6 -> new Standby(in.readLong(), Frames.readList(in, Need::read));
+            case 8 -> new KeepResults(in.readInt());
             default -> throw new IOException("unknown command type " + kind);
         };
     }

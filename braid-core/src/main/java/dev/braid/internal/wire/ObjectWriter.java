@@ -6,7 +6,9 @@ import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 import java.io.Serializable;
 import java.lang.invoke.SerializedLambda;
+import java.net.URI;
 import java.nio.file.FileSystems;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.AbstractMap;
 import java.util.ArrayList;
@@ -80,7 +82,7 @@ class ObjectWriter extends ObjectOutputStream {
                 yield lambda;
             }
             case Serializable serializable -> substitute.apply(serializable);
-            case Path path when path.getFileSystem() == FileSystems.getDefault() -> new SentPath(path.toString());
+            case Path path when path.getFileSystem() == FileSystems.getDefault() -> SentPath.of(path);
             case Optional<?> optional -> new SentOptional(optional.orElse(null));
             case Outcome<?> outcome -> SentOutcome.of(outcome);
             case Set<?> view when isFromJdk(view) -> new LinkedHashSet<>(view); // such as the keys of a map
@@ -94,12 +96,34 @@ class ObjectWriter extends ObjectOutputStream {
         return object.getClass().getPackageName().equals("java.util");
     }
 
-    private record SentPath(String path) implements Serializable {
+    /** Returns false for a listed file whose name is not valid in the JVM's encoding. Its text would name another file. */
+    private static boolean hasExactText(Path path) {
+        try {
+            return Path.of(path.toString()).equals(path);
+        } catch (InvalidPathException e) {
+            return false;
+        }
+    }
+
+    /**
+     * A path of the default file system.
+     *
+     * @param uri the path with each byte escaped, as if it started at the root; null if the text is exact. Older versions ignore this field
+     */
+    private record SentPath(String path, @Nullable String uri) implements Serializable {
 
         private static final long serialVersionUID = 1;
 
+        static SentPath of(Path path) {
+            return new SentPath(path.toString(), hasExactText(path) ? null : Path.of("/").resolve(path).toUri().toString());
+        }
+
         private Object readResolve() {
-            return Path.of(path);
+            if (uri == null) {
+                return Path.of(path);
+            }
+            Path exact = Path.of(URI.create(uri));
+            return path.startsWith("/") ? exact : exact.subpath(0, exact.getNameCount());
         }
     }
 

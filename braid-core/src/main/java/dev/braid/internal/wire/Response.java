@@ -9,12 +9,12 @@ package dev.braid.internal.wire;
  * @param slots how many tasks of one run the member runs at once; 0 if it takes no new tasks
  * @param expected the number of the next command; the member has carried out all before it
  * @param otherTasks how many tasks of other callers the member has, or {@link #NOT_REPORTED}
- * @param revision which later additions to the protocol the member knows: 0 for none, or {@link #REVISION}
+ * @param revision which later additions to the protocol the member knows: from 0 for none to {@link #REVISION}
  */
 public record Response(long token, long time, int slots, long expected, Batch events, int otherTasks, int revision) {
 
-    /** Adds {@link Command.Begin#startBy}. */
-    public static final int REVISION = 1;
+    /** Revision 1 adds {@link Command.Begin#startBy}, and revision 2 adds {@link Command.KeepResults}. */
+    public static final int REVISION = 2;
 
     /** Marks a member with an older version of Braid, which neither reports its load nor knows {@link Command.Standby}. */
     public static final int NOT_REPORTED = -1;

@@ -5,6 +5,7 @@ import static dev.braid.test.cluster.Calls.CALLS;
 import static dev.braid.test.cluster.Calls.numbers;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.braid.Context;
@@ -134,6 +135,26 @@ class LargeObjectsTest {
             assertThat(VirtualTime.elapsed()).isLessThan(ofSeconds(3));
             Context.sleep(ofSeconds(1)); // for late messages
         });
+    }
+
+    /** The first result is in transit when the call fails, and the second is returned afterward. */
+    @VirtualTimeTest
+    void the_large_results_of_a_failed_call_reach_its_discard_handler() throws InterruptedException {
+        TestCluster cluster = TestCluster.of("a");
+        cluster.slow("a", MEGABYTE);
+        List<Integer> undone = new ArrayList<>();
+        FanOut uploads = FanOut.unlimited().withoutInterrupts().handlingDiscarded(byte[].class, result -> undone.add(result.length));
+
+        assertThatIOException().isThrownBy(() -> uploads.on(cluster).map(List.of(0, 1, 2), seconds -> {
+            Context.shielded().run(() -> Context.sleep(ofSeconds(seconds)));
+            if (seconds == 1) {
+                throw new IOException("quota exceeded");
+            }
+            return new byte[3 * MEGABYTE + seconds];
+        }));
+
+        assertThat(undone).containsExactlyInAnyOrder(3 * MEGABYTE, 3 * MEGABYTE + 2);
+        Context.sleep(ofSeconds(1)); // for late messages
     }
 
     @VirtualTimeTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.braid.FanOut;
 import dev.braid.Outcome;
 import dev.braid.test.TestCluster;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,11 +41,18 @@ class SentObjectsTest {
                 sizes.entrySet(),
                 sizes.entrySet().iterator().next(),
                 Path.of("logs", "today.txt"),
+                latin1Path(),
+                latin1Path().subpath(0, 2),
                 Optional.of(Path.of("/")),
                 Optional.empty(),
                 new Outcome.Success<>("a", 2),
                 List.of(new Outcome.Success<>(null)),
                 new File(Path.of("x"), Optional.of("root")));
+    }
+
+    /** Returns a path as {@code Files.list} would, with a name that is not valid UTF-8. */
+    private static Path latin1Path() {
+        return Path.of(URI.create("file:///archive/caf%E9.txt"));
     }
 
     @ParameterizedTest
