@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Each part is a task and starts immediately. {@code get}, {@code or} and {@code missing} block until the parts they need have finished.
  * A part may itself wait for another part, unless the policy's concurrency limit keeps that part from running.
  *
+ * <p>Names must be unique, and a part that another part has started does not end with that part's attempt. If a part has parts of its own
+ * and may be retried or hedged, call {@code parts} again inside it.
+ *
  * <p><b>Failures.</b> If a required part fails, all other parts are cancelled. The exception is thrown by the next method that waits for a
  * part, or when the block exits. A {@code try} around {@link #required} therefore catches nothing: put it around the whole call. If an
  * optional part fails, it is reported as missing, except that an {@link Error} fails the whole call. Observers and traces see every
@@ -60,7 +63,8 @@ public sealed interface Parts permits PartsRun {
 
     /**
      * Waits for all optional parts, including any that start in the meantime, and returns the names of those that have no result, in the
-     * order in which they started. Does not wait for required parts, which may start further optional ones.
+     * order in which they started. Does not wait for required parts, which may start further optional ones. Only the block may call
+     * this method.
      */
     List<String> missing() throws InterruptedException;
 

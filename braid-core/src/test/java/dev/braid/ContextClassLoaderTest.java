@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.braid.internal.crew.UninterruptibleWait;
 import dev.braid.internal.host.ContextClassLoader;
+import dev.braid.pipeline.Pipeline;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Which context class loader the code of users sees, whichever thread runs it. */
@@ -65,5 +67,19 @@ class ContextClassLoaderTest {
                 .isInstanceOf(CancelledException.class));
 
         assertThat(loaders).containsExactly(application);
+    }
+
+    @Test
+    void P11_the_tasks_of_a_stream_have_the_class_loader_of_the_call_and_not_of_the_reader() {
+        TaskFunction<Integer, Integer, RuntimeException> task = number -> {
+            recordClassLoader();
+            return number;
+        };
+        List<Stream<Integer>> streams = ContextClassLoader.call(
+                application, () -> List.of(FanOut.limit(1).stream(List.of(1), task), Pipeline.of(1).map(task).stream()));
+
+        streams.forEach(stream -> assertThat(stream).containsExactly(1));
+
+        assertThat(loaders).containsExactly(application, application);
     }
 }

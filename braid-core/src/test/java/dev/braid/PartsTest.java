@@ -6,6 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.channel.Channel;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An answer of required and optional parts. */
 class PartsTest {
@@ -305,7 +307,8 @@ class PartsTest {
                     return page.optional("price", () -> 2).or(3);
                 }))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("Parts.optional(\"price\", …): a part with this name already exists; give each part a unique name");
+                .hasMessage("Parts.optional(\"price\", …): a part with this name already exists; give each part a unique name,"
+                        + " or use a nested parts call inside a part that is retried or hedged");
     }
 
     @Test
@@ -333,5 +336,50 @@ class PartsTest {
             simulation.sleepUninterruptibly(3);
             throw new InterruptedException();
         }).get())).isInstanceOf(DeadlineExceededException.class));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_block_can_still_wait_after_a_fallback_has_replaced_a_late_part(boolean readsAfterDeadline) {
+        Simulation.inManySchedules(simulation -> {
+            Channel<String> rendered = Channel.rendezvous();
+            simulation.runConcurrently(() -> {
+                Simulation.sleep(5);
+                rendered.send("page");
+            });
+
+            String answer = PAGE.interruptingBlock().parts(page -> {
+                var reviews = page.optional("reviews", () -> {
+                    Simulation.sleep(60);
+                    return "good";
+                });
+                if (readsAfterDeadline) {
+                    simulation.sleepUninterruptibly(2);
+                }
+                return reviews.or("no reviews") + " on the " + rendered.receive();
+            });
+
+            assertThat(answer).isEqualTo("no reviews on the page");
+        });
+    }
+
+    @Test
+    void a_retried_part_starts_its_own_parts_in_a_nested_call() throws Exception {
+        FanOut retrying = FanOut.unlimited().withRetry(Retry.times(1).on(IOException.class));
+        var attempts = new AtomicInteger();
+        TaskFunction<Parts, String, Exception> product = parts -> {
+            String reviews = parts.optional("reviews", () -> "good").or("none");
+            if (attempts.incrementAndGet() % 2 == 1) {
+                throw new IOException("HTTP 503");
+            }
+            return "tea, " + reviews;
+        };
+
+        String nested = retrying.parts(page -> page.required("product", () -> retrying.parts(product::apply)).get());
+
+        assertThat(nested).isEqualTo("tea, good");
+        assertThatThrownBy(() -> retrying.parts(page -> page.required("product", () -> product.apply(page)).get()))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("use a nested parts call");
     }
 }

@@ -143,7 +143,6 @@ final class RunSpan implements Observer.OfRun {
         if (exhausted.get() > 0) {
             span.setAttribute(SpanNames.EXHAUSTED, exhausted.get());
         }
-        stageFailures.forEach((stage, count) -> span.setAttribute(SpanNames.STAGE_FAILURES_PREFIX + stage, count));
         span.setAttribute(SpanNames.FAILED, summary.failed());
         span.setAttribute(SpanNames.CANCELLED, summary.cancelled());
         summary.notStarted().ifPresent(tasks -> span.setAttribute(SpanNames.NOT_STARTED, tasks));
@@ -159,6 +158,8 @@ final class RunSpan implements Observer.OfRun {
                 case COMPLETED, SATISFIED -> {}
             }
         });
+        // These come last, because a pipeline may have more stages than a span has room for attributes.
+        stageFailures.forEach((stage, count) -> span.setAttribute(SpanNames.STAGE_FAILURES_PREFIX + stage, count));
     }
 
     private Severity severity(Summary summary) {

@@ -21,7 +21,8 @@ import java.util.function.LongSupplier;
  * }</pre>
  *
  * <p>Tasks run in the caller's {@link Context}, including its baggage. The caller is the thread that invokes the fan-out method or the
- * pipeline's sink. For a {@link dev.braid.FanOut} stream, it is the thread that first reads from the stream.
+ * pipeline's sink. For a {@link dev.braid.FanOut} stream, it is the thread that first reads from the stream, unless that stream is
+ * the input of another run.
  *
  * <p>Instances are immutable and can be shared by any number of policies. See {@code docs/observability/tracing.md} for the list of
  * attributes.

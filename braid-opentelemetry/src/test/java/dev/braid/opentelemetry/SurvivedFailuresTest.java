@@ -67,4 +67,16 @@ class SurvivedFailuresTest {
 
         assertThat(spans("stock").getFirst().getAttributes().get(SpanNames.EXHAUSTED)).isEqualTo(2);
     }
+
+    @Test
+    void the_failure_counts_of_many_stages_do_not_displace_the_outcome_of_the_pipeline() throws InterruptedException {
+        Pipeline<Integer> all = Pipeline.empty();
+        for (int file = 0; file < 130; file++) { // a span has room for 128 attributes
+            all = all.concat(Pipeline.of("header").map(Integer::valueOf));
+        }
+
+        all.dropFailed(_ -> {}).under(FanOut.unlimited().withName("import").withObserver(tracing)).count();
+
+        assertThat(spans("import").getFirst().getAttributes().get(SpanNames.RUN_END)).isEqualTo("completed");
+    }
 }

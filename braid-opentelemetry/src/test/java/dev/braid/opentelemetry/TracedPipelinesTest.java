@@ -90,6 +90,16 @@ class TracedPipelinesTest {
         assertThat(runs()).isNotEmpty().allMatch(run -> run.getParentSpanId().equals(caller.getSpanContext().getSpanId()));
     }
 
+    @Test
+    void a_stream_that_is_the_input_of_another_run_belongs_to_the_callers_trace() throws Exception {
+        Span caller = tracer.spanBuilder("caller").startSpan();
+        try (Scope _ = caller.makeCurrent()) {
+            pages.forEach(crawl.stream(NUMBERS, i -> i), _ -> {});
+        }
+
+        assertThat(runs()).hasSize(2).allMatch(run -> run.getParentSpanId().equals(caller.getSpanContext().getSpanId()));
+    }
+
     private static List<SpanData> runs() {
         return SDK.getSpans().stream().filter(span -> span.getName().matches("crawl|pages")).toList();
     }

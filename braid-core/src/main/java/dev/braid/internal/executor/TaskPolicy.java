@@ -4,7 +4,6 @@ import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Durations;
 import dev.braid.internal.crew.ListSource;
-import dev.braid.internal.fanin.ListFanIn;
 import dev.braid.internal.flight.Flight;
 import dev.braid.internal.form.Forms;
 import dev.braid.internal.plan.DiscardHandler;
@@ -112,9 +111,12 @@ final class TaskPolicy {
         UndeliveredResults results = UndeliveredResults.of(plan.discardHandler());
         try {
             var layered = Forms.<SubmittedTask, V>layered(attempt, plan, ContextSnapshot.capture(plan), parent, results);
-            var run = LocalRun.<SubmittedTask, V, List<V>>of(plan, "executor", parent, source, layered, ListFanIn.<V>of(source.size()));
+            var fanIn = new SingleResultFanIn<V>();
+            var run = LocalRun.<SubmittedTask, V, V>of(plan, "executor", parent, source, layered, fanIn);
             run.startAndFinish();
-            V result = run.answerWithoutCallSite().getFirst();
+            // A task that returns despite a shutdown has succeeded (P6), as it would have without a nested run.
+            boolean keepsResult = fanIn.hasResult() && run.context().isCancelled() && !run.context().isCancelledByDeadline();
+            V result = keepsResult ? fanIn.result() : run.answerWithoutCallSite();
             results.deliver(result);
             return result;
         } finally {

@@ -152,7 +152,11 @@ public final class PartFork<R extends @Nullable Object> implements Parts.Require
         if (ended == null) {
             borrower.lendDuring(() -> signal.awaitUntil(() -> ended != null));
         }
-        return Objects.requireNonNull(ended);
+        ForkTask<?, ?> fork = Objects.requireNonNull(ended);
+        if (fork.state() != Fork.State.SUCCEEDED && scope.givesPartial() && scope.isInBlock() && scope.hasUnreportedCancellation()) {
+            scope.join("parts"); // reports the deadline, which would otherwise abort the block's next wait
+        }
+        return fork;
     }
 
     @Override

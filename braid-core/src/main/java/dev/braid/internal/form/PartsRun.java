@@ -91,7 +91,7 @@ public final class PartsRun implements Parts {
         Objects.requireNonNull(call, "call");
         if (parts.putIfAbsent(part.name(), part) != null) {
             throw new IllegalArgumentException(method + "(\"" + part.name() + "\", …): a part with this name already exists;"
-                    + " give each part a unique name");
+                    + " give each part a unique name, or use a nested parts call inside a part that is retried or hedged");
         }
         try {
             scope.<String, R>fork(method, part.name(), _ -> call.call(), part); // the name is the task's element, so that messages show it

@@ -6,10 +6,13 @@ import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.fanin.ResultMapper;
 import dev.braid.internal.form.Forms;
 import dev.braid.internal.form.MapForms;
+import dev.braid.internal.observe.ObserverSnapshot;
+import dev.braid.internal.observe.RunObservation;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskInput;
+import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.UndeliveredResults;
 import java.util.Map;
 import java.util.Objects;
@@ -38,16 +41,24 @@ public final class StreamForm {
         tasks.closeOnFailure(() -> Objects.requireNonNull(function, "function"));
         ContextNode parent = tasks.closeOnFailure(plan.run()::callerContext);
         ContextSnapshot snapshot = tasks.closeOnFailure(() -> ContextSnapshot.capture(plan));
+        ObserverSnapshot ofCaller = plan.captureObservers();
         var fanIn = new StreamFanIn<V>(plan.newWindow(), mapper);
         UndeliveredResults results = UndeliveredResults.of(plan.discardHandler());
         Supplier<LocalRun<?>> factory = () -> {
             var layered = Forms.<T, V>layered(function, plan, snapshot, parent, results);
-            var created = LocalRun.<T, V, @Nullable Object>of(plan, "stream", parent, tasks.source(), layered, fanIn);
+            RunObservation observation = plan.observation(tasks.source().size(), isReadAsInput() ? ofCaller : ObserverSnapshot.NONE);
+            var created = LocalRun.<T, V, @Nullable Object>observedAs(plan, "stream", parent, tasks.source(), layered, fanIn, observation);
             return created.whenTasksEnd(() -> {}); // so that the run does not count as running while its results wait for the reader
         };
         ResultSource source = results == UndeliveredResults.NONE ? fanIn : () -> takeUndiscarded(fanIn, mapper, results);
         var run = new StreamRun(plan.label(), ReaderForm.STREAM, source, factory, tasks.closingFirst(results::discardRest));
         return ResultSpliterator.of(run, 0); // completion order is arbitrary, so a parallel stream need not preserve it
+    }
+
+    /** Returns whether the reader is a run's thread outside any observed task. Such a thread has no trace of its own to continue. */
+    private static boolean isReadAsInput() {
+        TaskWorker reader = TaskWorker.current();
+        return reader != null && reader.observation() == null;
     }
 
     /** Returns the next result, or the end marker if another thread has closed the stream and thereby discarded the result. */

@@ -97,9 +97,11 @@ public final class StreamRun {
 
     private synchronized @Nullable LocalRun<?> start() {
         if (run == null && !closedUnstarted) {
-            LocalRun<?> created = factory.get().reportingEndLater();
-            created.start();
-            run = created; // results can be read from here on
+            ContextClassLoader.run(loader, () -> { // the tasks get the loader of the call, not of the reader
+                LocalRun<?> created = factory.get().reportingEndLater();
+                created.start();
+                run = created; // results can be read from here on
+            });
         }
         return run;
     }
