@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  * <li>Each task starts after the previous one finishes, regardless of the concurrency limit. A stream's tasks run as the stream is read, up
- *     to one window ahead. A scope's forks run when its block joins them or exits. An {@linkplain dev.braid.FanOut#executor() executor}
- *     created inside the block runs each task during submission.
+ *     to one window ahead. A scope's forks and parts run when its block waits for one of them or exits. An
+ *     {@linkplain dev.braid.FanOut#executor() executor} created inside the block runs each task during submission. A base context that was
+ *     created outside the block is ignored.
  * <li>Tasks cannot wait for each other, for example on a latch or a channel. If a task blocks for ten seconds while others have yet to
  *     start, it is interrupted, and the block fails with an {@link AssertionError} that shows where the task was waiting. If a timeout or
  *     deadline is set, the task waits until that expires instead. A pipeline whose stages need their own threads fails in the same way,

@@ -45,6 +45,9 @@ final class VirtualRun<R extends @Nullable Object, X extends Exception> {
         }
         List<AssertionError> problems = problems();
         Throwable failure = thrown;
+        if (withinMaxSteps) { // otherwise the threads would spin forever
+            host.retire();
+        }
         if (failure == null && !problems.isEmpty()) {
             failure = problems.removeFirst();
         }
@@ -106,7 +109,8 @@ final class VirtualRun<R extends @Nullable Object, X extends Exception> {
             problems.add(errorAtCall("deadlock: no thread can run and no timer is pending; at " + Texts.time(elapsed())
                     + " these threads are waiting:\n" + host.stacks()
                     + "\nWaiting for something outside virtual time, such as a socket or a thread that the test started, also looks like"
-                    + " a deadlock. Only threads created by Braid or VirtualTime.threads() run in virtual time."));
+                    + " a deadlock. Only threads created by Braid or VirtualTime.threads() run in virtual time, and executors and contexts"
+                    + " do so only if they were created in virtual time."));
         } else {
             addLeaks(problems);
         }

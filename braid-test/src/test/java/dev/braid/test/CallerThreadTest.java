@@ -6,6 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.braid.CompletionQueue;
 import dev.braid.Context;
 import dev.braid.DeadlineExceededException;
 import dev.braid.FanOut;
@@ -340,5 +341,37 @@ class CallerThreadTest {
         });
 
         assertThat(log).containsExactly(1, 2, 1, 2);
+    }
+
+    @Test
+    void waiting_for_a_part_runs_the_parts() throws Exception {
+        Thread caller = Thread.currentThread();
+
+        String page = CallerThread.call(() -> FanOut.unlimited().parts(parts -> {
+            var product = parts.required("product", () -> "tea");
+            var reviews = parts.optional("reviews", () -> product.get() + (Thread.currentThread() == caller ? " is good" : " is bad"));
+            return reviews.or("no reviews");
+        }));
+
+        assertThat(page).isEqualTo("tea is good");
+    }
+
+    @Test
+    void waiting_for_a_completion_queue_runs_its_forks() throws Exception {
+        List<Integer> depths = new ArrayList<>();
+
+        CallerThread.run(() -> FanOut.limit(4).scopeRun(scope -> {
+            CompletionQueue<Integer, RuntimeException> queue = scope.completionQueue();
+            queue.fork(() -> 1);
+            while (queue.hasNext()) {
+                int depth = queue.next();
+                depths.add(depth);
+                if (depth < 3) {
+                    queue.fork(() -> depth + 1);
+                }
+            }
+        }));
+
+        assertThat(depths).containsExactly(1, 2, 3);
     }
 }

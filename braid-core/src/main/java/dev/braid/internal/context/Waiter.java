@@ -6,6 +6,7 @@ import dev.braid.internal.host.Interrupts;
 import dev.braid.internal.host.IntrusiveList;
 import dev.braid.internal.host.Timer;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -75,10 +76,19 @@ public final class Waiter extends IntrusiveList.Node<Waiter> {
      *     {@link dev.braid.DeadlineExceededException}
      */
     public void await() throws InterruptedException {
+        await(LockSupport::park);
+    }
+
+    /** Like {@link #await()}, for a signal that tasks send. Tests that run tasks on the caller's thread run them here. */
+    public void awaitTasks() throws InterruptedException {
+        await(host()::parkForTasks);
+    }
+
+    private void await(Consumer<Object> park) throws InterruptedException {
         try (Context.Registration _ = context.onCancelled(() -> LockSupport.unpark(thread))) {
             while (!signalled) {
                 throwIfCancelled(context);
-                LockSupport.park(this);
+                park.accept(this);
             }
         }
         if (failure != null) {

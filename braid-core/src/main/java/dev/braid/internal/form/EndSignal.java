@@ -63,7 +63,7 @@ final class EndSignal {
             waiting.add(waiter);
         }
         try {
-            waiter.await();
+            waiter.awaitTasks();
         } finally {
             synchronized (this) {
                 waiting.remove(waiter);

@@ -1,13 +1,15 @@
 package dev.braid.test.internal;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +21,15 @@ import org.jspecify.annotations.Nullable;
  * are resumed by a thread of the JDK. The scheduler waits for both, but when they resume depends on the real clock, and the run may not be
  * repeatable.
  *
+ * <p>A virtual thread inherits the scheduler of the thread that creates it. So this scheduler also gets threads that are meant to outlive
+ * the run, such as a library's workers or the JDK's socket pollers. After {@link #retire()}, they run on ordinary platform threads.
+ *
  * <p>Real threads would not do for randomized tests: one random tree takes tens of milliseconds on them, tests need tens of thousands of
  * trees, and no seed could replay a failure. The price is the reflection in {@link VirtualThreads}.
  */
 final class DeterministicScheduler implements Executor {
 
-    /** How long to wait, in real time, for a thread in a timed wait of the JDK. */
+    /** How long to wait, in real time, for a thread in a timed wait of the JDK, or one that waits for a monitor. */
     private static final long PATIENCE_NANOS = 1_000_000_000;
 
     /** How long to wait, in real time, for a thread that a thread of the JDK is about to resume. */
@@ -32,6 +37,10 @@ final class DeterministicScheduler implements Executor {
 
     /** One in this many calls of {@link #mayYield} yields. */
     private static final int YIELDS = 3;
+
+    /** Runs the threads of retired schedulers. */
+    private static final Executor CARRIERS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().inheritInheritableThreadLocals(false).name("virtual-time-carrier").factory());
 
     private final SplittableRandom random;
 
@@ -41,8 +50,11 @@ final class DeterministicScheduler implements Executor {
     /** The threads that were created and have not ended. Guarded by this. */
     private final Set<Thread> liveThreads = new LinkedHashSet<>();
 
-    /** Threads for which {@link #awaitReturning} has waited in vain, and which still have not resumed. Guarded by this. */
-    private final Set<Thread> givenUp = new HashSet<>();
+    /** Threads for which {@link #awaitReturning} has waited in vain, with the state in which they still are. Guarded by this. */
+    private final Map<Thread, Thread.State> givenUp = new HashMap<>();
+
+    /** Whether the run is over. Guarded by this. */
+    private boolean retired;
 
     /** The first thread that was seen in a timed wait of the JDK, and where. Guarded by this. */
     private @Nullable String timedWait;
@@ -73,8 +85,19 @@ final class DeterministicScheduler implements Executor {
     /** Called by the JDK when a thread can run, with its continuation. */
     @Override
     public synchronized void execute(Runnable step) {
-        ready.add(step);
-        notifyAll();
+        if (retired) {
+            CARRIERS.execute(step);
+        } else {
+            ready.add(step);
+            notifyAll();
+        }
+    }
+
+    /** Lets the remaining threads run in real time. Called instead of further calls to {@link #runOne()}. */
+    synchronized void retire() {
+        retired = true;
+        ready.forEach(CARRIERS::execute);
+        ready.clear();
     }
 
     /** Runs one of the threads that can run, until it parks, yields or ends. Returns false if there is none. */
@@ -97,15 +120,16 @@ final class DeterministicScheduler implements Executor {
 
     /** Waits until a thread can run that the JDK is about to resume. Returns false if there is none, or none resumed in time. */
     synchronized boolean awaitReturning() {
-        givenUp.removeIf(thread -> patienceNanos(thread) == 0);
+        // In this order: the JDK changes a thread's state after it has taken the thread from its list, and before it calls execute().
+        givenUp.entrySet().removeIf(entry -> VirtualThreads.isUnblocking(entry.getKey()) || entry.getKey().getState() != entry.getValue());
         long start = System.nanoTime();
         while (ready.isEmpty()) {
             long waited = System.nanoTime() - start;
             Optional<Thread> returning = liveThreads.stream()
-                    .filter(thread -> waited < patienceNanos(thread) && !givenUp.contains(thread))
+                    .filter(thread -> waited < patienceNanos(thread) && !givenUp.containsKey(thread))
                     .findFirst();
             if (returning.isEmpty()) {
-                liveThreads.stream().filter(thread -> patienceNanos(thread) > 0).forEach(givenUp::add);
+                liveThreads.stream().filter(thread -> patienceNanos(thread) > 0).forEach(thread -> givenUp.put(thread, thread.getState()));
                 return false;
             }
             pause(returning.get());
@@ -121,7 +145,7 @@ final class DeterministicScheduler implements Executor {
                     .findFirst();
             if (waiting.isEmpty()) {
                 // A thread whose wait has just ended is RUNNABLE some microseconds before the JDK hands it to this scheduler.
-                givenUp.removeIf(thread -> thread.getState() == Thread.State.RUNNABLE);
+                givenUp.keySet().removeIf(thread -> thread.getState() == Thread.State.RUNNABLE);
                 return awaitReturning();
             }
             pause(waiting.get());
@@ -132,7 +156,8 @@ final class DeterministicScheduler implements Executor {
     private static long patienceNanos(Thread thread) {
         return switch (thread.getState()) {
             case TIMED_WAITING -> PATIENCE_NANOS;
-            case BLOCKED, RUNNABLE -> LONG_PATIENCE_NANOS;
+            case BLOCKED -> VirtualThreads.isUnblocking(thread) ? LONG_PATIENCE_NANOS : PATIENCE_NANOS;
+            case RUNNABLE -> LONG_PATIENCE_NANOS;
             case NEW, WAITING, TERMINATED -> 0;
         };
     }

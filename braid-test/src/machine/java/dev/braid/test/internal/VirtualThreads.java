@@ -3,6 +3,7 @@ package dev.braid.test.internal;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.invoke.VarHandle;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,9 @@ final class VirtualThreads {
         MISSING = missing;
     }
 
+    /** The JDK's flag for a thread whose monitor was released; null if this JDK has none. */
+    private static final @Nullable VarHandle ON_WAITING_LIST = findWaitingListFlag();
+
     /** The value of {@code Thread.NO_INHERIT_THREAD_LOCALS}: the thread inherits no thread-locals. */
     private static final int INHERITS_NOTHING = 1 << 2;
 
@@ -50,6 +54,23 @@ final class VirtualThreads {
             return (Thread) NEW.invoke(scheduler, name, INHERITS_NOTHING, work);
         } catch (Throwable t) {
             throw new AssertionError("JDK " + Runtime.version() + " could not create a virtual thread with a custom scheduler", t);
+        }
+    }
+
+    /**
+     * Returns whether the JDK is about to resume a virtual thread whose monitor was released. Its state is still {@code BLOCKED}, like the
+     * state of a thread whose monitor is held.
+     */
+    static boolean isUnblocking(Thread thread) {
+        return ON_WAITING_LIST != null && (boolean) ON_WAITING_LIST.getVolatile(thread);
+    }
+
+    private static @Nullable VarHandle findWaitingListFlag() {
+        try {
+            Class<?> type = Class.forName("java.lang.VirtualThread");
+            return MethodHandles.privateLookupIn(type, MethodHandles.lookup()).findVarHandle(type, "onWaitingList", boolean.class);
+        } catch (ReflectiveOperationException e) {
+            return null;
         }
     }
 

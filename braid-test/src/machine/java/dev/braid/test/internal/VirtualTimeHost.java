@@ -100,6 +100,11 @@ public final class VirtualTimeHost implements Host {
         return true;
     }
 
+    /** Lets threads that outlive the run continue in real time. Called after the checks for leaks. */
+    public void retire() {
+        scheduler.retire();
+    }
+
     /** Sets an action that is called whenever no thread can run, before the clock is advanced. */
     public void whenIdle(Runnable look) {
         idle = look;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Runs a test method, or every test method in a class, in {@linkplain dev.braid.test.VirtualTime virtual time}. Parameterized and repeated
  * tests are supported. Each invocation gets its own seed, which is reported on failure. {@code @BeforeEach} and {@code @AfterEach} methods
- * run in real time.
+ * run in real time, as do dynamic tests, so create executors and contexts in the test method.
  */
 @Documented
 @Inherited
