@@ -98,7 +98,8 @@ public final class CancellableJdbc {
      * Returns whether the calling task or block has been cancelled, and the open transaction of {@code connection} has neither written
      * since the cancellation nor written in a shield. A framework can roll back such a transaction without losing a cleanup write. Every
      * statement counts as a write, except for a query that reads tables and calls only common functions. Returns false if the connection
-     * is not wrapped, or if the transaction has used it in another thread or through {@link Connection#unwrap}.
+     * is not wrapped, or if the transaction has used it in another thread or through {@link Connection#unwrap}, or has obtained a
+     * {@code Blob} or {@code Clob}, through which it could write.
      */
     public static boolean hasAbandonedTransaction(Connection connection) {
         return JdbcProxy.hasAbandonedTransaction(Objects.requireNonNull(connection, "connection"));

@@ -32,6 +32,10 @@ final class ResultSetProxy extends JdbcProxy<ResultSet> {
             }
             case "insertRow", "updateRow", "deleteRow" ->
                     owner.execute(new SqlText("update"), CallKind.EXECUTE, _ -> forward(method, arguments));
+            case "getBlob", "getClob", "getNClob" -> {
+                owner.connection.guard.onDriverExposed(); // writing to a large object takes no statement
+                yield forward(method, arguments);
+            }
             case "getStatement" -> forward(method, arguments) == null ? null : owner.proxy;
             default -> forward(method, arguments);
         };

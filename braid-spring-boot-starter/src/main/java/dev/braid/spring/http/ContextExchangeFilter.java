@@ -11,11 +11,13 @@ import reactor.core.scheduler.Schedulers;
 
 /**
  * Ends an exchange of a {@code WebClient} with the context of the thread that blocks until its end, as {@code Mono.block()} does. An exchange
- * to which a thread only subscribes may outlast that context.
+ * to which a thread only subscribes may outlast that context. So may one that other subscribers share, as through {@code cache()}, because
+ * they would all get the first one's cancellation.
  */
 final class ContextExchangeFilter implements ExchangeFilterFunction {
 
     private static final StackWalker WALKER = StackWalker.getInstance();
+    private static final String OPERATORS = "reactor.core.publisher.";
 
     @Override
     public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
@@ -30,10 +32,20 @@ final class ContextExchangeFilter implements ExchangeFilterFunction {
                 .map(response -> response.mutate().body(body -> body.takeUntilOther(cancel)).build());
     }
 
-    /** Whether the calling thread subscribes in order to wait for the result. */
+    /** Whether the calling thread subscribes in order to wait for the result, and only for itself. */
     private static boolean isBlocking() {
-        return !Schedulers.isInNonBlockingThread() && WALKER.walk(frames -> frames.anyMatch(
-                frame -> frame.getClassName().startsWith("reactor.core.publisher.") && frame.getMethodName().startsWith("block")));
+        return !Schedulers.isInNonBlockingThread() && WALKER.walk(frames -> frames
+                .filter(frame -> frame.getClassName().startsWith(OPERATORS))
+                .takeWhile(frame -> !sharesSubscription(frame))
+                .anyMatch(frame -> frame.getMethodName().startsWith("block")));
+    }
+
+    /** Recognizes {@code cache} and {@code share} of a {@code Mono}, connectable fluxes, and the futures of asynchronous caches. */
+    private static boolean sharesSubscription(StackWalker.StackFrame frame) {
+        return frame.getClassName().startsWith(OPERATORS + "MonoCache")
+                || frame.getClassName().equals(OPERATORS + "NextProcessor")
+                || frame.getMethodName().equals("connect")
+                || frame.getMethodName().equals("toFuture");
     }
 
     /** Returns an error that comes when the context is cancelled. */

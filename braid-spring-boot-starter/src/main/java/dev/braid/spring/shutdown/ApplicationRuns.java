@@ -7,6 +7,7 @@ import dev.braid.FanOut;
 import dev.braid.RunInfo;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** The contexts of all runs of one application. Another application in the same JVM has its own. */
@@ -23,6 +24,9 @@ public final class ApplicationRuns {
 
     /** Children of {@link #all}, replaced with it. Each call locks its request's parent twice, so requests are spread over several. */
     private volatile List<Context> stripes = stripesOf(all);
+
+    /** Counts active WebFlux requests. They have no thread of their own, so any of Reactor's may be working for one. */
+    private final AtomicInteger reactiveRequests = new AtomicInteger();
 
     /**
      * Returns the context around requests that the calling thread handles. Shutdown cancels it when the time of all requests is over. A
@@ -45,7 +49,15 @@ public final class ApplicationRuns {
             return current;
         }
         boolean hasContext = !Context.currentOr(current).equals(current); // such code asks for the base when it creates an executor
-        return hasContext || jobs.isInJob() ? all : current;
+        return hasContext || jobs.isInJob() || (reactiveRequests.get() > 0 && JobDetector.isInReactor()) ? all : current;
+    }
+
+    void onReactiveRequestStarted() {
+        reactiveRequests.incrementAndGet();
+    }
+
+    void onReactiveRequestFinished() {
+        reactiveRequests.decrementAndGet();
     }
 
     void refuseBase() {

@@ -10,6 +10,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.context.LifecycleProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -53,6 +54,17 @@ public class BraidShutdownAutoConfiguration {
                 runs, member.getIfAvailable(() -> MemberDrain.NONE), phase, immediate ? Duration.ZERO : properties.cancelAfter(phase));
         finisher.follow(lifecycle);
         return lifecycle;
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+    @ConditionalOnBooleanProperty(name = "braid.shutdown.enabled", matchIfMissing = true)
+    static class WebFluxConfiguration {
+
+        @Bean
+        ReactiveRequestCounter braidReactiveRequestCounter(ApplicationRuns runs) {
+            return new ReactiveRequestCounter(runs);
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

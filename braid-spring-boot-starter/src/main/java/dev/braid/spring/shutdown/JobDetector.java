@@ -17,12 +17,17 @@ record JobDetector(SingletonBeanRegistry beans) {
             List.of("org.springframework.scheduling.", "org.springframework.aop.interceptor.AsyncExecution");
 
     boolean isInJob() {
-        return hasJobFrame() || isOnExecutorThread();
+        return hasFrameOf(JOB_CLASS_PREFIXES) || isOnExecutorThread();
     }
 
-    private static boolean hasJobFrame() {
+    /** Returns whether an operator or a scheduler of Reactor has called the current code. */
+    static boolean isInReactor() {
+        return hasFrameOf(List.of("reactor.core."));
+    }
+
+    private static boolean hasFrameOf(List<String> classPrefixes) {
         return StackWalker.getInstance().walk(frames -> frames.anyMatch(
-                frame -> JOB_CLASS_PREFIXES.stream().anyMatch(frame.getClassName()::startsWith)));
+                frame -> classPrefixes.stream().anyMatch(frame.getClassName()::startsWith)));
     }
 
     /** A task that is passed directly to a thread pool has no Spring frame on its stack. */

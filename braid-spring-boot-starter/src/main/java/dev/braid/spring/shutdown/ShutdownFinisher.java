@@ -44,6 +44,9 @@ final class ShutdownFinisher implements BeanFactoryPostProcessor, SmartLifecycle
     @Override
     public void start() {
         running = true;
+        if (shutdown != null) {
+            shutdown.reopen();
+        }
     }
 
     @Override

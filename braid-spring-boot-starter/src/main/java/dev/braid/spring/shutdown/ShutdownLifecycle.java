@@ -32,6 +32,9 @@ final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
     /** The {@link System#nanoTime()} at which the latest shutdown started; written by the thread that stops the application. */
     private volatile long stoppedAt;
 
+    /** Whether the member was told to drain, and has not resumed. Guarded by this. */
+    private boolean isMemberDrained;
+
     /** Cancels the remaining runs in time. Guarded by this. */
     private Context.Registration timer = () -> false;
 
@@ -65,16 +68,26 @@ final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
 
     @Override
     public void start() {
+        reopen();
+        synchronized (this) {
+            if (isMemberDrained) {
+                member.resume();
+                isMemberDrained = false;
+            }
+            running = true;
+        }
+    }
+
+    /** Accepts runs again if the application was stopped. Called in the first phase, because other beans may need runs to start. */
+    void reopen() {
         Runnable cancelOldRuns = () -> {};
         try {
             synchronized (this) {
-                if (runs.base().isCancelled()) { // it was stopped before
-                    timer.close();
+                if (runs.base().isCancelled()) {
+                    timer.remove();
                     cancelOldRuns = runs.cancellation();
                     runs.reopen();
-                    member.resume();
                 }
-                running = true;
             }
         } finally {
             cancelOldRuns.run(); // outside the monitor, because it runs users' onCancel actions
@@ -90,6 +103,7 @@ final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
     public synchronized void stop(Runnable ended) {
         stoppedAt = System.nanoTime();
         running = false;
+        isMemberDrained = true;
         runs.refuseBase();
         if (cancelAfter.isZero()) {
             start(this::cancelRest);
@@ -152,7 +166,7 @@ final class ShutdownLifecycle implements SmartLifecycle, DisposableBean {
 
     void cancelNow() {
         synchronized (this) {
-            timer.close();
+            timer.remove();
         }
         runs.cancel(); // outside the monitor, because it runs users' onCancel actions
     }

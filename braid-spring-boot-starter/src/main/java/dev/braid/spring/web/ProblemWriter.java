@@ -22,10 +22,12 @@ final class ProblemWriter {
             return;
         }
         String body = problem.toJson();
+        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         response.setStatus(problem.status());
         response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
+        response.setContentLength(bytes.length); // the handler may have announced the length of its own response
         try {
-            response.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+            response.getOutputStream().write(bytes);
         } catch (IllegalStateException e) {
             response.getWriter().write(body); // the handler had begun to use the writer
         }

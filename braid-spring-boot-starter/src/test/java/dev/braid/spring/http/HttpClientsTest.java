@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Named.named;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -17,6 +18,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -28,8 +30,10 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -231,6 +235,29 @@ class HttpClientsTest {
                 .exchange((_, response) -> response.getBody(), false));
 
         assertThat(body.readAllBytes()).hasSize(20_000);
+    }
+
+    static Stream<Named<UnaryOperator<Mono<String>>>> sharingOperators() {
+        return Stream.of(
+                named("cache", Mono::cache),
+                named("cache for an hour", call -> call.cache(Duration.ofHours(1))),
+                named("cacheInvalidateIf", call -> call.cacheInvalidateIf(_ -> false)),
+                named("cacheInvalidateWhen", call -> call.cacheInvalidateWhen(_ -> Mono.never())),
+                named("share", Mono::share),
+                named("Flux.cache", call -> call.flux().cache().single()),
+                named("Flux.share", call -> call.flux().share().single()),
+                named("a future, as in an asynchronous cache", call -> Mono.fromFuture(call::toFuture)));
+    }
+
+    /** Otherwise the cancellation of the first caller would be cached, and thrown to all later ones. */
+    @ParameterizedTest
+    @MethodSource("sharingOperators")
+    void a_call_that_other_subscribers_may_share_outlasts_the_context_of_the_first(UnaryOperator<Mono<String>> sharing) throws Exception {
+        CancellableContext context = Context.current().withCancel();
+        Mono<String> token = sharing.apply(
+                webClient.build().get().uri(address() + "/complete").retrieve().bodyToMono(String.class).doFirst(context::cancel));
+
+        context.run(() -> assertThat(token.block()).hasSize(20_000));
     }
 
     @Test

@@ -24,6 +24,7 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.Lifecycle;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -79,6 +80,32 @@ class ShutdownTest {
         @Override
         public void destroy() {
             endedBeforeDestroy = ended.get();
+        }
+    }
+
+    /** Starts a run in phase 0, long before Braid's own phase. */
+    private static final class CacheWarmer implements Lifecycle {
+
+        private final FanOut policy;
+        private List<Integer> entries = List.of();
+
+        CacheWarmer(FanOut policy) {
+            this.policy = policy;
+        }
+
+        @Override
+        public void start() {
+            entries = policy.stream(TWO, i -> i).sorted().toList();
+        }
+
+        @Override
+        public void stop() {
+            entries = List.of();
+        }
+
+        @Override
+        public boolean isRunning() {
+            return !entries.isEmpty();
         }
     }
 
@@ -194,7 +221,10 @@ class ShutdownTest {
             FanOut policy = server.application().getBean(FanOut.class);
             server.application().stop();
             assertThatThrownBy(() -> policy.map(TWO, i -> i)).isInstanceOf(CancelledException.class);
+            var cache = new CacheWarmer(policy);
+            server.application().getBeanFactory().registerSingleton("cache", cache);
             server.application().start();
+            assertThat(cache.entries).isEqualTo(TWO);
             assertThat(policy.map(TWO, i -> i)).isEqualTo(TWO);
         }
     }

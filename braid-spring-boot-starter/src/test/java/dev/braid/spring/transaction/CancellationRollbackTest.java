@@ -404,6 +404,19 @@ class CancellationRollbackTest {
     }
 
     @Test
+    void a_transaction_that_could_have_written_through_a_large_object_commits() {
+        runCancelled(() -> transactions.required(() -> {
+            Connection connection = DataSourceUtils.getConnection(application.getBean(DataSource.class));
+            ResultSet job = connection.createStatement().executeQuery("select X'00' from Job");
+            job.next();
+            job.getBlob(1);
+            debitAndWait();
+        }));
+
+        assertThat(bookings()).containsExactly(DEBIT);
+    }
+
+    @Test
     void a_transaction_with_an_unknown_resource_commits() {
         runCancelled(() -> {
             TransactionSynchronizationManager.bindResource("broker", "session");

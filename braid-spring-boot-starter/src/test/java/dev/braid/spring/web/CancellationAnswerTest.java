@@ -89,6 +89,12 @@ class CancellationAnswerTest {
             Context.current().withTimeout(Duration.ofNanos(1)).run(() -> Context.sleep(Duration.ofHours(1)));
         }
 
+        @GetMapping("/download")
+        void download(HttpServletResponse response) {
+            response.setContentLength(5);
+            throw new CancelledException("cancelled");
+        }
+
         @GetMapping("/full")
         void full() throws Exception {
             FanOut.unlimited()
@@ -154,6 +160,7 @@ class CancellationAnswerTest {
     @CsvSource({
         "/cancelled, 599, The request was cancelled.",
         "/wrapped, 599, The request was cancelled.",
+        "/download, 599, The request was cancelled.",
         "/full, 503, The service is overloaded.",
         "/deadline, 504, The request deadline was exceeded."
     })
