@@ -246,6 +246,18 @@ public sealed interface Context permits CancellableContext, ContextNode {
      * hang the run. The action may therefore still be running after the call returns. Put cleanup that must be complete by then in the
      * task's {@code finally} block.
      *
+     * <p>The cancellation also interrupts the task, which may then close the registration before the action has started. The action is
+     * skipped in that case. So use it only to unblock the task, and clean up in {@code finally}:
+     *
+     * <pre>{@code
+     * try (var _ = Context.current().onCancel(_ -> process.destroy())) {
+     *     process.getInputStream().transferTo(log);
+     *     return process.waitFor();
+     * } finally {
+     *     process.destroy();
+     * }
+     * }</pre>
+     *
      * <p>The action runs in a {@linkplain #shielded() shield}, so it can start its own runs to clean up. It uses the context class loader
      * of the thread that registered it, but does not see the values that a policy {@linkplain FanOut#withPropagator propagates} to tasks.
      * Any exception it throws is logged and otherwise ignored.

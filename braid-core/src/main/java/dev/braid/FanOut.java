@@ -69,7 +69,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Input.</b> Each input element becomes one task. A collection or map is copied when the call starts. An iterator or stream is read
  * one element at a time as threads become free, so it can be lazy or infinite. The run's threads take turns reading it, and each sees the
  * previous thread's writes. An input stream is closed when the run finishes. A stream's {@code flatMap} {@linkplain TaskForms is not lazy}
- * when it is read in this way.
+ * when it is read in this way. If reading fails, as for a channel that was closed with a cause, the running tasks are cancelled. To let
+ * them finish first, use a {@linkplain dev.braid.pipeline.Pipeline pipeline} with a parallel stage.
  *
  * <p>If a run is cancelled after it has taken an element from an iterator or stream, the function is still called, in a cancelled context,
  * so that it can requeue the element. However, the element is dropped if its task is still waiting for {@linkplain #withPermits permits} or
@@ -104,7 +105,12 @@ public sealed interface FanOut extends CallForms permits Policy {
 
     // Concurrency limit
 
-    /** Returns a policy without a concurrency limit. Tasks may wait for one another. */
+    /**
+     * Returns a policy without a concurrency limit. Tasks may wait for one another.
+     *
+     * <p>Every element gets a task as soon as it can be read, even if that task then waits for permits or a rate limit. To keep a large
+     * iterator or stream from filling the heap with waiting tasks, use a limit, as in {@code limit(1_000).withRate(rate)}.
+     */
     static FanOut unlimited() {
         return Policy.unlimited();
     }
@@ -206,6 +212,10 @@ public sealed interface FanOut extends CallForms permits Policy {
      * <li><b>Cancellation.</b> {@code Future.cancel(true)} and {@code shutdownNow()} cancel running tasks. Cancelling a future before its
      *     task starts frees its place in the queue. {@code shutdownNow()} also cancels the futures of {@code invokeAll} and
      *     {@code invokeAny}, so that their callers stop waiting. The other tasks that it returns complete their futures if you run them.
+     *     It returns only queued tasks. A task that has left the queue counts as running, even while it waits for permits or a rate limit:
+     *     its future fails, or its command runs in a cancelled context.
+     * <li><b>Dependent stages.</b> A {@code CompletableFuture} runs stages such as {@code thenApply} inside the task that completes it, so
+     *     they share its timeout and permits. Use {@code thenApplyAsync} for a stage that blocks or calls Braid.
      * <li><b>Failures.</b> Exceptions from commands passed to {@code execute} go to the worker thread's uncaught exception handler. The
      *     executor can {@linkplain #withRetry retry} only the failures it sees. It sees failures from {@code submit}, {@code invokeAll} and
      *     {@code invokeAny}, but a {@code CompletableFuture} or another library's {@code FutureTask} catches its own. Commands passed to
@@ -352,6 +362,9 @@ public sealed interface FanOut extends CallForms permits Policy {
      * grows up to 8,192 as long as each task takes only microseconds. The default is unbounded for executors, for scopes, and for a
      * collection or map passed to any method other than {@code collect} and {@code stream}.
      *
+     * <p>Tasks that were claimed in a batch while the window was large still run. So set the window explicitly if many quick CPU-bound
+     * tasks may be followed by slow ones with large results.
+     *
      * @throws IllegalArgumentException if {@code window} is less than 1
      */
     FanOut withWindow(int window);
@@ -447,6 +460,8 @@ public sealed interface FanOut extends CallForms permits Policy {
      *     {@linkplain #toleratingFraction fraction} applies to the forks created before that join.
      * <li>{@code quorum}, {@code firstSuccess}, {@code race} and {@code parts} ignore it, because they have their own rules.
      * <li>{@code call}, {@code run} and {@code all} ignore it, because they need every result.
+     * <li>A pipeline's parallel stage ignores it if a later stage handles failed elements, as {@code dropFailed} does. To abort after
+     *     several failures, count them in that stage's function, and throw from there.
      * </ul>
      *
      * <p>An {@link Error} is tolerated like any other failure, but the first one in a run is logged, except by {@code outcomes}.
@@ -579,9 +594,9 @@ public sealed interface FanOut extends CallForms permits Policy {
      * result is never delivered.
      *
      * <p>Results are compared by identity, because two equal connections both need closing. The exception is IDs, which are strings, boxed
-     * numbers, {@code BigInteger}s, {@code BigDecimal}s and UUIDs. The loser of a hedge, {@code race}, {@code firstSuccess},
-     * {@code quorum} or {@code invokeAny} is not discarded if its ID equals a winner's. Neither is an ID that equals one that a pipeline's
-     * {@code distinct} has kept.
+     * numbers, {@code BigInteger}s, {@code BigDecimal}s, UUIDs, URIs, {@code File}s and paths of the default file system. The loser of a
+     * hedge, {@code race}, {@code firstSuccess}, {@code quorum} or {@code invokeAny} is not discarded if its ID equals a winner's. Neither
+     * is an ID that equals one that a pipeline's {@code distinct} has kept or may still keep.
      *
      * <p>The action runs in a {@linkplain Context#shielded() shield}, on the calling thread or a task's thread, and may be called
      * concurrently. It does not necessarily see the values that this policy {@linkplain #withPropagator propagates} to tasks. Any exception
@@ -610,7 +625,7 @@ public sealed interface FanOut extends CallForms permits Policy {
      *
      * <p>The action runs in a {@linkplain Context#shielded() shield}, on the thread that made the call or reads the result stream. Any
      * exception it throws is logged and otherwise ignored. On a {@linkplain #on cluster}, a task counts as started once it has been sent.
-     * An {@linkplain #executor() executor} returns unstarted tasks from {@code shutdownNow()} instead.
+     * An {@linkplain #executor() executor} ignores the action, and returns its queued tasks from {@code shutdownNow()}.
      */
     <T> FanOut handlingUnstarted(Class<T> type, TaskConsumer<? super T, ?> action);
 

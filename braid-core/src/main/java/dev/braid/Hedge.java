@@ -10,8 +10,11 @@ import java.time.Duration;
  * result wins, and the other attempt is cancelled. This reduces tail latency, but requires idempotent tasks. See Dean and Barroso,
  * <a href="https://doi.org/10.1145/2408776.2408794">The Tail at Scale</a>, 2013. This class is thread-safe.
  *
- * <p>If the first attempt fails before the second starts, the task fails. Once both are running, the task fails only if both fail. It then
- * throws the earlier failure, with the later one attached as a suppressed exception.
+ * <p>When an attempt wins, the context of both is cancelled, so the result {@linkplain TaskForms#firstSuccess must not depend on it}.
+ *
+ * <p>If the first attempt fails within the delay, the task fails. After that, it fails only if both attempts fail. It then throws the
+ * earlier failure, with the later one attached as a suppressed exception. A second attempt that is still waiting for permits or a token
+ * therefore acts as a retry: other tasks keep starting in the meantime, and the deadline may pass before the failure is thrown.
  *
  * <p>Each attempt has its own permits, rate limit token, timeout and thread. The second attempt does not count toward the run's concurrency
  * limit. The delay and the latencies that {@link #afterP95} records are measured from the start of the first attempt's function, so an

@@ -23,7 +23,9 @@ public sealed interface Outcome<R extends @Nullable Object> {
 
     /**
      * Returns the number of attempts, not counting {@linkplain FanOut#withHedge hedges}. The number is 1 if the task was not
-     * {@linkplain FanOut#withRetry retried}, and 0 if it never started.
+     * {@linkplain FanOut#withRetry retried}, and 0 if it never started. An attempt counts from the moment that it starts to wait for
+     * permits or a token, so the last one may have been cancelled before it called the function. To learn which elements never reached the
+     * function, use {@link FanOut#handlingUnstarted}.
      */
     int attempts();
 

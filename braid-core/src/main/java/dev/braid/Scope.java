@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * {@link Context#sleep}) are aborted, and the scope throws the cause. Other blocking calls, such as HTTP requests, continue unless the
  * policy {@linkplain FanOut#interruptingBlock() interrupts the block}.
  *
+ * <p>The deadline covers the whole block. If the block returns late, the scope throws and {@linkplain FanOut#handlingDiscarded discards}
+ * unread results, even if every fork has succeeded in time. So return the results from the block, and commit them after the scope.
+ *
  * <p><b>Memory.</b> Each queued fork takes about 90 bytes, so a loop that forks millions of short tasks can fill the heap. Instead, pass an
  * iterator to {@link FanOut#forEach(java.util.Iterator, TaskConsumer) forEach}, which pulls elements as threads become free. Finished forks
  * take no memory unless you keep references to them.
@@ -75,6 +78,15 @@ public sealed interface Scope<X extends Exception> permits ScopeRun {
      * Waits for all forks to finish, including any that are created during the wait. If this method returns normally, every fork has
      * succeeded, unless the policy tolerates failures or allows partial results. You can fork more tasks afterward.
      *
+     * <p>A join never leaves a fork running, so it ignores the deadline of a context that the block has entered. To give the forks a
+     * limited time to finish, as in a graceful shutdown, cancel the scope when that time is up:
+     *
+     * <pre>{@code
+     * try (var _ = Context.current().withTimeout(ofSeconds(5)).onCancel(scope::cancel)) {
+     *     scope.joinOutcomes(List.of());
+     * }
+     * }</pre>
+     *
      * @throws X the first exception that a fork threw; the other forks have been cancelled and have finished by then
      * @throws CancelledException if this scope or an enclosing context was {@linkplain #cancel cancelled}
      * @throws DeadlineExceededException if the deadline passed, unless the policy returns {@linkplain FanOut#withPartialOnDeadline()
@@ -106,6 +118,9 @@ public sealed interface Scope<X extends Exception> permits ScopeRun {
      * Cancels the remaining forks, typically because their results are no longer needed. The block can still return normally, and the scope
      * does not throw because of this cancellation. This method is idempotent, does not block, and can be called from any thread. Only the
      * first cause is recorded.
+     *
+     * <p>A fork that calls this method cancels itself too, so any exception that it throws afterward is dropped. Do not call it in a
+     * fork's {@code finally} block. Call it only after a success, because a failure cancels the other forks anyway.
      *
      * @return whether this call cancelled the scope
      */

@@ -94,16 +94,19 @@ public sealed interface TaskForms permits CallForms {
         Forms.forEach(Policy.planOf(this), TaskInput.<T>of(tasks), consumer);
     }
 
-    /** Like {@link #forEach(Collection, TaskConsumer)}, for elements from an iterator. Memory use is independent of input size. */
+    /**
+     * Like {@link #forEach(Collection, TaskConsumer)}, for elements from an iterator. With a concurrency limit, memory use is independent
+     * of input size.
+     */
     default <T, X extends Exception> void forEach(Iterator<? extends T> tasks, TaskConsumer<? super T, X> consumer)
             throws X, InterruptedException {
         Forms.forEach(Policy.planOf(this), TaskInput.<T>of(tasks), consumer);
     }
 
     /**
-     * Like {@link #forEach(Collection, TaskConsumer)}, for elements from a stream. Memory use is independent of input size, unless the
-     * stream <a href="#flat-map">contains {@code flatMap}</a>. The run's threads read the stream, so its rows cannot belong to the caller's
-     * transaction.
+     * Like {@link #forEach(Collection, TaskConsumer)}, for elements from a stream. With a concurrency limit, memory use is independent of
+     * input size, unless the stream <a href="#flat-map">contains {@code flatMap}</a>. The run's threads read the stream, so its rows cannot
+     * belong to the caller's transaction.
      */
     default <T, X extends Exception> void forEach(Stream<? extends T> tasks, TaskConsumer<? super T, X> consumer)
             throws X, InterruptedException {
@@ -157,6 +160,10 @@ public sealed interface TaskForms permits CallForms {
     /**
      * Applies {@code function} to the elements concurrently and returns the first successful result. As soon as one task succeeds, the
      * others are cancelled. Blocks until all tasks have finished.
+     *
+     * <p>All tasks share one context, so the winner's is cancelled too, as it is by {@code quorum} and {@code race}. That aborts a result
+     * that follows the context, such as an open gRPC stream. Open such a result in {@code Context.detached().call(…)}, and close the
+     * losers' results with {@link FanOut#handlingDiscarded}.
      *
      * @throws IllegalArgumentException if {@code tasks} is empty
      * @throws X the first exception that {@code function} threw, if all tasks failed
@@ -254,7 +261,8 @@ public sealed interface TaskForms permits CallForms {
     }
 
     /**
-     * Like {@link #collect(Collection, TaskFunction, Collector)}, for elements from an iterator. Memory use is independent of input size.
+     * Like {@link #collect(Collection, TaskFunction, Collector)}, for elements from an iterator. With a concurrency limit, memory use is
+     * independent of input size.
      */
     default <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(
             Iterator<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function, Collector<? super R, ?, ? extends C> collector)
@@ -263,8 +271,8 @@ public sealed interface TaskForms permits CallForms {
     }
 
     /**
-     * Like {@link #collect(Collection, TaskFunction, Collector)}, for elements from a stream. Memory use is independent of input size,
-     * unless the stream <a href="#flat-map">contains {@code flatMap}</a>.
+     * Like {@link #collect(Collection, TaskFunction, Collector)}, for elements from a stream. With a concurrency limit, memory use is
+     * independent of input size, unless the stream <a href="#flat-map">contains {@code flatMap}</a>.
      */
     default <T, R extends @Nullable Object, C extends @Nullable Object, X extends Exception> C collect(
             Stream<? extends T> tasks, TaskFunction<? super T, ? extends R, X> function, Collector<? super R, ?, ? extends C> collector)

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -133,5 +134,20 @@ class ScopeCancelTest {
                     assertThat(scope.cancel(new CancelledException("enough"))).isFalse();
                 }))
                 .isInstanceOf(DeadlineExceededException.class));
+    }
+
+    /** The form that {@link Scope#join()} recommends in place of {@code awaitTermination} and {@code shutdownNow}. */
+    @Test
+    void an_onCancel_action_gives_the_forks_a_limited_time_to_finish() {
+        Simulation.inManySchedules(simulation -> {
+            FanOut.unlimited().scopeRun(scope -> {
+                scope.forkRun(() -> Simulation.sleep(60));
+                try (var _ = Context.current().withTimeout(Duration.ofSeconds(5)).onCancel(scope::cancel)) {
+                    scope.joinOutcomes(List.of());
+                }
+            });
+
+            assertThat(simulation.seconds()).isEqualTo(5);
+        });
     }
 }

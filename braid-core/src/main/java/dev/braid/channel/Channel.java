@@ -23,7 +23,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * }
  * }</pre>
  *
- * <p>Close a channel to tell its receivers that no more elements will follow. An unused channel need not be closed.
+ * <p>Close a channel to tell its receivers that no more elements will follow. An unused channel need not be closed. Do not close it from a
+ * receiving task that fails: the failure cancels the other tasks anyway, and a sender's {@link ChannelClosedException} might be recorded
+ * first and thrown in its place.
  *
  * @param <T> the type of the elements, which are never null
  */
@@ -121,6 +123,10 @@ public final class Channel<T> implements Sender<T>, Receiver<T> {
      *
      * <p>Use one sender per task. If a sender is closed while another thread is blocked in its {@code send} method, that send continues as
      * long as the channel is open.
+     *
+     * <p>Each task must run exactly once. A fork that is cancelled or rejected before it starts never closes its sender, so receivers
+     * outside the scope would wait forever, and a retry would find its sender closed. In these cases, close the channel after the call
+     * instead: {@code try (pages) { CRAWL.forEach(sites, site -> crawl(site, pages)); }}.
      *
      * @throws ChannelClosedException if the channel is closed
      */
