@@ -120,8 +120,11 @@ final class DeterministicScheduler implements Executor {
 
     /** Waits until a thread can run that the JDK is about to resume. Returns false if there is none, or none resumed in time. */
     synchronized boolean awaitReturning() {
-        // In this order: the JDK changes a thread's state after it has taken the thread from its list, and before it calls execute().
-        givenUp.entrySet().removeIf(entry -> VirtualThreads.isUnblocking(entry.getKey()) || entry.getKey().getState() != entry.getValue());
+        forgetResumed();
+        if (ready.isEmpty() && givenUp.containsValue(Thread.State.BLOCKED)) {
+            pause(); // the JDK clears a thread's flag an instant before it changes its state
+            forgetResumed();
+        }
         long start = System.nanoTime();
         while (ready.isEmpty()) {
             long waited = System.nanoTime() - start;
@@ -132,9 +135,14 @@ final class DeterministicScheduler implements Executor {
                 liveThreads.stream().filter(thread -> patienceNanos(thread) > 0).forEach(thread -> givenUp.put(thread, thread.getState()));
                 return false;
             }
-            pause(returning.get());
+            noteTimedWait(returning.get());
+            pause();
         }
         return true;
+    }
+
+    private synchronized void forgetResumed() {
+        givenUp.entrySet().removeIf(entry -> VirtualThreads.isUnblocking(entry.getKey()) || entry.getKey().getState() != entry.getValue());
     }
 
     /** Waits, without a time limit, until a thread in a timed wait of the JDK resumes. Returns false if there is none. */
@@ -148,7 +156,8 @@ final class DeterministicScheduler implements Executor {
                 givenUp.keySet().removeIf(thread -> thread.getState() == Thread.State.RUNNABLE);
                 return awaitReturning();
             }
-            pause(waiting.get());
+            noteTimedWait(waiting.get());
+            pause();
         }
         return true;
     }
@@ -163,8 +172,7 @@ final class DeterministicScheduler implements Executor {
     }
 
     @SuppressWarnings("WaitNotInLoop") // the callers loop
-    private synchronized void pause(Thread returning) {
-        noteTimedWait(returning);
+    private synchronized void pause() {
         try {
             wait(1);
         } catch (InterruptedException e) {
