@@ -8,6 +8,7 @@ import dev.braid.Rate;
 import dev.braid.engine.Engine;
 import dev.braid.engine.MemberProfile;
 import dev.braid.engine.TaskServer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -86,11 +87,15 @@ public class RollingUpgradeTest {
         assertThat(response.toBytes()).startsWith(RESPONSE);
     }
 
-    @Test void values_are_serialized_as_released() throws Exception {
+    @Test void values_are_serialized_as_released_except_for_added_fields() throws Exception {
         var values = List.of(Path.of("a"), Optional.of("b"), new Outcome.Success<>("c", 2), new SentContext(List.of(), List.of()));
 
         assertThat(new ObjectCodec(RollingUpgradeTest.class.getClassLoader(), null).read(new Payload(VALUES))).isEqualTo(values);
-        assertThat(ObjectCodec.write(values).all()).isEqualTo(VALUES);
+        // Deserialization skips a field that the reader's class lacks. A path has gained "uri", which is null here ("p").
+        String extended = new String(VALUES, StandardCharsets.ISO_8859_1)
+                .replace("\1L\0\4path", "\2L\0\4path")
+                .replace("String;xpt\0\1a", "String;L\0\3uriq\0~\0\3xpt\0\1ap");
+        assertThat(ObjectCodec.write(values).all()).isEqualTo(extended.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     @Test void a_peer_without_the_appended_fields_gets_no_new_kind_of_message() throws Exception {
