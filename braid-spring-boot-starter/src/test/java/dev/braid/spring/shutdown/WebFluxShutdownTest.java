@@ -6,18 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.braid.CancelledException;
 import dev.braid.FanOut;
+import dev.braid.spring.NettyApplication;
 import dev.braid.spring.TestServer;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
-import org.springframework.context.annotation.Bean;
-import org.springframework.http.client.ReactorResourceFactory;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
@@ -25,26 +21,6 @@ import reactor.core.scheduler.Schedulers;
 
 /** Which runs a WebFlux application may start during a graceful shutdown. */
 class WebFluxShutdownTest {
-
-    @EnableAutoConfiguration
-    static class Application {
-
-        /** With global event loops, closing this application would stop the servers of other tests. */
-        @Bean
-        ReactorResourceFactory eventLoops() {
-            var resources = new ReactorResourceFactory();
-            resources.setUseGlobalResources(false);
-            resources.setShutdownQuietPeriod(Duration.ZERO);
-            return resources;
-        }
-
-        @Bean
-        NettyReactiveWebServerFactory netty(ReactorResourceFactory eventLoops) {
-            var netty = new NettyReactiveWebServerFactory();
-            netty.setResourceFactory(eventLoops);
-            return netty;
-        }
-    }
 
     @RestController
     static class Controller {
@@ -68,7 +44,7 @@ class WebFluxShutdownTest {
     @Test
     void an_active_request_may_start_runs_and_a_background_loop_may_not_outlast_it() throws Exception {
         var controller = new Controller();
-        try (TestServer server = TestServer.startAs(WebApplicationType.REACTIVE, List.of(Application.class), controller)) {
+        try (TestServer server = TestServer.startAs(WebApplicationType.REACTIVE, List.of(NettyApplication.class), controller)) {
             var response = new FutureTask<>(() -> server.get("/order"));
             Thread.startVirtualThread(response);
             controller.entered.await();

@@ -10,6 +10,7 @@ import dev.braid.FanOut;
 import dev.braid.Permits;
 import dev.braid.fixtures.jvm.ChildJvm;
 import dev.braid.pipeline.Pipeline;
+import dev.braid.spring.NettyApplication;
 import dev.braid.spring.TestServer;
 import java.io.File;
 import java.io.IOException;
@@ -28,7 +29,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.reactor.netty.NettyReactiveWebServerFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.webflux.autoconfigure.error.ErrorWebFluxAutoConfiguration;
@@ -36,7 +36,6 @@ import org.springframework.boot.webflux.error.ErrorWebExceptionHandler;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.client.ReactorResourceFactory;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -81,24 +80,7 @@ class WebFluxErrorsTest {
         return 0;
     }
 
-    @EnableAutoConfiguration
-    static class Application {
-
-        /** With global event loops, closing one application would stop the servers of the others. */
-        @Bean
-        ReactorResourceFactory eventLoops() {
-            var resources = new ReactorResourceFactory();
-            resources.setUseGlobalResources(false);
-            resources.setShutdownQuietPeriod(Duration.ZERO);
-            return resources;
-        }
-
-        @Bean
-        NettyReactiveWebServerFactory netty(ReactorResourceFactory eventLoops) {
-            var netty = new NettyReactiveWebServerFactory();
-            netty.setResourceFactory(eventLoops);
-            return netty;
-        }
+    static class Application extends NettyApplication {
 
         @Bean
         RouterFunction<ServerResponse> routes(Controller controller) {
