@@ -68,12 +68,12 @@ public final class ResourcePull extends Pull {
         }
         Object opened = resource;
         if (opened != null) {
-            Callable<?> closeResource = () -> {
+            Callable<?> closeResource = opening.run().closeFailures().recording(() -> {
                 closeAction.accept(opened);
                 return true;
-            };
-            resource = null;
-            closing.run(opening.run().closeFailures().recording(closeResource));
+            });
+            resource = null; // after the allocations, so that a retry still finds it if the heap was full
+            closing.run(closeResource);
         }
     }
 }
