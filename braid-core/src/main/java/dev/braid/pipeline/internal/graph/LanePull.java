@@ -8,8 +8,8 @@ public final class LanePull extends Pull {
 
     private final Lane lane;
     private final Gate gate;
-    private final OpeningContext opening;
     private final Segment segment;
+    private final Runnable onTruncated;
     private final Runnable close;
 
     /** The end has been read. Written by the reading thread; others ask after that has stopped. */
@@ -23,10 +23,14 @@ public final class LanePull extends Pull {
      * @param capacity how many elements the lane holds from now on
      */
     public LanePull(Lane lane, Gate gate, OpeningContext opening, int capacity) {
+        this(lane, gate, opening.segment(), opening::reportTruncation, capacity);
+    }
+
+    LanePull(Lane lane, Gate gate, Segment segment, Runnable onTruncated, int capacity) {
         this.lane = lane;
         this.gate = gate;
-        this.opening = opening;
-        this.segment = opening.segment();
+        this.segment = segment;
+        this.onTruncated = onTruncated;
         this.close = lane::close;
         if (!lane.setOnlyReader(segment)) {
             throw new IllegalStateException(
@@ -48,7 +52,7 @@ public final class LanePull extends Pull {
                 Context.current().throwIfCancelled(); // a cancelled writer ends its lane early
                 ended = true;
                 if (lane.isTruncated()) {
-                    opening.reportTruncation();
+                    onTruncated.run();
                 }
                 return Signal.END;
             }

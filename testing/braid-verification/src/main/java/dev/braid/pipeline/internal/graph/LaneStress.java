@@ -115,7 +115,7 @@ public final class LaneStress {
 
         Traffic(int capacity) {
             lane = new Lane("", capacity, gate, new Segment(new DeadlockDetector()));
-            pull = new LanePull(lane, gate, new Segment(new DeadlockDetector()), capacity);
+            pull = new LanePull(lane, gate, new Segment(new DeadlockDetector()), () -> {}, capacity);
         }
 
         void write(int count) {
