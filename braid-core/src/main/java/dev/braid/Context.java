@@ -2,9 +2,9 @@ package dev.braid;
 
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.StageWait;
 import dev.braid.internal.context.Waiter;
+import dev.braid.internal.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;

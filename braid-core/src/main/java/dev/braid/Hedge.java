@@ -2,7 +2,7 @@ package dev.braid;
 
 import dev.braid.internal.attempt.AttemptAccess;
 import dev.braid.internal.attempt.HedgeDelay;
-import dev.braid.internal.context.Durations;
+import dev.braid.internal.text.Durations;
 import java.time.Duration;
 
 /**

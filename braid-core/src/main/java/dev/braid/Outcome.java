@@ -1,7 +1,7 @@
 package dev.braid;
 
 import dev.braid.internal.context.Exceptions;
-import dev.braid.internal.context.SafeText;
+import dev.braid.internal.text.SafeText;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package dev.braid;
 
-import dev.braid.internal.context.ElementText;
 import dev.braid.internal.context.Exceptions;
-import dev.braid.internal.context.SafeText;
 import dev.braid.internal.form.ResultMap;
+import dev.braid.internal.text.ElementText;
+import dev.braid.internal.text.SafeText;
 import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,7 +2,6 @@ package dev.braid;
 
 import dev.braid.internal.attempt.AttemptAccess;
 import dev.braid.internal.context.CurrentContext;
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.limit.Cost;
 import dev.braid.internal.limit.MemberContext;
 import dev.braid.internal.limit.RateAcquisition;
@@ -12,6 +11,7 @@ import dev.braid.internal.limit.RateRequest;
 import dev.braid.internal.limit.SlidingWindowLog;
 import dev.braid.internal.limit.TokenBucket;
 import dev.braid.internal.plan.LimitOrder;
+import dev.braid.internal.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package dev.braid.engine;
 
 import dev.braid.EngineException;
-import dev.braid.internal.context.SafeText;
 import dev.braid.internal.remote.Cluster;
 import dev.braid.internal.remote.Rendezvous;
 import dev.braid.internal.remote.Transport;
+import dev.braid.internal.text.SafeText;
 import dev.braid.internal.wire.RequestSigner;
 import java.io.ObjectInputFilter;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package dev.braid.engine;
 
 import dev.braid.FanOut;
 import dev.braid.Outcome;
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.form.Forms;
 import dev.braid.internal.form.MapForms;
 import dev.braid.internal.form.ResultMap;
@@ -11,6 +10,7 @@ import dev.braid.internal.remote.RemoteForms;
 import dev.braid.internal.remote.RemoteOptions;
 import dev.braid.internal.run.TaskInput;
 import dev.braid.internal.stream.StreamForm;
+import dev.braid.internal.text.Durations;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Iterator;

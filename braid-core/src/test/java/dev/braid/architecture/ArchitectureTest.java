@@ -188,7 +188,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void pipelines_use_the_public_api_and_six_layers() {
+    void pipelines_use_the_public_api_and_seven_layers() {
         classes()
                 .that()
                 .resideInAPackage("dev.braid.pipeline..")
@@ -200,6 +200,7 @@ class ArchitectureTest {
                         "dev.braid.channel",
                         ENGINE,
                         "dev.braid.internal.host",
+                        "dev.braid.internal.text",
                         "dev.braid.internal.context",
                         "dev.braid.internal.plan",
                         "dev.braid.internal.run",
@@ -231,6 +232,7 @@ class ArchitectureTest {
                 .resideInAnyPackage(
                         "dev.braid.observe",
                         "dev.braid",
+                        "dev.braid.internal.text",
                         "dev.braid.internal.context",
                         "dev.braid.internal.run",
                         "java..",

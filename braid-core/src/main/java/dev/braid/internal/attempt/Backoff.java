@@ -1,6 +1,6 @@
 package dev.braid.internal.attempt;
 
-import dev.braid.internal.context.Durations;
+import dev.braid.internal.text.Durations;
 import java.util.random.RandomGenerator;
 
 /** Computes the pause before a retry. */

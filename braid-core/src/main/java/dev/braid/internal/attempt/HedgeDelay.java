@@ -1,8 +1,8 @@
 package dev.braid.internal.attempt;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.host.Host;
+import dev.braid.internal.text.Durations;
 import java.util.Arrays;
 
 /**

@@ -3,12 +3,12 @@ package dev.braid.internal.attempt;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.ContextSupplier;
 import dev.braid.internal.context.DeferredMessage;
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.run.CancellableTask;
 import dev.braid.internal.run.Expiring;
 import dev.braid.internal.run.TaskLabel;
 import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.text.Durations;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

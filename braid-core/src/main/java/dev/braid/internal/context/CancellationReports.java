@@ -1,6 +1,7 @@
 package dev.braid.internal.context;
 
 import dev.braid.DeadlineExceededException;
+import dev.braid.internal.text.SafeText;
 import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;

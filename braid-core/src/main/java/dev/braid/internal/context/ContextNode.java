@@ -9,6 +9,8 @@ import dev.braid.TaskCallable;
 import dev.braid.TaskTimeoutException;
 import dev.braid.internal.host.Cancellation;
 import dev.braid.internal.host.Host;
+import dev.braid.internal.text.Durations;
+import dev.braid.internal.text.SafeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

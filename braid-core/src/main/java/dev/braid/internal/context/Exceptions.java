@@ -5,6 +5,7 @@ import dev.braid.DeadlineExceededException;
 import dev.braid.FanOutException;
 import dev.braid.TaskTimeoutException;
 import dev.braid.internal.context.ExceptionAccess.DeadlineAccess;
+import dev.braid.internal.text.SafeText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,5 +1,7 @@
 package dev.braid.internal.context;
 
+import dev.braid.internal.text.ElementText;
+import dev.braid.internal.text.SafeText;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Supplier;

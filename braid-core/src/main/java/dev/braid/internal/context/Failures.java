@@ -1,6 +1,7 @@
 package dev.braid.internal.context;
 
 import dev.braid.internal.host.BraidLog;
+import dev.braid.internal.text.SafeText;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -17,8 +17,6 @@
  * <li>{@code ThreadContext}, {@code RunningTask} and {@code Shieldable} are this layer's interfaces to the layers above.
  * <li>{@code InternalAccess} exposes hidden members of public classes to the internal layers; {@code ExceptionAccess} does the same for
  *     exceptions.
- * <li>{@code SafeText} and {@code Durations} format user objects and durations; {@code ElementText} describes an element, without its
- *     {@code Secrets}.
  * </ul>
  */
 @NullMarked

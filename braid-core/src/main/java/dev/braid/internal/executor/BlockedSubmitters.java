@@ -1,12 +1,12 @@
 package dev.braid.internal.executor;
 
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.IntrusiveList;
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.run.StackFrames;
+import dev.braid.internal.text.Durations;
 import java.lang.System.Logger.Level;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

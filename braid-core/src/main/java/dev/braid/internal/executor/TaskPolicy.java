@@ -2,7 +2,6 @@ package dev.braid.internal.executor;
 
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.crew.ListSource;
 import dev.braid.internal.flight.Flight;
 import dev.braid.internal.form.Forms;
@@ -15,6 +14,7 @@ import dev.braid.internal.run.ForkedTask;
 import dev.braid.internal.run.LocalRun;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.run.UndeliveredResults;
+import dev.braid.internal.text.Durations;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

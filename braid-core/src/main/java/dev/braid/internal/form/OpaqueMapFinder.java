@@ -1,6 +1,6 @@
 package dev.braid.internal.form;
 
-import dev.braid.internal.context.SafeText;
+import dev.braid.internal.text.SafeText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,7 +1,6 @@
 package dev.braid.internal.jdbc;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.InterruptHandler;
 import dev.braid.internal.host.Timer;
@@ -9,6 +8,7 @@ import dev.braid.internal.jdbc.DriverAction.InterruptStatus;
 import dev.braid.internal.plan.Interruption;
 import dev.braid.internal.run.InterruptTarget;
 import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.text.Durations;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package dev.braid.internal.jdbc;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Timer;
+import dev.braid.internal.text.Durations;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -1,10 +1,10 @@
 package dev.braid.internal.limit;
 
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.limit.RateAlgorithm.Charge;
 import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.text.Durations;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

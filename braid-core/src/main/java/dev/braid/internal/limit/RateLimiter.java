@@ -1,11 +1,11 @@
 package dev.braid.internal.limit;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.IntrusiveList;
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.limit.RateAlgorithm.Charge;
+import dev.braid.internal.text.Durations;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.braid.internal.limit;
 
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.host.IntrusiveList;
+import dev.braid.internal.text.Durations;
 import java.util.Objects;
 
 /**

@@ -1,6 +1,6 @@
 package dev.braid.internal.limit;
 
-import dev.braid.internal.context.Durations;
+import dev.braid.internal.text.Durations;
 import java.math.BigInteger;
 
 /** Used tokens come back one by one, at even intervals. This is the generic cell rate algorithm (ITU-T I.371). */

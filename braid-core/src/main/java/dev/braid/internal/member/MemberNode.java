@@ -2,10 +2,10 @@ package dev.braid.internal.member;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.CurrentContext;
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.Host;
+import dev.braid.internal.text.Durations;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.IncompatibleException;
 import dev.braid.internal.wire.ObjectCodec;

@@ -1,9 +1,9 @@
 package dev.braid.internal.observe;
 
 import dev.braid.Observer;
-import dev.braid.internal.context.SafeText;
 import dev.braid.internal.flight.Flight;
 import dev.braid.internal.flight.RunEvent;
+import dev.braid.internal.text.SafeText;
 
 /**
  * Records runs as events of the Flight Recorder. Use this class only while the recorder {@linkplain Flight records} them.

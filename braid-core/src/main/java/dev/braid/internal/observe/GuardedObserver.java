@@ -1,8 +1,8 @@
 package dev.braid.internal.observe;
 
 import dev.braid.Observer;
-import dev.braid.internal.context.SafeText;
 import dev.braid.internal.host.BraidLog;
+import dev.braid.internal.text.SafeText;
 import java.lang.System.Logger.Level;
 import java.util.Objects;
 import java.util.Optional;

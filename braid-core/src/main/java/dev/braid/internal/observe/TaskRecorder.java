@@ -2,9 +2,9 @@ package dev.braid.internal.observe;
 
 import dev.braid.Observer.Run;
 import dev.braid.Outcome;
-import dev.braid.internal.context.SafeText;
 import dev.braid.internal.flight.Flight;
 import dev.braid.internal.flight.TaskEvent;
+import dev.braid.internal.text.SafeText;
 
 /**
  * Records the tasks of one run as events of the Flight Recorder. It is no observer, because nearly all tasks are shorter than the events'

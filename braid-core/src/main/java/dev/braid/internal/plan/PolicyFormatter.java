@@ -1,7 +1,7 @@
 package dev.braid.internal.plan;
 
-import dev.braid.internal.context.Durations;
-import dev.braid.internal.context.SafeText;
+import dev.braid.internal.text.Durations;
+import dev.braid.internal.text.SafeText;
 import java.time.Duration;
 import java.util.List;
 import java.util.StringJoiner;

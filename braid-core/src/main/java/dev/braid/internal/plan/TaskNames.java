@@ -1,6 +1,6 @@
 package dev.braid.internal.plan;
 
-import dev.braid.internal.context.ElementText;
+import dev.braid.internal.text.ElementText;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

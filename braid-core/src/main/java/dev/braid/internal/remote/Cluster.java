@@ -2,7 +2,6 @@ package dev.braid.internal.remote;
 
 import dev.braid.EngineException;
 import dev.braid.internal.context.CurrentContext;
-import dev.braid.internal.context.SafeText;
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.SystemHost;
@@ -10,6 +9,7 @@ import dev.braid.internal.host.Timer;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.remote.Connection.Outgoing;
 import dev.braid.internal.remote.SentTask.Answer;
+import dev.braid.internal.text.SafeText;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.IncompatibleException;
 import dev.braid.internal.wire.Payload;

@@ -2,7 +2,7 @@ package dev.braid.internal.run;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.internal.context.Failures;
-import dev.braid.internal.context.SafeText;
+import dev.braid.internal.text.SafeText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

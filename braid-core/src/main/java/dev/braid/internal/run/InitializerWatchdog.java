@@ -1,10 +1,10 @@
 package dev.braid.internal.run;
 
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.FullHeap;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.SystemHost;
+import dev.braid.internal.text.Durations;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,13 +1,13 @@
 package dev.braid.internal.run;
 
 import dev.braid.TaskFunction;
-import dev.braid.internal.context.ElementText;
 import dev.braid.internal.context.Exceptions;
-import dev.braid.internal.context.SafeText;
 import dev.braid.internal.crew.KeyedSource.KeyedTask;
 import dev.braid.internal.observe.TaskObservation;
 import dev.braid.internal.plan.KeyLimit;
 import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.text.ElementText;
+import dev.braid.internal.text.SafeText;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

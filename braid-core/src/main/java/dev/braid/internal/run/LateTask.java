@@ -1,10 +1,10 @@
 package dev.braid.internal.run;
 
 import dev.braid.internal.context.CancellationReports;
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Waiter;
 import dev.braid.internal.crew.WorkerSnapshot;
 import dev.braid.internal.host.Host;
+import dev.braid.internal.text.Durations;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

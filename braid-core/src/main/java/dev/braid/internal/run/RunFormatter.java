@@ -1,8 +1,8 @@
 package dev.braid.internal.run;
 
 import dev.braid.RunInfo;
-import dev.braid.internal.context.Durations;
-import dev.braid.internal.context.SafeText;
+import dev.braid.internal.text.Durations;
+import dev.braid.internal.text.SafeText;
 import java.time.Duration;
 import java.util.List;
 import java.util.StringJoiner;

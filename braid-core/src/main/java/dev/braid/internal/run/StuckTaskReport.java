@@ -1,10 +1,10 @@
 package dev.braid.internal.run;
 
 import dev.braid.Observer;
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.flight.Flight;
 import dev.braid.internal.observe.RunObservation;
 import dev.braid.internal.observe.TaskObservation;
+import dev.braid.internal.text.Durations;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.braid.internal.run;
 
 import dev.braid.internal.context.Failures;
-import dev.braid.internal.context.SafeText;
 import dev.braid.internal.crew.ElementSource;
 import dev.braid.internal.crew.IteratorSource;
 import dev.braid.internal.crew.ListSource;
+import dev.braid.internal.text.SafeText;
 import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.ArrayList;
 import java.util.Arrays;

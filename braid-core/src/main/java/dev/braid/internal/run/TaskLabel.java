@@ -1,7 +1,7 @@
 package dev.braid.internal.run;
 
-import dev.braid.internal.context.ElementText;
 import dev.braid.internal.plan.TaskNames;
+import dev.braid.internal.text.ElementText;
 import org.jspecify.annotations.Nullable;
 
 /** The name of a task and the text of its element, for a {@link dev.braid.internal.context.DeferredMessage}. Thread-safe. */

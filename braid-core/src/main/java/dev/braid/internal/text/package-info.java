@@ -1,4 +1,14 @@
-/** Text that exceptions and the views in {@code braid-view} both show. */
+/**
+ * Turns users' objects into text for exceptions, logs and reports, without throwing and without revealing secrets.
+ *
+ * <ul>
+ * <li>{@link dev.braid.internal.text.SafeText} calls a user's {@code toString} or {@code getMessage}, which may throw.
+ * <li>{@link dev.braid.internal.text.ElementText} describes a task's element. {@code Secrets}, {@code SecretFormats} and {@code UrlSecrets}
+ *     mask the secrets in it.
+ * <li>{@link dev.braid.internal.text.ResultText} describes a rejected result, for exceptions and for {@code braid-view}.
+ * <li>{@link dev.braid.internal.text.Durations} formats durations, and converts them without overflow.
+ * </ul>
+ */
 @NullMarked
 package dev.braid.internal.text;
 

@@ -1,9 +1,9 @@
 package dev.braid.internal.throttle;
 
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.observe.ObserverWatchdog;
 import dev.braid.internal.plan.Interruption;
 import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.text.Durations;
 import java.util.function.LongSupplier;
 
 /**

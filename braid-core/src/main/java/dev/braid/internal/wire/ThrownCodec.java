@@ -1,6 +1,6 @@
 package dev.braid.internal.wire;
 
-import dev.braid.internal.context.SafeText;
+import dev.braid.internal.text.SafeText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

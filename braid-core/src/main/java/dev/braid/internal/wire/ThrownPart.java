@@ -1,6 +1,6 @@
 package dev.braid.internal.wire;
 
-import dev.braid.internal.context.SafeText;
+import dev.braid.internal.text.SafeText;
 import java.io.DataInput;
 import java.io.DataInputStream;
 import java.io.DataOutput;

@@ -1,7 +1,7 @@
 package dev.braid.internal.wire;
 
 import dev.braid.EngineException;
-import dev.braid.internal.context.SafeText;
+import dev.braid.internal.text.SafeText;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

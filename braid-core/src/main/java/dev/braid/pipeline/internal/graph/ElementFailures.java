@@ -4,9 +4,9 @@ import dev.braid.Outcome;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.FailureNote;
-import dev.braid.internal.context.SafeText;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.stream.StageMonitor;
+import dev.braid.internal.text.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**

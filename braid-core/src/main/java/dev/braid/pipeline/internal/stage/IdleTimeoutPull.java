@@ -1,7 +1,7 @@
 package dev.braid.pipeline.internal.stage;
 
-import dev.braid.internal.context.Durations;
 import dev.braid.internal.context.Exceptions;
+import dev.braid.internal.text.Durations;
 import dev.braid.pipeline.internal.graph.ArgumentChecks;
 import dev.braid.pipeline.internal.graph.Backpressure;
 import dev.braid.pipeline.internal.graph.OpeningContext;

@@ -1,4 +1,4 @@
-package dev.braid.internal.context;
+package dev.braid.internal.text;
 
 import java.io.File;
 import java.net.URI;

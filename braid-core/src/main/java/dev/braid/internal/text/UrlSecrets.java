@@ -1,4 +1,4 @@
-package dev.braid.internal.context;
+package dev.braid.internal.text;
 
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;

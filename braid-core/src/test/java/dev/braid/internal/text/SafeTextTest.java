@@ -1,4 +1,4 @@
-package dev.braid.internal.context;
+package dev.braid.internal.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
