@@ -13,7 +13,7 @@ public final class AmbiguityCheck {
     private static final int MAX_FILE_LIST_CHECKS = 100;
 
     private final Ambiguity ambiguity;
-    private final Predicate<Line> namesFile;
+    private final Predicate<Job> namesFile;
     private final Consumer<String> warn;
     private long linesToSkip;
     private long fileListChecks;
@@ -26,7 +26,7 @@ public final class AmbiguityCheck {
     private String directory = "\n";
 
     /** Skips the first {@code accepted} lines, which an earlier run has checked; its jobs may have removed the files since. */
-    public AmbiguityCheck(Ambiguity ambiguity, long accepted, Predicate<Line> namesFile, Consumer<String> warn) {
+    public AmbiguityCheck(Ambiguity ambiguity, long accepted, Predicate<Job> namesFile, Consumer<String> warn) {
         this.ambiguity = ambiguity;
         this.namesFile = namesFile;
         this.warn = warn;
@@ -34,7 +34,7 @@ public final class AmbiguityCheck {
     }
 
     /** Warns of the first ambiguous line, or throws an {@link InputException}. */
-    public void check(Line line) {
+    public void check(Job line) {
         if (ambiguity == Ambiguity.IGNORE || !line.problem().isEmpty()) {
             return;
         }
@@ -57,7 +57,7 @@ public final class AmbiguityCheck {
         }
     }
 
-    private boolean wordsNameFiles(Line line) {
+    private boolean wordsNameFiles(Job line) {
         return Stream.of(line.content().latin1().strip().split("[ \t]+", -1))
                 .allMatch(word -> !word.isEmpty() && namesFile.test(line.replacing(new Bytes(word))));
     }
@@ -67,7 +67,7 @@ public final class AmbiguityCheck {
         return text.startsWith("\"") || text.startsWith("'") || text.contains("\\ ") || text.contains("\\'");
     }
 
-    private static String describe(Line line, boolean hasBlanks, String verb) {
+    private static String describe(Job line, boolean hasBlanks, String verb) {
         return line.toShortString()
                 + (hasBlanks ? " has blanks, at which xargs would split it" : " has quotes or backslashes, which xargs would remove")
                 + "; use --split-words to do the same, or -d '\\n' to " + verb + " each line unchanged";

@@ -16,22 +16,22 @@ import java.util.Optional;
 public record Batch(List<Bytes> inputs, long firstInput, long firstLine, long lastLine, Grouping grouping) {
 
     /** Combines inputs into a job, which has the first problem that any of them has. */
-    public static Line toJob(long number, List<Line> lines, long firstInput, Grouping grouping) {
+    public static Job toJob(long number, List<Job> lines, long firstInput, Grouping grouping) {
         List<Bytes> contents = new ArrayList<>(lines.size());
         boolean hasColumns = false;
         String problem = "";
-        for (Line line : lines) {
+        for (Job line : lines) {
             contents.add(line.content());
             hasColumns |= line.arguments().size() != 1 || !line.arguments().get(0).equals(line.content());
             if (problem.isEmpty() && !line.problem().isEmpty()) {
                 problem = (lines.size() == 1 ? "" : "line " + line.number() + ": ") + line.problem();
             }
         }
-        Line first = lines.getFirst();
+        Job first = lines.getFirst();
         var inputs = PackedList.of(contents);
         var arguments = hasColumns ? PackedList.of(lines.stream().flatMap(line -> line.arguments().stream()).toList()) : inputs;
         var batch = new Batch(inputs, firstInput, first.number(), lines.getLast().number(), grouping);
-        return new Line(
+        return new Job(
                 number, inputs.joined(), arguments, first.columnNames(),
                 first.readAt(), problem, StandardInput.EMPTY, Optional.of(batch));
     }

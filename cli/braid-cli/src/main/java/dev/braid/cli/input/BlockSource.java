@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  * Cuts a stream into blocks of whole records, for the standard input of one process each. One block is read ahead. Whoever takes a line
  * must {@linkplain StandardInput#release release} its block.
  */
-public final class BlockSource implements LineSource {
+public final class BlockSource implements JobSource {
 
     /** How much more is read while a complete block waits to be taken. */
     private static final int EAGER_BYTES = 1 << 20;
 
     private final BlockCutter cutter;
     private final PagePool pool;
-    private final ReadAhead<Line> ahead = new ReadAhead<>(0);
+    private final ReadAhead<Job> ahead = new ReadAhead<>(0);
 
     /** Written by the reading thread. */
     private volatile long count;
@@ -78,21 +78,21 @@ public final class BlockSource implements LineSource {
         offset += block.length();
         long number = count + 1;
         count = number;
-        return ahead.add(line(number, from, offset, StandardInput.of(new Bytes(header), block)), 1);
+        return ahead.add(job(number, from, offset, StandardInput.of(new Bytes(header), block)), 1);
     }
 
     /** Returns the line of a block, which has no argument. Its text tells the place of the block in the input. */
-    static Line line(long number, long from, long to, StandardInput block) {
-        return new Line(number, Bytes.of("bytes " + from + "-" + (to - 1)), List.of(), List.of(), Instant.now(), "", block);
+    static Job job(long number, long from, long to, StandardInput block) {
+        return new Job(number, Bytes.of("bytes " + from + "-" + (to - 1)), List.of(), List.of(), Instant.now(), "", block);
     }
 
     @Override
-    public @Nullable Line next() {
+    public @Nullable Job next() {
         return ahead.take();
     }
 
     @Override
-    public long lineCount() {
+    public long jobCount() {
         return count;
     }
 

@@ -10,21 +10,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CrossProductSource extends DerivedSource {
 
-    private final LineSource inner;
+    private final JobSource inner;
 
     // Used by the thread that takes lines.
-    private @Nullable List<Line> innerLines;
-    private @Nullable Line outerLine;
+    private @Nullable List<Job> innerLines;
+    private @Nullable Job outerLine;
     private int innerIndex;
 
-    public CrossProductSource(LineSource outer, LineSource inner) {
+    public CrossProductSource(JobSource outer, JobSource inner) {
         super(outer, inner);
         this.inner = inner;
     }
 
     @Override
-    public @Nullable Line next() {
-        List<Line> lines = innerLines == null ? readInner() : innerLines;
+    public @Nullable Job next() {
+        List<Job> lines = innerLines == null ? readInner() : innerLines;
         innerLines = lines;
         if (lines.isEmpty()) {
             return null;
@@ -43,10 +43,10 @@ public final class CrossProductSource extends DerivedSource {
                 : innerLines.get(innerIndex - 1).number() - innerLines.get(innerIndex - 2).number() - 1;
     }
 
-    private List<Line> readInner() {
-        List<Line> lines = new ArrayList<>();
+    private List<Job> readInner() {
+        List<Job> lines = new ArrayList<>();
         try {
-            for (Line line = inner.next(); line != null; line = inner.next()) {
+            for (Job line = inner.next(); line != null; line = inner.next()) {
                 lines.add(line);
             }
             return lines;
@@ -58,7 +58,7 @@ public final class CrossProductSource extends DerivedSource {
     }
 
     @Override
-    public long lineCount() {
-        return source.lineCount() * inner.lineCount();
+    public long jobCount() {
+        return source.jobCount() * inner.jobCount();
     }
 }

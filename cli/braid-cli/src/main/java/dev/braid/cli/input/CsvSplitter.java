@@ -16,7 +16,7 @@ final class CsvSplitter {
         this.mayWarn = given.isEmpty() && !header.isPresent(); // a header leaves no doubt about the number of columns
     }
 
-    Line split(Line line, CsvSyntax syntax) {
+    Job split(Job line, CsvSyntax syntax) {
         String row = line.content().latin1();
         List<Bytes> fields = syntax.fields(row);
         mayWarn &= fields.size() == 1;

@@ -3,15 +3,15 @@ package dev.braid.cli.input;
 import java.util.List;
 
 /** A source that takes its lines from others. Unless a subclass says otherwise, it has as many lines as the first of them. */
-public abstract class DerivedSource implements LineSource {
+public abstract class DerivedSource implements JobSource {
 
-    protected final List<LineSource> sources;
-    protected final LineSource source; // the first of them
+    protected final List<JobSource> sources;
+    protected final JobSource source; // the first of them
 
     /** Set by the thread that takes lines once it has rejected one. Later lines may be misplaced, so none is returned any more. */
     protected boolean hasRejected;
 
-    protected DerivedSource(LineSource... sources) {
+    protected DerivedSource(JobSource... sources) {
         this.source = sources[0];
         this.sources = List.of(sources);
     }
@@ -24,7 +24,7 @@ public abstract class DerivedSource implements LineSource {
 
     @Override
     public boolean isReady() {
-        return sources.stream().allMatch(LineSource::isReady);
+        return sources.stream().allMatch(JobSource::isReady);
     }
 
     @Override
@@ -33,22 +33,22 @@ public abstract class DerivedSource implements LineSource {
     }
 
     @Override
-    public long lineCount() {
-        return source.lineCount();
+    public long jobCount() {
+        return source.jobCount();
     }
 
     @Override
     public boolean isCountFinal() {
-        return sources.stream().allMatch(LineSource::isCountFinal);
+        return sources.stream().allMatch(JobSource::isCountFinal);
     }
 
     @Override
     public long emptyLineCount() {
-        return sources.stream().mapToLong(LineSource::emptyLineCount).sum();
+        return sources.stream().mapToLong(JobSource::emptyLineCount).sum();
     }
 
     @Override
     public void close() {
-        sources.forEach(LineSource::close);
+        sources.forEach(JobSource::close);
     }
 }

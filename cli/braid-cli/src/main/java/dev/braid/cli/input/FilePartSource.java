@@ -7,7 +7,7 @@ import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Cuts a file into parts of whole records, for the standard input of one process each. Reads only the boundaries. */
-public final class FilePartSource implements LineSource {
+public final class FilePartSource implements JobSource {
 
     private static final int PIECE_BYTES = 65_536;
 
@@ -78,7 +78,7 @@ public final class FilePartSource implements LineSource {
 
     /** @throws InputException if the file cannot be read */
     @Override
-    public @Nullable Line next() {
+    public @Nullable Job next() {
         if (isClosed || position >= fileSize) {
             return null;
         }
@@ -90,7 +90,7 @@ public final class FilePartSource implements LineSource {
         }
         long number = count + 1;
         count = number;
-        return BlockSource.line(number, from, position, new StandardInput(header, file, from, position));
+        return BlockSource.job(number, from, position, new StandardInput(header, file, from, position));
     }
 
     private long boundaryAfter(long place) throws IOException {
@@ -120,7 +120,7 @@ public final class FilePartSource implements LineSource {
 
     /** Returns the number of parts so far. */
     @Override
-    public long lineCount() {
+    public long jobCount() {
         return count;
     }
 

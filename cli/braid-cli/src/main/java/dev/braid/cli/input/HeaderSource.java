@@ -10,13 +10,13 @@ public final class HeaderSource extends DerivedSource {
     /** Null before the first line. Used by the thread that takes lines. */
     private @Nullable List<Bytes> names;
 
-    public HeaderSource(LineSource source) {
+    public HeaderSource(JobSource source) {
         super(source);
     }
 
     @Override
-    public @Nullable Line next() {
-        Line line = source.next();
+    public @Nullable Job next() {
+        Job line = source.next();
         while (names == null && line != null) {
             names = line.isEmptyRow() ? null : line.arguments().stream().map(name -> new Bytes(name.latin1().trim())).toList();
             line = source.next();
@@ -25,7 +25,7 @@ public final class HeaderSource extends DerivedSource {
     }
 
     @Override
-    public long lineCount() {
-        return Math.max(0, source.lineCount() - 1);
+    public long jobCount() {
+        return Math.max(0, source.jobCount() - 1);
     }
 }

@@ -10,43 +10,43 @@ import org.jspecify.annotations.Nullable;
  * The lines of a run, without those that an earlier run has done. One thread at a time may take lines; the other methods may be called by
  * any thread.
  */
-public final class Input implements Iterator<Line>, AutoCloseable {
+public final class Input implements Iterator<Job>, AutoCloseable {
 
-    private final LineSource source;
+    private final JobSource source;
 
     /** Tells the lines that an earlier run has done. */
-    private final Predicate<Line> isDone;
+    private final Predicate<Job> isDone;
 
     /** How many of these lines were skipped; written by the thread that takes lines. */
-    private volatile long doneLineCount;
+    private volatile long doneJobCount;
 
     /** Set by the thread that closes the input; {@link #hasNext} is false after that. */
     private volatile boolean isClosed;
 
     /** The line announced by {@link #hasNext}. Used by the thread that takes lines. */
-    private @Nullable Line next;
+    private @Nullable Job next;
 
-    public Input(LineSource source) {
+    public Input(JobSource source) {
         this(source, _ -> false);
     }
 
     /** @param isDone tells the lines to skip, because an earlier run has done them; called once for each line */
-    public Input(LineSource source, Predicate<Line> isDone) {
+    public Input(JobSource source, Predicate<Job> isDone) {
         this.source = source;
         this.isDone = isDone;
     }
 
     /** Returns the number of lines known so far, without skipped ones. */
-    public long lineCount() {
-        return source.lineCount() - doneLineCount;
+    public long jobCount() {
+        return source.jobCount() - doneJobCount;
     }
 
     /** Returns how many lines were skipped so far because an earlier run has done them. */
-    public long doneLineCount() {
-        return doneLineCount;
+    public long doneJobCount() {
+        return doneJobCount;
     }
 
-    /** Returns whether {@link #lineCount} covers the whole input. */
+    /** Returns whether {@link #jobCount} covers the whole input. */
     public boolean isCountFinal() {
         return source.isCountFinal();
     }
@@ -66,13 +66,13 @@ public final class Input implements Iterator<Line>, AutoCloseable {
     }
 
     @Override
-    public Line next() {
-        Line line = next != null || hasNext() ? next : null; // the line that hasNext has announced, even if the input was closed since
-        if (line == null) {
+    public Job next() {
+        Job job = next != null || hasNext() ? next : null; // the line that hasNext has announced, even if the input was closed since
+        if (job == null) {
             throw new NoSuchElementException();
         }
         next = null;
-        return line;
+        return job;
     }
 
     /** Ends the input, also for a thread that waits for a line. Does not wait for a read in progress. */
@@ -83,21 +83,21 @@ public final class Input implements Iterator<Line>, AutoCloseable {
     }
 
     /** Takes the lines that were read and not run. Must be called after {@link #close}. */
-    public void drain(Consumer<? super Line> action) {
-        for (Line line = next == null ? nextFromSource() : next; line != null; line = nextFromSource()) {
-            action.accept(line);
+    public void drain(Consumer<? super Job> action) {
+        for (Job job = next == null ? nextFromSource() : next; job != null; job = nextFromSource()) {
+            action.accept(job);
         }
         next = null;
     }
 
-    private @Nullable Line nextFromSource() {
-        Line line = source.next();
-        while (line != null && isDone.test(line)) {
-            line.standardInput().release();
-            long count = doneLineCount;
-            doneLineCount = count + 1;
-            line = source.next();
+    private @Nullable Job nextFromSource() {
+        Job job = source.next();
+        while (job != null && isDone.test(job)) {
+            job.standardInput().release();
+            long count = doneJobCount;
+            doneJobCount = count + 1;
+            job = source.next();
         }
-        return line;
+        return job;
     }
 }

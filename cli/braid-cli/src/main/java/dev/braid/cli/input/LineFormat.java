@@ -18,21 +18,21 @@ public sealed interface LineFormat {
      * @param header whether the first line is skipped, and whether the first line returned is a header
      * @param warn receives a message if this format seems to be the wrong one
      */
-    LineSource read(InputStream in, Header header, Consumer<String> warn);
+    JobSource read(InputStream in, Header header, Consumer<String> warn);
 
     /** Returns the lines that are known already, all of them. */
-    LineSource read(List<Bytes> lines, Header header, Consumer<String> warn);
+    JobSource read(List<Bytes> lines, Header header, Consumer<String> warn);
 
     /** Each line is one argument. */
     record Whole(Separator separator) implements LineFormat {
 
         @Override
-        public LineSource read(InputStream in, Header header, Consumer<String> warn) {
+        public JobSource read(InputStream in, Header header, Consumer<String> warn) {
             return new StreamSource(in, separator, header);
         }
 
         @Override
-        public LineSource read(List<Bytes> lines, Header header, Consumer<String> warn) {
+        public JobSource read(List<Bytes> lines, Header header, Consumer<String> warn) {
             return ListSource.of(lines);
         }
     }
@@ -45,17 +45,17 @@ public sealed interface LineFormat {
     record Columns(Separator separator, Pattern column) implements LineFormat {
 
         @Override
-        public LineSource read(InputStream in, Header header, Consumer<String> warn) {
+        public JobSource read(InputStream in, Header header, Consumer<String> warn) {
             return new MappedSource(new StreamSource(in, separator, header), new Splitter(column, warn)::split);
         }
 
         @Override
-        public LineSource read(List<Bytes> lines, Header header, Consumer<String> warn) {
+        public JobSource read(List<Bytes> lines, Header header, Consumer<String> warn) {
             return new MappedSource(ListSource.of(lines), new Splitter(column, warn)::split);
         }
 
-        /** Makes a row of only tabs an {@linkplain Line#isEmptyRow empty row}, if tabs separate the columns. */
-        public Line markIfEmpty(Line line) {
+        /** Makes a row of only tabs an {@linkplain Job#isEmptyRow empty row}, if tabs separate the columns. */
+        public Job markIfEmpty(Job line) {
             String row = line.content().latin1();
             boolean isEmpty = row.isBlank() && row.contains("\t") && separator.isText() && column.matcher("\t").matches();
             return isEmpty ? line.withArguments(List.of()) : line;
@@ -75,14 +75,14 @@ public sealed interface LineFormat {
         }
 
         @Override
-        public LineSource read(InputStream in, Header header, Consumer<String> warn) {
+        public JobSource read(InputStream in, Header header, Consumer<String> warn) {
             var records = new CsvStream(new TextStream(in), this, header);
             var splitter = new CsvSplitter(syntax, header, warn);
             return new MappedSource(new StreamSource(records, CsvStream.RECORD_END), line -> splitter.split(line, records.syntax()));
         }
 
         @Override
-        public LineSource read(List<Bytes> lines, Header header, Consumer<String> warn) {
+        public JobSource read(List<Bytes> lines, Header header, Consumer<String> warn) {
             String text = lines.stream().map(Bytes::latin1).collect(Collectors.joining("\n"));
             CsvSyntax found = syntax.or(() -> CsvDetector.detect(text, header)).orElse(CsvSyntax.COMMA);
             var splitter = new CsvSplitter(syntax, header, warn);
@@ -102,7 +102,7 @@ public sealed interface LineFormat {
             this.warn = warn;
         }
 
-        private Line split(Line line) {
+        private Job split(Job line) {
             List<Bytes> columns = Stream.of(column.split(line.content().latin1(), -1)).map(String::strip).map(Bytes::new).toList();
             if (!hasWarned && columns.size() > 1 && columns.stream().anyMatch(text -> text.latin1().startsWith("\""))) {
                 hasWarned = true;

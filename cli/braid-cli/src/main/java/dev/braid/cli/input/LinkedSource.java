@@ -13,22 +13,22 @@ import org.jspecify.annotations.Nullable;
 public final class LinkedSource extends DerivedSource {
 
     // Used by the thread that takes lines. Positions also count empty lines.
-    private final List<List<Line>> kept = new ArrayList<>(); // the lines of each source so far, except for the longest one
-    private final Queue<Line> rows = new ArrayDeque<>();
+    private final List<List<Job>> kept = new ArrayList<>(); // the lines of each source so far, except for the longest one
+    private final Queue<Job> rows = new ArrayDeque<>();
     private int count;
     private long position;
     private long lastEmptyPosition; // in the sources that have ended; rows are held back until it has been passed
 
-    public LinkedSource(List<LineSource> sources) {
-        super(sources.toArray(LineSource[]::new));
+    public LinkedSource(List<JobSource> sources) {
+        super(sources.toArray(JobSource[]::new));
         sources.forEach(_ -> kept.add(new ArrayList<>()));
     }
 
     /** @throws InputException also if a line is empty in only some sources, and skipping it would give other lines the wrong partner */
     @Override
-    public @Nullable Line next() {
+    public @Nullable Job next() {
         long nextPosition = position + 1;
-        Line row;
+        Job row;
         while (!hasRejected && (rows.isEmpty() || position <= lastEmptyPosition) && (row = readRow()) != null) {
             rows.add(row);
         }
@@ -38,17 +38,17 @@ public final class LinkedSource extends DerivedSource {
         return hasRejected ? null : rows.poll();
     }
 
-    private @Nullable Line readRow() {
-        List<Line> row = new ArrayList<>();
+    private @Nullable Job readRow() {
+        List<Job> row = new ArrayList<>();
         long gap = -1; // stays negative if all sources have ended
         for (int i = 0; i < sources.size(); i++) {
-            LineSource list = sources.get(i);
-            List<Line> earlier = kept.get(i);
-            Line line = list.next();
+            JobSource list = sources.get(i);
+            List<Job> earlier = kept.get(i);
+            Job line = list.next();
             if (line != null) {
                 gap = Math.max(gap, list.lastGap());
                 row.add(line);
-                if (!isCountFinal() || list.lineCount() < lineCount()) {
+                if (!isCountFinal() || list.jobCount() < jobCount()) {
                     earlier.add(line);
                 }
             } else if (!earlier.isEmpty()) {
@@ -59,10 +59,10 @@ public final class LinkedSource extends DerivedSource {
         if (gap < 0 || row.size() < sources.size()) {
             return null;
         }
-        for (LineSource list : sources) {
+        for (JobSource list : sources) {
             long ownGap = list.lastGap();
             // A one-line list pairs with every row, so a gap cannot mispair it. If the list has a further line, the run stops anyway.
-            if (ownGap < gap && !(list.next() == null && list.lineCount() == 1 && (count > 0 || list.emptyLineCount() == 0))) {
+            if (ownGap < gap && !(list.next() == null && list.jobCount() == 1 && (count > 0 || list.emptyLineCount() == 0))) {
                 throw mispaired(position + ownGap + 1, "from both");
             }
         }
@@ -72,7 +72,7 @@ public final class LinkedSource extends DerivedSource {
     }
 
     @Override
-    public long lineCount() {
-        return sources.stream().mapToLong(LineSource::lineCount).max().orElse(0);
+    public long jobCount() {
+        return sources.stream().mapToLong(JobSource::jobCount).max().orElse(0);
     }
 }

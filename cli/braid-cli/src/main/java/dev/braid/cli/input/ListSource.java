@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Lines that are known from the start, such as those on the command line. */
-public final class ListSource implements LineSource {
+public final class ListSource implements JobSource {
 
     private final List<Bytes> lines;
     private final Instant readAt = Instant.now();
@@ -22,8 +22,8 @@ public final class ListSource implements LineSource {
     }
 
     @Override
-    public @Nullable Line next() {
-        return isReady() ? new Line(position + 1L, lines.get(position++), readAt) : null;
+    public @Nullable Job next() {
+        return isReady() ? new Job(position + 1L, lines.get(position++), readAt) : null;
     }
 
     @Override
@@ -32,7 +32,7 @@ public final class ListSource implements LineSource {
     }
 
     @Override
-    public long lineCount() {
+    public long jobCount() {
         return lines.size();
     }
 

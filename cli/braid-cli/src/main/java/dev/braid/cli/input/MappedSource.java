@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 /** Changes, skips or rejects each line of another source. It can work ahead, so that an error usually precedes the first job. */
 public final class MappedSource extends DerivedSource {
 
-    private final Function<Line, @Nullable Line> change;
+    private final Function<Job, @Nullable Job> change;
     private final BooleanSupplier looksAhead;
     private final AtomicLong skippedCount = new AtomicLong(); // incremented by the thread that takes lines
 
     // Used by the thread that takes lines.
-    private final Queue<Line> ready = new ArrayDeque<>();
+    private final Queue<Job> ready = new ArrayDeque<>();
 
-    public MappedSource(LineSource source, Function<Line, @Nullable Line> change) {
+    public MappedSource(JobSource source, Function<Job, @Nullable Job> change) {
         this(source, change, () -> false);
     }
 
@@ -25,18 +25,18 @@ public final class MappedSource extends DerivedSource {
      * @param change must keep the line's number; returns null to skip it as empty, or throws an {@link InputException} to end the input
      * @param looksAhead decides after each line whether to process the next one too
      */
-    public MappedSource(LineSource source, Function<Line, @Nullable Line> change, BooleanSupplier looksAhead) {
+    public MappedSource(JobSource source, Function<Job, @Nullable Job> change, BooleanSupplier looksAhead) {
         super(source);
         this.change = change;
         this.looksAhead = looksAhead;
     }
 
     @Override
-    public @Nullable Line next() {
+    public @Nullable Job next() {
         boolean needsLine = ready.isEmpty();
-        for (Line line; needsLine && !hasRejected && (line = source.next()) != null; ) {
+        for (Job line; needsLine && !hasRejected && (line = source.next()) != null; ) {
             hasRejected = true; // stays set if the change throws
-            Line changed = change.apply(line);
+            Job changed = change.apply(line);
             hasRejected = false;
             if (changed == null) {
                 skippedCount.incrementAndGet();
@@ -49,8 +49,8 @@ public final class MappedSource extends DerivedSource {
     }
 
     @Override
-    public long lineCount() {
-        return source.lineCount() - skippedCount.get();
+    public long jobCount() {
+        return source.jobCount() - skippedCount.get();
     }
 
     @Override

@@ -13,27 +13,27 @@ public final class PairedSource extends DerivedSource {
     private long position;
     private long lastGap;
 
-    public PairedSource(LineSource first, LineSource second) {
+    public PairedSource(JobSource first, JobSource second) {
         this(first, second, new LineFormat.Whole(Separator.NEWLINE));
     }
 
-    public PairedSource(LineSource first, LineSource second, LineFormat format) {
+    public PairedSource(JobSource first, JobSource second, LineFormat format) {
         super(first, second);
         this.isTable = format instanceof LineFormat.Table;
     }
 
     /** @throws InputException also if only one line of a pair is empty and was skipped: all following lines would get the wrong partner */
     @Override
-    public @Nullable Line next() {
+    public @Nullable Job next() {
         lastGap = 0;
-        if (hasRejected || (!(isTable && emptyLineCount() > 0) && isCountFinal() && pairCount == lineCount())) {
+        if (hasRejected || (!(isTable && emptyLineCount() > 0) && isCountFinal() && pairCount == jobCount())) {
             return null; // do not wait for a line without a partner
         }
-        LineSource first = sources.getFirst();
-        LineSource second = sources.getLast();
-        Line line = first.next();
-        Line partner = line != null || (isTable && first.lastGap() > 0) ? second.next() : null;
-        Line earlier = first.lastGap() < second.lastGap() ? line : partner;
+        JobSource first = sources.getFirst();
+        JobSource second = sources.getLast();
+        Job line = first.next();
+        Job partner = line != null || (isTable && first.lastGap() > 0) ? second.next() : null;
+        Job earlier = first.lastGap() < second.lastGap() ? line : partner;
         if (first.lastGap() != second.lastGap() && (isTable ? earlier : partner) != null) {
             throw mispaired(position + Math.min(first.lastGap(), second.lastGap()) + 1, "from both");
         }
@@ -52,13 +52,13 @@ public final class PairedSource extends DerivedSource {
     }
 
     @Override
-    public long lineCount() {
-        return Math.min(sources.getFirst().lineCount(), sources.getLast().lineCount());
+    public long jobCount() {
+        return Math.min(sources.getFirst().jobCount(), sources.getLast().jobCount());
     }
 
     @Override
     public boolean isCountFinal() {
         // Each count must be read after the flag that makes it final, or a source that finishes in between would look like the shorter.
-        return sources.stream().anyMatch(list -> list.isCountFinal() && list.lineCount() == lineCount());
+        return sources.stream().anyMatch(list -> list.isCountFinal() && list.jobCount() == jobCount());
     }
 }

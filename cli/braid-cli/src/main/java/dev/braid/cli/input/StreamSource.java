@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The lines of a stream. Up to 8 MB are read ahead, so that the number of lines is known early. The text stays in the chunks in which it was
  * read, because an object per line would take more memory.
  */
-public final class StreamSource implements LineSource {
+public final class StreamSource implements JobSource {
 
     /** The maximum length of an argument on any system. */
     static final int MAX_LINE_BYTES = 2 << 20;
@@ -125,7 +125,7 @@ public final class StreamSource implements LineSource {
     // Any thread
 
     @Override
-    public long lineCount() {
+    public long jobCount() {
         return lineCount;
     }
 
@@ -147,8 +147,8 @@ public final class StreamSource implements LineSource {
     // Thread that takes lines
 
     @Override
-    public @Nullable Line next() {
-        Line line = line();
+    public @Nullable Job next() {
+        Job line = line();
         for (lastGap = 0; line != null && separator.mode() != Separator.Mode.BINARY && line.content().latin1().isEmpty(); line = line()) {
             lastGap++;
             number -= separator.isText() ? 0 : 1;
@@ -173,7 +173,7 @@ public final class StreamSource implements LineSource {
     }
 
     /** Returns the next line, even if it is empty; null at the end. */
-    private @Nullable Line line() {
+    private @Nullable Job line() {
         StringBuilder partial = new StringBuilder();
         long length = 0;
         boolean hasPartial = false;
@@ -205,7 +205,7 @@ public final class StreamSource implements LineSource {
         }
     }
 
-    private Line line(String latin1, long length, Instant readAt) {
+    private Job line(String latin1, long length, Instant readAt) {
         String lineProblem = "";
         if (length > MAX_LINE_BYTES) {
             lineProblem = String.format(Locale.ROOT, "the line is too long for a command line (%,d bytes)", length) + hint();
@@ -213,7 +213,7 @@ public final class StreamSource implements LineSource {
             lineProblem = "the line contains a NUL byte, which is not allowed in an argument"
                     + (isUtf16(latin1) ? UTF_16_HINT : hint());
         }
-        return new Line(++number, new Bytes(latin1), readAt, lineProblem);
+        return new Job(++number, new Bytes(latin1), readAt, lineProblem);
     }
 
     /** Returns whether every other byte is a NUL, as in UTF-16 text with mostly Latin letters. */

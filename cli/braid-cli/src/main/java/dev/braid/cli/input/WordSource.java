@@ -20,22 +20,22 @@ public final class WordSource extends DerivedSource {
     private volatile boolean isExhausted;
 
     // Used by the thread that takes lines. A line is scanned lazily, because it may have a million words.
-    private Line line = new Line(0, Bytes.of(""), Instant.EPOCH);
+    private Job line = new Job(0, Bytes.of(""), Instant.EPOCH);
     private String text = "";
     private int position;
 
-    public WordSource(LineSource source, Grouping.Splitting splitting) {
+    public WordSource(JobSource source, Grouping.Splitting splitting) {
         super(source);
         this.splitting = splitting;
     }
 
     @Override
-    public @Nullable Line next() {
+    public @Nullable Job next() {
         if (!findWord()) {
             isExhausted = source.isCountFinal();
             return null;
         }
-        Line first = line;
+        Job first = line;
         List<Bytes> words = new ArrayList<>(List.of(readWord()));
         while (splitting == Grouping.Splitting.LINES_OF_WORDS && continuesLine() && findWord()) {
             words.add(readWord());
@@ -43,7 +43,7 @@ public final class WordSource extends DerivedSource {
         long returned = count;
         count = returned + 1;
         Bytes content = words.size() == 1 ? words.getFirst() : Bytes.join(words);
-        return new Line(first.number(), content, List.copyOf(words), List.of(), first.readAt(), "", StandardInput.EMPTY);
+        return new Job(first.number(), content, List.copyOf(words), List.of(), first.readAt(), "", StandardInput.EMPTY);
     }
 
     /** A trailing blank continues a line on the next one. */
@@ -93,7 +93,7 @@ public final class WordSource extends DerivedSource {
     }
 
     private boolean readLine() {
-        Line next = source.next();
+        Job next = source.next();
         if (next == null) {
             return false;
         }
@@ -111,7 +111,7 @@ public final class WordSource extends DerivedSource {
     }
 
     @Override
-    public long lineCount() {
+    public long jobCount() {
         return count;
     }
 

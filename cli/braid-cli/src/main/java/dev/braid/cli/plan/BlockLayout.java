@@ -2,7 +2,7 @@ package dev.braid.cli.plan;
 
 import dev.braid.cli.console.UsageException;
 import dev.braid.cli.input.FilePartSource;
-import dev.braid.cli.input.LineSource;
+import dev.braid.cli.input.JobSource;
 import dev.braid.cli.input.RecordBoundary;
 import dev.braid.cli.option.CommandArguments;
 import dev.braid.cli.option.RunOption;
@@ -53,7 +53,7 @@ public final class BlockLayout {
     }
 
     /** Returns options that produce the blocks of {@code source} on any machine. Stored logs depend on the exact text. */
-    public String describe(LineSource source) {
+    public String describe(JobSource source) {
         var text = new StringBuilder();
         if (source instanceof FilePartSource parts) {
             text.append("--pipepart --block ").append(parts.partSize());

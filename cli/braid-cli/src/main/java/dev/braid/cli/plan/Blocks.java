@@ -7,7 +7,7 @@ import dev.braid.cli.input.BlockSource;
 import dev.braid.cli.input.FilePartSource;
 import dev.braid.cli.input.Header;
 import dev.braid.cli.input.InputException;
-import dev.braid.cli.input.LineSource;
+import dev.braid.cli.input.JobSource;
 import dev.braid.cli.input.PagePool;
 import dev.braid.cli.input.RecordBoundary;
 import dev.braid.cli.option.CommandArguments;
@@ -131,7 +131,7 @@ record Blocks(long size, int records, RecordBoundary boundary, Header header, bo
     }
 
     /** Starts to cut. */
-    LineSource open(Origin origin, Console console) {
+    JobSource open(Origin origin, Console console) {
         if (!isInPlace) {
             InputStream in = origin instanceof Origin.File file ? file.read() : console.in();
             var pool = new PagePool(console.machine().memoryLimits(), console.temporaryFolder());

@@ -1,7 +1,7 @@
 package dev.braid.cli.plan;
 
 import dev.braid.cli.console.UsageException;
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.input.StandardInput;
 import dev.braid.cli.option.CommandArguments;
 import dev.braid.cli.option.CommandArguments.GivenOption;
@@ -75,9 +75,9 @@ final class CommandParser {
         return Optional.empty();
     }
 
-    private Optional<Line> sample() {
+    private Optional<Job> sample() {
         if (args.has(RunOption.PIPE) || args.has(RunOption.PIPE_PART)) {
-            return Optional.of(new Line(1, Bytes.of(""), List.of(), List.of(), Instant.EPOCH, "", StandardInput.EMPTY));
+            return Optional.of(new Job(1, Bytes.of(""), List.of(), List.of(), Instant.EPOCH, "", StandardInput.EMPTY));
         }
         boolean mayHaveNames = args.has(RunOption.HEADER) && Bytes.join(command).latin1().contains("{");
         return mayHaveNames ? Optional.empty() : Optional.of(Template.SAMPLE);

@@ -6,8 +6,8 @@ import dev.braid.cli.input.Grouping;
 import dev.braid.cli.input.Header;
 import dev.braid.cli.input.HeaderSource;
 import dev.braid.cli.input.InputException;
+import dev.braid.cli.input.JobSource;
 import dev.braid.cli.input.LineFormat;
-import dev.braid.cli.input.LineSource;
 import dev.braid.cli.input.LinkedSource;
 import dev.braid.cli.input.MappedSource;
 import dev.braid.cli.input.PairedSource;
@@ -37,12 +37,12 @@ public record Sources(
     sealed interface Origin {
 
         /** Opens the origin and starts to read. */
-        LineSource open(Console console, LineFormat format, Header header, Consumer<String> warn);
+        JobSource open(Console console, LineFormat format, Header header, Consumer<String> warn);
 
         record StandardInput() implements Origin {
 
             @Override
-            public LineSource open(Console console, LineFormat format, Header header, Consumer<String> warn) {
+            public JobSource open(Console console, LineFormat format, Header header, Consumer<String> warn) {
                 return format.read(console.in(), header, warn);
             }
         }
@@ -51,7 +51,7 @@ public record Sources(
 
             /** @throws InputException if the file cannot be read */
             @Override
-            public LineSource open(Console console, LineFormat format, Header header, Consumer<String> warn) {
+            public JobSource open(Console console, LineFormat format, Header header, Consumer<String> warn) {
                 return format.read(read(), header, warn);
             }
 
@@ -67,7 +67,7 @@ public record Sources(
         record Arguments(List<Bytes> lines) implements Origin {
 
             @Override
-            public LineSource open(Console console, LineFormat format, Header header, Consumer<String> warn) {
+            public JobSource open(Console console, LineFormat format, Header header, Consumer<String> warn) {
                 int skipped = header.skipsFirstLine() && !lines.isEmpty() ? 1 : 0;
                 return format.read(lines.subList(skipped, lines.size()), header, warn);
             }
@@ -102,23 +102,23 @@ public record Sources(
      *
      * @throws InputException if a file cannot be read
      */
-    public LineSource open(Console console, Consumer<String> warn) {
+    public JobSource open(Console console, Consumer<String> warn) {
         if (hasStandardInput() && console.terminals().in()) {
             console.printError("braid run: reading input from the terminal; press Ctrl-D to finish (see braid run --help for -a and :::)");
         }
         if (blocks.isPresent()) {
             return blocks.get().open(parts.getFirst().origin(), console);
         }
-        List<LineSource> groups = new ArrayList<>();
+        List<JobSource> groups = new ArrayList<>();
         boolean keepsFirstRow = header.isPresent() && !needsNames;
         for (int i = 0; i < parts.size(); i++) {
             Part part = parts.get(i);
-            LineSource lines = part.origin().open(console, format, groups.isEmpty() ? header : header.withoutSkipping(), warn);
+            JobSource lines = part.origin().open(console, format, groups.isEmpty() ? header : header.withoutSkipping(), warn);
             boolean hasPartner = (isLinked && parts.size() > 1) || parts.stream().skip(i).limit(2).anyMatch(Part::isPaired);
             if (format instanceof LineFormat.Columns columns && !hasPartner && !(part.origin() instanceof Origin.Arguments)) {
                 lines = new MappedSource(lines, row -> row.number() == 1 && keepsFirstRow ? row : columns.markIfEmpty(row));
             }
-            LineSource source = header.isPresent() ? new HeaderSource(lines) : lines;
+            JobSource source = header.isPresent() ? new HeaderSource(lines) : lines;
             groups.add(part.isPaired() ? new PairedSource(groups.removeLast(), source, format) : source);
         }
         return isLinked && groups.size() > 1 ? new LinkedSource(groups) : groups.stream().reduce(CrossProductSource::new).orElseThrow();

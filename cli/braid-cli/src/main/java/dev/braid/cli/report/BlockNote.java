@@ -1,6 +1,6 @@
 package dev.braid.cli.report;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,12 +24,12 @@ public record BlockNote(long size, String range, String check, String options) {
     private static final Pattern COMMENT = Pattern.compile(" # (bytes \\d+-\\d+) (of \\d+|crc32 \\w+) \\((--pipe.*)\\)", Pattern.DOTALL);
 
     /** Describes a part of a file without reading it. */
-    public static BlockNote ofPart(Line block, long fileSize, String options) {
+    public static BlockNote ofPart(Job block, long fileSize, String options) {
         return new BlockNote(block.standardInput().size(), block.content().latin1(), "of " + fileSize, options);
     }
 
     /** Describes a block of a stream. */
-    public static BlockNote ofStream(Line block, String options) throws IOException {
+    public static BlockNote ofStream(Job block, String options) throws IOException {
         var checksum = new CRC32();
         block.standardInput().writeTo(new CheckedOutputStream(OutputStream.nullOutputStream(), checksum));
         String check = CHECKSUM + Long.toHexString(checksum.getValue());

@@ -1,8 +1,8 @@
 package dev.braid.cli.report;
 
 import dev.braid.cli.input.InputException;
-import dev.braid.cli.input.Line;
-import dev.braid.cli.input.LineSource;
+import dev.braid.cli.input.Job;
+import dev.braid.cli.input.JobSource;
 import dev.braid.cli.input.Separator;
 import dev.braid.cli.input.StreamSource;
 import dev.braid.cli.os.FdFile;
@@ -55,13 +55,13 @@ public final class EarlierRun {
         if (!FdFile.exists(log)) {
             return run;
         }
-        LineSource lines = new StreamSource(FdInput.open(log), Separator.NEWLINE);
+        JobSource lines = new StreamSource(FdInput.open(log), Separator.NEWLINE);
         try {
-            Line first = lines.next();
+            Job first = lines.next();
             if (first != null && !isBeginning(first.content().latin1())) {
                 throw new IOException("not a job log; expected a header with nine columns (Seq, Host, …)");
             }
-            for (Line line = first; line != null; line = lines.next()) {
+            for (Job line = first; line != null; line = lines.next()) {
                 Matcher entry = ENTRY.matcher(line.content().latin1());
                 if (entry.matches()) {
                     run.add(entry);
@@ -119,10 +119,10 @@ public final class EarlierRun {
     }
 
     /** Compares a line that is done with the one that was run then, and warns if another had its number: the list has changed. */
-    public void compare(Line line, CommandForm form, Consumer<String> warn) {
-        if (warnings < MAX_WARNINGS && !commands.isFor(line, form)) {
+    public void compare(Job job, CommandForm form, Consumer<String> warn) {
+        if (warnings < MAX_WARNINGS && !commands.isFor(job, form)) {
             warnings++;
-            warn.accept(line + " is skipped, but the job log has a different job with that number. "
+            warn.accept(job + " is skipped, but the job log has a different job with that number. "
                     + "If the input has changed, start a new job log"
                     + (warnings == MAX_WARNINGS ? " (further warnings of this kind are suppressed)" : ""));
         }

@@ -1,6 +1,6 @@
 package dev.braid.cli.report;
 
-import dev.braid.cli.task.LineOutcome;
+import dev.braid.cli.task.JobOutcome;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.cli.text.DurationText;
 import dev.braid.view.internal.terminal.Style;
@@ -25,10 +25,10 @@ final class FailureText {
     /** @param lastLines the end of the process's standard error, shown below the message */
     String format(TaskResult result, List<String> lastLines) {
         if (!result.outcome().isFailure()) {
-            return "braid run: " + result.line() + ": " + result.problem();
+            return "braid run: " + result.job() + ": " + result.problem();
         }
         String details = result.problem().isEmpty() ? truncate(result.commandLine()) : result.problem();
-        var text = new StringBuilder(style.failure("braid run: " + result.line() + ": " + describe(result))).append(style.faint(": " + details));
+        var text = new StringBuilder(style.failure("braid run: " + result.job() + ": " + describe(result))).append(style.faint(": " + details));
         lastLines.forEach(line -> text.append('\n').append(style.faint("  | ")).append(line));
         return text.toString();
     }
@@ -37,7 +37,7 @@ final class FailureText {
         String member = result.member().isEmpty() ? "" : " at " + result.member();
         String details =
                 result.problem().isEmpty() ? " after " + DurationText.format(result.duration()) + member + attempts(result) : member;
-        if (result.outcome() == LineOutcome.TIMEOUT) {
+        if (result.outcome() == JobOutcome.TIMEOUT) {
             return "timed out" + details;
         }
         if (result.terminationIfAny().isEmpty()) {

@@ -3,7 +3,7 @@ package dev.braid.cli.report;
 import dev.braid.cli.os.FdFile;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.process.TerminationStatus;
-import dev.braid.cli.task.LineOutcome;
+import dev.braid.cli.task.JobOutcome;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.cli.text.Bytes;
 import java.io.IOException;
@@ -60,7 +60,7 @@ public final class JobLog implements AutoCloseable {
 
     /** Appends a line that was run. Cancelled lines are left out, so that a resumed run repeats them. */
     public void append(TaskResult result, Optional<BlockNote> block) {
-        if (result.outcome() != LineOutcome.CANCELLED) {
+        if (result.outcome() != JobOutcome.CANCELLED) {
             write(entry(result, block));
         }
     }
@@ -84,18 +84,18 @@ public final class JobLog implements AutoCloseable {
     private static String entry(TaskResult result, Optional<BlockNote> block) {
         TerminationStatus exit = result.terminationIfAny().orElse(new TerminationStatus(NO_STATUS, 0));
         String comment = block.map(BlockNote::comment)
-                .or(() -> result.line().batch().map(BatchNote::of).map(BatchNote::comment))
+                .or(() -> result.job().batch().map(BatchNote::of).map(BatchNote::comment))
                 .orElse("");
         return String.format(
                 Locale.ROOT,
                 "%d\t%s\t%.3f\t%10.3f\t%d\t%d\t%d\t%d\t%s\n",
-                result.line().number(),
+                result.job().number(),
                 result.member().isEmpty() ? ":" : result.member(),
                 seconds(Duration.between(Instant.EPOCH, result.start())),
                 seconds(result.duration()),
                 block.map(BlockNote::size).orElse(0L),
                 result.outputBytes(),
-                result.outcome() == LineOutcome.TIMEOUT ? NO_STATUS : exit.exitStatus(),
+                result.outcome() == JobOutcome.TIMEOUT ? NO_STATUS : exit.exitStatus(),
                 exit.signal(),
                 Bytes.of(result.commandLine() + comment).latin1());
     }

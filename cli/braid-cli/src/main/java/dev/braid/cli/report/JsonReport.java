@@ -3,14 +3,14 @@ package dev.braid.cli.report;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.braid.cli.input.Batch;
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.os.Signal;
 import dev.braid.cli.output.ExcerptSink;
 import dev.braid.cli.output.ScratchSpace;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.output.Spool;
 import dev.braid.cli.process.TerminationStatus;
-import dev.braid.cli.task.LineOutcome;
+import dev.braid.cli.task.JobOutcome;
 import dev.braid.cli.task.TaskOutput;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.cli.text.Bytes;
@@ -50,18 +50,18 @@ public final class JsonReport implements Report {
     }
 
     @Override
-    public TaskOutput open(Line line, int slot) {
+    public TaskOutput open(Job job, int slot) {
         return new JsonOutput();
     }
 
     @Override
-    public void skipped(Line line) {
+    public void skipped(Job job) {
         screen.write((toOut, toErr) -> {
-            try (JsonGenerator json = start(line, toOut)) {
+            try (JsonGenerator json = start(job, toOut)) {
                 for (String field : List.of("argv", "command", "slot", "start", "end", "exit", "signal")) {
                     json.writeNullField(field);
                 }
-                json.writeStringField("outcome", LineOutcome.SKIPPED.toString());
+                json.writeStringField("outcome", JobOutcome.SKIPPED.toString());
                 json.writeNullField("stdout");
                 json.writeNullField("stderr");
                 end(json, screen);
@@ -69,21 +69,21 @@ public final class JsonReport implements Report {
         });
     }
 
-    private JsonGenerator start(Line line, OutputStream out) throws IOException {
+    private JsonGenerator start(Job job, OutputStream out) throws IOException {
         JsonGenerator json = factory.createGenerator(out).disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
         json.writeStartObject();
-        json.writeNumberField("seq", line.number());
-        writeText(json, "input", line.content());
-        if (line.arguments().size() > 1) {
-            writeTexts(json, "columns", line.arguments());
+        json.writeNumberField("seq", job.number());
+        writeText(json, "input", job.content());
+        if (job.arguments().size() > 1) {
+            writeTexts(json, "columns", job.arguments());
         }
-        if (line.batch().isPresent()) {
-            Batch batch = line.batch().get();
+        if (job.batch().isPresent()) {
+            Batch batch = job.batch().get();
             writeTexts(json, "inputs", batch.inputs());
             json.writeNumberField("first_line", batch.firstLine());
             json.writeNumberField("last_line", batch.lastLine());
         }
-        writeInstant(json, "queued", line.readAt());
+        writeInstant(json, "queued", job.readAt());
         return json;
     }
 
@@ -122,7 +122,7 @@ public final class JsonReport implements Report {
         @Override
         public void printOutput(TaskResult result, Screen target) {
             target.write((toOut, toErr) -> {
-                try (JsonGenerator json = start(result.line(), toOut)) {
+                try (JsonGenerator json = start(result.job(), toOut)) {
                     writeTexts(json, "argv", result.command());
                     json.writeStringField("command", result.commandLine());
                     json.writeNumberField("slot", result.slot());

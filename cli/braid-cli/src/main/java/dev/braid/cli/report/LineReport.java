@@ -1,6 +1,6 @@
 package dev.braid.cli.report;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.output.ExcerptSink;
 import dev.braid.cli.output.LineSink;
 import dev.braid.cli.output.LineSink.StreamChoice;
@@ -20,7 +20,7 @@ public final class LineReport implements Report {
     @FunctionalInterface
     private interface SinkFactory {
 
-        LiveSink create(Line line, int slot, StreamChoice choice);
+        LiveSink create(Job job, int slot, StreamChoice choice);
     }
 
     private final SinkFactory sinks;
@@ -33,7 +33,7 @@ public final class LineReport implements Report {
 
     /** Returns a report that prints whole lines. */
     public static LineReport ofLines(Screen screen, ScratchSpace scratch, Tags tags, Style style) {
-        return new LineReport((line, slot, choice) -> new LineSink(screen, choice, tags.of(line, slot), scratch), style);
+        return new LineReport((job, slot, choice) -> new LineSink(screen, choice, tags.of(job, slot), scratch), style);
     }
 
     /** Returns a report that waits for no end of a line. */
@@ -42,12 +42,12 @@ public final class LineReport implements Report {
     }
 
     @Override
-    public TaskOutput open(Line line, int slot) {
-        return new LineOutput(sinks.create(line, slot, (toOut, toErr) -> toOut), sinks.create(line, slot, (toOut, toErr) -> toErr));
+    public TaskOutput open(Job job, int slot) {
+        return new LineOutput(sinks.create(job, slot, (toOut, toErr) -> toOut), sinks.create(job, slot, (toOut, toErr) -> toErr));
     }
 
     @Override
-    public void skipped(Line line) {}
+    public void skipped(Job job) {}
 
     private final class LineOutput implements TaskOutput {
 

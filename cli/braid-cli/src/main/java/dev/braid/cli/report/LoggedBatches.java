@@ -2,7 +2,7 @@ package dev.braid.cli.report;
 
 import dev.braid.cli.input.Grouping;
 import dev.braid.cli.input.InputException;
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.text.Bytes;
 import java.util.Map;
 import java.util.Optional;
@@ -81,7 +81,7 @@ public final class LoggedBatches {
     }
 
     /** Throws an {@link InputException} if a job is to be skipped, but the earlier run had other inputs for it. */
-    public void verify(Line job) {
+    public void verify(Job job) {
         long expected = checksums.get(job.number());
         if (expected != 0 && expected != BatchNote.of(job.batch().orElseThrow()).checksum() + 1) {
             throw new InputException("cannot resume: the job log has other inputs for " + job.toShortString() + REMEDY);

@@ -1,6 +1,6 @@
 package dev.braid.cli.report;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.template.CommandForm;
 import dev.braid.cli.template.Template;
 import dev.braid.cli.text.Bytes;
@@ -43,10 +43,10 @@ final class LoggedCommands {
      * Returns whether the command with the number of a line was run for this line. If its fixed words are the current ones, all others
      * must be the same, but for the slot. Otherwise the user has mended the command, or GNU parallel ran it, and a trace of the line is enough.
      */
-    boolean isFor(Line line, CommandForm form) {
-        int number = (int) line.number();
-        List<Bytes> command = words(form, line, 1);
-        List<Bytes> inOtherSlot = words(form, line, 2);
+    boolean isFor(Job job, CommandForm form) {
+        int number = (int) job.number();
+        List<Bytes> command = words(form, job, 1);
+        List<Bytes> inOtherSlot = words(form, job, 2);
         List<Integer> differing = IntStream.range(0, command.size())
                 .filter(i -> isSameAt(i, command, inOtherSlot) && !filter.get(hash(number, command.get(i), place(command, i))))
                 .boxed()
@@ -54,16 +54,16 @@ final class LoggedCommands {
         if (differing.isEmpty()) {
             return true;
         }
-        Line other = line.replacing(IMPOSSIBLE);
-        List<Bytes> ofOtherLine = words(form, form.problem(other).isEmpty() ? other : line.replacing(IMPOSSIBLE_NUMBER), 1);
+        Job other = job.replacing(IMPOSSIBLE);
+        List<Bytes> ofOtherLine = words(form, form.problem(other).isEmpty() ? other : job.replacing(IMPOSSIBLE_NUMBER), 1);
         boolean isOtherCommand = differing.stream().anyMatch(i -> isSameAt(i, command, ofOtherLine));
         Stream<Bytes> ownWords = command.stream().filter(word -> !ofOtherLine.contains(word));
-        Stream<Bytes> forms = Stream.concat(FORMS.fill(line, 1).stream(), Stream.of(Bytes.join(ShellQuoter.unquote(line.content()))));
+        Stream<Bytes> forms = Stream.concat(FORMS.fill(job, 1).stream(), Stream.of(Bytes.join(ShellQuoter.unquote(job.content()))));
         return isOtherCommand && Stream.concat(ownWords, forms).anyMatch(word -> filter.get(hash(number, word, ANY_PLACE)));
     }
 
-    private static List<Bytes> words(CommandForm form, Line line, int slot) {
-        return form instanceof Template ? unwrap(form.fill(line, slot)) : words(Bytes.of(form.commandLine(line, slot)));
+    private static List<Bytes> words(CommandForm form, Job job, int slot) {
+        return form instanceof Template ? unwrap(form.fill(job, slot)) : words(Bytes.of(form.commandLine(job, slot)));
     }
 
     private static List<Bytes> words(Bytes commandLine) {

@@ -1,6 +1,6 @@
 package dev.braid.cli.report;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.os.FdFile;
 import dev.braid.cli.os.Folder;
 import dev.braid.cli.output.JobFiles;
@@ -32,14 +32,14 @@ public final class StoringReport implements Report {
     }
 
     @Override
-    public TaskOutput open(Line line, int slot) {
-        TaskOutput output = report.open(line, slot);
-        if (line.arguments().stream().anyMatch(results::isNamedBy)) {
+    public TaskOutput open(Job job, int slot) {
+        TaskOutput output = report.open(job, slot);
+        if (job.arguments().stream().anyMatch(results::isNamedBy)) {
             String problem = "--results would replace this input; use another path for --results";
             return new StoredOutput(output, Optional.empty(), problem, "");
         }
         try {
-            return new StoredOutput(output, Optional.of(StoredFiles.create(new Bytes(folder.latin1() + "/" + line.number()))), "", "");
+            return new StoredOutput(output, Optional.of(StoredFiles.create(new Bytes(folder.latin1() + "/" + job.number()))), "", "");
         } catch (IOException e) {
             return new StoredOutput(output, Optional.empty(), "", "its output could not be stored: " + e.getMessage());
         }
@@ -89,8 +89,8 @@ public final class StoringReport implements Report {
     }
 
     @Override
-    public void skipped(Line line) {
-        report.skipped(line);
+    public void skipped(Job job) {
+        report.skipped(job);
     }
 
     /** Writes both outputs to files, if these could be created, and passes them on. */

@@ -2,8 +2,8 @@ package dev.braid.cli.report;
 
 import dev.braid.Observer;
 import dev.braid.cli.input.Input;
-import dev.braid.cli.input.Line;
-import dev.braid.cli.task.LineOutcome;
+import dev.braid.cli.input.Job;
+import dev.braid.cli.task.JobOutcome;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.cli.task.TaskTrace;
 import dev.braid.cli.text.DurationText;
@@ -34,7 +34,7 @@ public final class Summary {
         }
         String text = "braid run: " + counts(counts) + notStarted(counts) + skippedLines() + " in " + DurationText.format(duration);
         String inputs = tally.endedInputs() > counts.ended() ? " (" + tally.endedInputs() + " inputs)" : "";
-        return tally.hasFailures() ? style.failure(text + ": " + tally.failedLines() + failuresByMember()) : style.success(text + inputs);
+        return tally.hasFailures() ? style.failure(text + ": " + tally.failedJobs() + failuresByMember()) : style.success(text + inputs);
     }
 
     /** Returns the summary of a run that was stopped because it had failed. */
@@ -43,8 +43,8 @@ public final class Summary {
     }
 
     /** Like {@link #stopped}, but suggests -k. Blocks always get the hint, because grep fails for any block without a match. */
-    public String stoppedByDefault(String reason, Duration duration, Line failed) {
-        boolean wouldHelp = failed.isBlock() || tally.counts().of(LineOutcome.CANCELLED) > 0 || !tally.hasStartedAll(input);
+    public String stoppedByDefault(String reason, Duration duration, Job failed) {
+        boolean wouldHelp = failed.isBlock() || tally.counts().of(JobOutcome.CANCELLED) > 0 || !tally.hasStartedAll(input);
         String hint = wouldHelp ? "; use -k or --keep-going to run all jobs" : "";
         return style.failure(describeStop(reason, duration, hint) + failuresByMember());
     }
@@ -63,9 +63,9 @@ public final class Summary {
     /** Returns the summary as data for a trace. */
     public EndedRun toEndedRun(int status, Observer.End end, String reason, Optional<TaskResult> decisiveFailure) {
         Tally.Counts counts = tally.counts();
-        OptionalLong notStarted = input.isCountFinal() ? OptionalLong.of(input.lineCount() - counts.started()) : OptionalLong.empty();
+        OptionalLong notStarted = input.isCountFinal() ? OptionalLong.of(input.jobCount() - counts.started()) : OptionalLong.empty();
         return new EndedRun(
-                status, end, reason, counts.of(LineOutcome.OK), counts.failed(), counts.of(LineOutcome.CANCELLED), notStarted, decisiveFailure.map(TaskTrace::toEndedProcess));
+                status, end, reason, counts.of(JobOutcome.OK), counts.failed(), counts.of(JobOutcome.CANCELLED), notStarted, decisiveFailure.map(TaskTrace::toEndedProcess));
     }
 
     private String failuresByMember() {
@@ -74,10 +74,10 @@ public final class Summary {
     }
 
     private static String counts(Tally.Counts counts) {
-        return counts.of(LineOutcome.OK) + " done"
-                + countIfAny(counts.of(LineOutcome.FAILED), "failed")
-                + countIfAny(counts.of(LineOutcome.TIMEOUT), "timed out")
-                + countIfAny(counts.of(LineOutcome.CANCELLED), "cancelled");
+        return counts.of(JobOutcome.OK) + " done"
+                + countIfAny(counts.of(JobOutcome.FAILED), "failed")
+                + countIfAny(counts.of(JobOutcome.TIMEOUT), "timed out")
+                + countIfAny(counts.of(JobOutcome.CANCELLED), "cancelled");
     }
 
     private static String countIfAny(long count, String what) {
@@ -87,12 +87,12 @@ public final class Summary {
     /** Counts the lines that this run did not consider: done by an earlier run, or empty. */
     private String skippedLines() {
         long empty = input.emptyLineCount();
-        return countIfAny(input.doneLineCount(), "done by an earlier run")
+        return countIfAny(input.doneJobCount(), "done by an earlier run")
                 + countIfAny(empty, empty == 1 ? "empty line skipped" : "empty lines skipped");
     }
 
     private String notStarted(Tally.Counts counts) {
-        long remaining = input.lineCount() - counts.started();
+        long remaining = input.jobCount() - counts.started();
         if (input.isCountFinal()) {
             return remaining == 0 ? "" : ", " + remaining + " not started";
         }

@@ -1,6 +1,6 @@
 package dev.braid.cli.report;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.template.Template;
 import dev.braid.cli.text.Bytes;
 import java.util.List;
@@ -9,13 +9,13 @@ import java.util.List;
 public sealed interface Tags {
 
     /** Returns the tag and its tab; empty for no tag. */
-    byte[] of(Line line, int slot);
+    byte[] of(Job job, int slot);
 
     /** No tag. */
     record None() implements Tags {
 
         @Override
-        public byte[] of(Line line, int slot) {
+        public byte[] of(Job job, int slot) {
             return new byte[0];
         }
     }
@@ -24,8 +24,8 @@ public sealed interface Tags {
     record WholeLine() implements Tags {
 
         @Override
-        public byte[] of(Line line, int slot) {
-            return withTab(line.content().printable());
+        public byte[] of(Job job, int slot) {
+            return withTab(job.content().printable());
         }
     }
 
@@ -33,9 +33,9 @@ public sealed interface Tags {
     record Text(Template template) implements Tags {
 
         @Override
-        public byte[] of(Line line, int slot) {
-            List<Bytes> arguments = line.arguments().stream().map(Bytes::printable).toList();
-            return withTab(template.fillText(line.withArguments(arguments), slot));
+        public byte[] of(Job job, int slot) {
+            List<Bytes> arguments = job.arguments().stream().map(Bytes::printable).toList();
+            return withTab(template.fillText(job.withArguments(arguments), slot));
         }
     }
 

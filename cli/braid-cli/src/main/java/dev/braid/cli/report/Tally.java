@@ -1,8 +1,8 @@
 package dev.braid.cli.report;
 
 import dev.braid.cli.input.Input;
-import dev.braid.cli.input.Line;
-import dev.braid.cli.task.LineOutcome;
+import dev.braid.cli.input.Job;
+import dev.braid.cli.task.JobOutcome;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +20,9 @@ public final class Tally {
     private static final int MAX_KEPT = 1_000;
 
     /** A consistent snapshot. */
-    record Counts(long started, Map<LineOutcome, Long> byOutcome) {
+    record Counts(long started, Map<JobOutcome, Long> byOutcome) {
 
-        long of(LineOutcome outcome) {
+        long of(JobOutcome outcome) {
             return byOutcome.getOrDefault(outcome, 0L);
         }
 
@@ -31,7 +31,7 @@ public final class Tally {
         }
 
         long failed() {
-            return of(LineOutcome.FAILED) + of(LineOutcome.TIMEOUT);
+            return of(JobOutcome.FAILED) + of(JobOutcome.TIMEOUT);
         }
 
         long running() {
@@ -42,8 +42,8 @@ public final class Tally {
     // All guarded by this.
     private long started;
     private long endedInputs;
-    private final Map<LineOutcome, Long> byOutcome = new EnumMap<>(LineOutcome.class);
-    private final NavigableMap<Long, String> failedLines = new TreeMap<>(); // descriptions, because a job's inputs may be large
+    private final Map<JobOutcome, Long> byOutcome = new EnumMap<>(JobOutcome.class);
+    private final NavigableMap<Long, String> failedJobs = new TreeMap<>(); // descriptions, because a job's inputs may be large
     private final Map<String, Long> failuresByMember = new TreeMap<>();
 
     public synchronized void countStarted() {
@@ -51,12 +51,12 @@ public final class Tally {
     }
 
     /** Counts a finished line; {@code member} is empty unless it ran on a cluster. */
-    public synchronized void countEnded(Line line, LineOutcome outcome, String member) {
+    public synchronized void countEnded(Job job, JobOutcome outcome, String member) {
         byOutcome.merge(outcome, 1L, Long::sum);
-        endedInputs += line.inputCount();
+        endedInputs += job.inputCount();
         countAtMember(outcome, member, 1);
-        if (outcome.isFailure() && failedLines.size() < MAX_KEPT) {
-            failedLines.put(line.number(), line.toShortString());
+        if (outcome.isFailure() && failedJobs.size() < MAX_KEPT) {
+            failedJobs.put(job.number(), job.toShortString());
         }
     }
 
@@ -66,14 +66,14 @@ public final class Tally {
     }
 
     /** Takes back {@link #countEnded} for a line that is retried. */
-    public synchronized void uncountEnded(Line line, LineOutcome outcome, String member) {
+    public synchronized void uncountEnded(Job job, JobOutcome outcome, String member) {
         byOutcome.merge(outcome, -1L, Long::sum);
-        endedInputs -= line.inputCount();
+        endedInputs -= job.inputCount();
         countAtMember(outcome, member, -1);
-        failedLines.remove(line.number());
+        failedJobs.remove(job.number());
     }
 
-    private void countAtMember(LineOutcome outcome, String member, long change) {
+    private void countAtMember(JobOutcome outcome, String member, long change) {
         if (outcome.isFailure() && !member.isEmpty()) {
             failuresByMember.merge(member, change, Long::sum);
             failuresByMember.remove(member, 0L);
@@ -86,7 +86,7 @@ public final class Tally {
     }
 
     public synchronized boolean hasStartedAll(Input input) {
-        return input.isCountFinal() && started == input.lineCount();
+        return input.isCountFinal() && started == input.jobCount();
     }
 
     /** Returns whether no task is running. */
@@ -113,12 +113,12 @@ public final class Tally {
     }
 
     /** Returns the first failed lines, as in {@code lines 4 ("d"), 17 ("q") and 80 ("x")}. */
-    synchronized String failedLines() {
-        long others = counts().failed() - Math.min(MAX_NAMED, failedLines.size());
+    synchronized String failedJobs() {
+        long others = counts().failed() - Math.min(MAX_NAMED, failedJobs.size());
         if (counts().failed() == 1) {
-            return failedLines.firstEntry().getValue();
+            return failedJobs.firstEntry().getValue();
         }
-        List<String> named = failedLines.values().stream().limit(MAX_NAMED).map(line -> line.replaceFirst("lines? ", "")).toList();
+        List<String> named = failedJobs.values().stream().limit(MAX_NAMED).map(line -> line.replaceFirst("lines? ", "")).toList();
         List<String> all = others > 0 ? Stream.concat(named.stream(), Stream.of(others + " more")).toList() : named;
         return "lines " + all.stream().limit(all.size() - 1L).collect(Collectors.joining(", ")) + " and " + all.getLast();
     }

@@ -1,11 +1,11 @@
 package dev.braid.cli.report;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.output.ScratchSpace;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.output.Spool;
 import dev.braid.cli.output.TaggedOutput;
-import dev.braid.cli.task.LineOutcome;
+import dev.braid.cli.task.JobOutcome;
 import dev.braid.cli.task.TaskOutput;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.view.internal.terminal.Style;
@@ -34,12 +34,12 @@ public final class TextReport implements Report {
     }
 
     @Override
-    public TaskOutput open(Line line, int slot) {
+    public TaskOutput open(Job job, int slot) {
         return new TextOutput();
     }
 
     @Override
-    public void skipped(Line line) {}
+    public void skipped(Job job) {}
 
     private final class TextOutput extends SpooledOutput {
 
@@ -54,14 +54,14 @@ public final class TextReport implements Report {
 
         @Override
         public void printOutput(TaskResult result, Screen target) {
-            if (out.size() > 0 && result.outcome() != LineOutcome.CANCELLED && !isLeftForResume.test(result)) {
+            if (out.size() > 0 && result.outcome() != JobOutcome.CANCELLED && !isLeftForResume.test(result)) {
                 target.write((toOut, toErr) -> copy(result, out, toOut));
             }
         }
 
         @Override
         public void printErrorOutput(TaskResult result, Screen target) {
-            if (result.outcome() == LineOutcome.CANCELLED) {
+            if (result.outcome() == JobOutcome.CANCELLED) {
                 return;
             }
             target.write((toOut, toErr) -> {
@@ -73,7 +73,7 @@ public final class TextReport implements Report {
         }
 
         private void copy(TaskResult result, Spool from, OutputStream to) throws IOException {
-            byte[] tag = tags.of(result.line(), result.slot());
+            byte[] tag = tags.of(result.job(), result.slot());
             if (tag.length == 0) {
                 from.writeTo(to);
                 return;

@@ -72,7 +72,7 @@ public final class WaitingOutputs implements AutoCloseable {
 
     /** Moves the output of a result into files. Returns nothing if that is not possible; the result is then unchanged. */
     public Optional<TaskResult> store(TaskResult result) {
-        long number = result.line().number();
+        long number = result.job().number();
         var out = new StoredStream(file(number, "out"));
         var err = new StoredStream(file(number, "err"));
         try (out; err) {

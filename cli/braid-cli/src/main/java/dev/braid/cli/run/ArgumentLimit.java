@@ -1,6 +1,6 @@
 package dev.braid.cli.run;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.os.Environment;
 import dev.braid.cli.template.CommandForm;
 import dev.braid.cli.template.JobCommand;
@@ -42,7 +42,7 @@ record ArgumentLimit(long textBytes, long systemBytes) {
     }
 
     /** Returns the share of the limit that a job uses; above 1 if it does not fit. */
-    double usage(CommandForm form, Line job) {
+    double usage(CommandForm form, Job job) {
         PackedList arguments = PackedList.of(form.fill(job, 1));
         long text = arguments.joined().latin1().length() + 1L;
         long system = (text + (long) Long.BYTES * arguments.size()) * (form instanceof Template ? 1 : SCRIPT_COPIES);

@@ -1,10 +1,10 @@
 package dev.braid.cli.run;
 
 import dev.braid.Context;
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.plan.HaltPolicy.Event;
 import dev.braid.cli.plan.RunOptions.Retries;
-import dev.braid.cli.task.LineOutcome;
+import dev.braid.cli.task.JobOutcome;
 import dev.braid.cli.task.TaskResult;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,55 +34,55 @@ final class AttemptCounter {
     }
 
     /** Returns the number of the current or next attempt, from 1. */
-    int attemptNumber(Line line) {
-        return 1 + failures.getOrDefault(line.number(), 0);
+    int attemptNumber(Job job) {
+        return 1 + failures.getOrDefault(job.number(), 0);
     }
 
     /** Returns whether a line is to run again, unless the run stops: its process was cancelled, or has failed and attempts remain. */
     boolean isToRetry(TaskResult result) {
-        return result.outcome() == LineOutcome.CANCELLED || (result.outcome().isFailure() && failures.containsKey(result.line().number()));
+        return result.outcome() == JobOutcome.CANCELLED || (result.outcome().isFailure() && failures.containsKey(result.job().number()));
     }
 
     /** Returns the wait before the next process of a line. */
     Duration backoff(TaskResult result) {
-        return result.outcome().isFailure() ? retries.backoffAfter(attemptNumber(result.line()) - 1) : Duration.ZERO;
+        return result.outcome().isFailure() ? retries.backoffAfter(attemptNumber(result.job()) - 1) : Duration.ZERO;
     }
 
     /** Records a failed attempt. Its processes may still be running. */
-    void recordFailure(Line line) {
-        int attempts = attemptNumber(line);
-        if (canRetry(line, attempts)) {
-            failures.put(line.number(), attempts);
+    void recordFailure(Job job) {
+        int attempts = attemptNumber(job);
+        if (canRetry(job, attempts)) {
+            failures.put(job.number(), attempts);
         } else {
-            recordFinalFailure(line);
+            recordFinalFailure(job);
         }
     }
 
     /** Returns whether a finished attempt is followed by another. */
     boolean shouldRetry(TaskResult result) {
-        Line line = result.line();
+        Job job = result.job();
         if (!isToRetry(result)) {
-            failures.remove(line.number());
+            failures.remove(job.number());
             return false;
         }
         if (limit.isReached()) {
             return false; // but it stays to be retried: its next attempt was cancelled
         }
-        if (result.outcome().isFailure() && !canRetry(line, attemptNumber(line) - 1)) { // the deadline has come closer since the failure
-            recordFinalFailure(line);
+        if (result.outcome().isFailure() && !canRetry(job, attemptNumber(job) - 1)) { // the deadline has come closer since the failure
+            recordFinalFailure(job);
             return false;
         }
         return true;
     }
 
-    private void recordFinalFailure(Line line) {
-        failures.remove(line.number());
-        limit.recordEnd(line, Event.FAIL);
+    private void recordFinalFailure(Job job) {
+        failures.remove(job.number());
+        limit.recordEnd(job, Event.FAIL);
     }
 
-    private boolean canRetry(Line line, int failureCount) {
+    private boolean canRetry(Job job, int failureCount) {
         return failureCount < retries.attempts()
-                && line.problem().isEmpty()
+                && job.problem().isEmpty()
                 && run.remaining().map(remaining -> remaining.minus(DEADLINE_MARGIN).compareTo(retries.backoffAfter(failureCount)) > 0).orElse(true);
     }
 }

@@ -3,8 +3,8 @@ package dev.braid.cli.run;
 import dev.braid.cli.input.Batch;
 import dev.braid.cli.input.DerivedSource;
 import dev.braid.cli.input.Grouping;
-import dev.braid.cli.input.Line;
-import dev.braid.cli.input.LineSource;
+import dev.braid.cli.input.Job;
+import dev.braid.cli.input.JobSource;
 import dev.braid.cli.report.LoggedBatches;
 import dev.braid.cli.template.JobCommand;
 import java.util.ArrayList;
@@ -47,11 +47,11 @@ final class BatchSource extends DerivedSource {
     private volatile boolean isClosed;
 
     // Used by the thread that takes lines.
-    private final List<Line> pending = new ArrayList<>();
+    private final List<Job> pending = new ArrayList<>();
     private int share;
     private int jobsLeftInRound;
 
-    BatchSource(LineSource source, Grouping grouping, JobCommand command, ArgumentLimit limit, IntSupplier slots, LoggedBatches logged) {
+    BatchSource(JobSource source, Grouping grouping, JobCommand command, ArgumentLimit limit, IntSupplier slots, LoggedBatches logged) {
         super(source);
         this.grouping = grouping;
         this.command = command;
@@ -61,11 +61,11 @@ final class BatchSource extends DerivedSource {
     }
 
     @Override
-    public @Nullable Line next() {
+    public @Nullable Job next() {
         if (!hasInput(0)) {
             return null;
         }
-        Line job = logged.spanAt(progress.jobs() + 1, progress.inputs() + 1).map(this::restore).orElseGet(this::create);
+        Job job = logged.spanAt(progress.jobs() + 1, progress.inputs() + 1).map(this::restore).orElseGet(this::create);
         if (!isClosed) {
             logged.verify(job);
         }
@@ -76,12 +76,12 @@ final class BatchSource extends DerivedSource {
     }
 
     /** The sizes of the jobs in a gap of the log are unknown, but any sizes will do as long as they fill it. */
-    private Line restore(LoggedBatches.Span span) {
+    private Job restore(LoggedBatches.Span span) {
         int count = read(Math.ceilDiv(span.inputs(), span.jobs()));
         return span.jobs() == 1 || grouping.size() <= MAX_TUPLE_SIZE ? job(count) : shrinkToFit(count, limit.relaxed());
     }
 
-    private Line create() {
+    private Job create() {
         if (grouping.size() <= MAX_TUPLE_SIZE) {
             return job(read(grouping.size()));
         }
@@ -97,7 +97,7 @@ final class BatchSource extends DerivedSource {
     private int evenShare(int capacity) {
         if (jobsLeftInRound == 0) {
             int width = slots.getAsInt();
-            long remaining = source.lineCount() - progress.inputs();
+            long remaining = source.jobCount() - progress.inputs();
             long minJobs = Math.ceilDiv(remaining, capacity);
             int started = minJobs > width ? (int) (progress.jobs() % width) : 0; // before the number of inputs was known
             long jobs = Math.max(1, Math.ceilDiv(minJobs + started, width)) * width - started;
@@ -121,7 +121,7 @@ final class BatchSource extends DerivedSource {
     private int readWithin(long maxBytes) {
         int count = 0;
         for (long bytes = 0; count < grouping.size() && hasInput(count); count++) {
-            Line input = pending.get(count);
+            Job input = pending.get(count);
             bytes += input.content().latin1().length() + 1;
             if (bytes > maxBytes || !input.problem().isEmpty()) {
                 break;
@@ -134,7 +134,7 @@ final class BatchSource extends DerivedSource {
         if (index < pending.size()) {
             return true;
         }
-        Line input = source.next();
+        Job input = source.next();
         return input != null && pending.add(input);
     }
 
@@ -142,14 +142,14 @@ final class BatchSource extends DerivedSource {
      * Measures the real command, because placeholders can repeat an input and add any amount of text to it. A small sample comes first, so
      * that no command is built that is many times too large.
      */
-    private Line shrinkToFit(int wanted, ArgumentLimit perJob) {
+    private Job shrinkToFit(int wanted, ArgumentLimit perJob) {
         int count = wanted;
         if (wanted > SAMPLE_SIZE) {
             double usagePerInput = (usage(job(SAMPLE_SIZE), perJob) - usage(job(1), perJob)) / (SAMPLE_SIZE - 1);
             count = (int) Math.clamp(2 / usagePerInput, SAMPLE_SIZE, wanted);
         }
         while (true) {
-            Line job = job(count);
+            Job job = job(count);
             double usage = usage(job, perJob);
             if (usage <= 1 || count == 1) {
                 return job;
@@ -158,25 +158,25 @@ final class BatchSource extends DerivedSource {
         }
     }
 
-    private double usage(Line job, ArgumentLimit perJob) {
+    private double usage(Job job, ArgumentLimit perJob) {
         return perJob.usage(command.formFor(job, 1), job);
     }
 
-    private Line job(int count) {
+    private Job job(int count) {
         return Batch.toJob(progress.jobs() + 1, pending.subList(0, count), progress.inputs() + 1, grouping);
     }
 
     /** Returns a lower bound unless all inputs have been taken, because the size limit may require more jobs. */
     @Override
-    public long lineCount() {
+    public long jobCount() {
         Progress seen = progress;
-        return seen.jobs() + Math.ceilDiv(Math.max(0, source.lineCount() - seen.inputs()), grouping.size());
+        return seen.jobs() + Math.ceilDiv(Math.max(0, source.jobCount() - seen.inputs()), grouping.size());
     }
 
     /** With a fixed job size, the count is reported as final early, for the progress display; the size limit rarely changes it. */
     @Override
     public boolean isCountFinal() {
-        return source.isCountFinal() && (grouping.size() != Grouping.AS_MANY_AS_FIT || progress.inputs() >= source.lineCount());
+        return source.isCountFinal() && (grouping.size() != Grouping.AS_MANY_AS_FIT || progress.inputs() >= source.jobCount());
     }
 
     @Override

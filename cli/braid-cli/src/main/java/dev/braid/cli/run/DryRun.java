@@ -3,7 +3,7 @@ package dev.braid.cli.run;
 import dev.braid.cli.console.ExitStatus;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.input.InputException;
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.output.OutputException;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.template.JobCommand;
@@ -28,12 +28,12 @@ final class DryRun {
         int status = ExitStatus.OK;
         try (input) {
             while (input.hasNext()) {
-                Line line = input.next();
-                line.standardInput().release();
-                if (line.problem().isEmpty()) {
-                    screen.write((out, err) -> print(line, out));
+                Job job = input.next();
+                job.standardInput().release();
+                if (job.problem().isEmpty()) {
+                    screen.write((out, err) -> print(job, out));
                 } else {
-                    screen.printError("braid run: " + line + ": " + line.problem());
+                    screen.printError("braid run: " + job + ": " + job.problem());
                     status = ExitStatus.FAILED;
                 }
             }
@@ -51,8 +51,8 @@ final class DryRun {
     }
 
     /** Assigns slots as if all tasks took the same time. */
-    private void print(Line line, OutputStream out) throws IOException {
-        int slot = (int) ((line.number() - 1) % jobs) + 1;
-        out.write((command.formFor(line, slot).commandLine(line, slot) + "\n").getBytes(StandardCharsets.UTF_8));
+    private void print(Job job, OutputStream out) throws IOException {
+        int slot = (int) ((job.number() - 1) % jobs) + 1;
+        out.write((command.formFor(job, slot).commandLine(job, slot) + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -5,7 +5,7 @@ import dev.braid.FanOut;
 import dev.braid.Retry;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.input.InputException;
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.input.StandardInput;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.plan.Delivery;
@@ -16,8 +16,8 @@ import dev.braid.cli.plan.RunOptions.Pace;
 import dev.braid.cli.report.Report;
 import dev.braid.cli.report.Tally;
 import dev.braid.cli.run.MachineGate.GatedResult;
-import dev.braid.cli.task.LineOutcome;
-import dev.braid.cli.task.LineRunner;
+import dev.braid.cli.task.JobOutcome;
+import dev.braid.cli.task.JobRunner;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.cli.template.CommandForm;
 import dev.braid.cli.trace.Trace;
@@ -52,7 +52,7 @@ final class FanOutRun {
     private final JobLimit jobs;
     private final CancellableContext context;
     private final Input input;
-    private final LineRunner runner;
+    private final JobRunner runner;
     private final Report report;
     private final RecordFiles files;
     private final Tally tally;
@@ -66,7 +66,7 @@ final class FanOutRun {
     private final NavigableSet<Long> queue = new ConcurrentSkipListSet<>();
 
     /** Lines taken from the input and not yet started, by number. */
-    private final ConcurrentNavigableMap<Long, Line> claimed = new ConcurrentSkipListMap<>();
+    private final ConcurrentNavigableMap<Long, Job> claimed = new ConcurrentSkipListMap<>();
 
     /** The standard inputs that another attempt may still read, by line number. */
     private final Map<Long, StandardInput> inputs = new ConcurrentHashMap<>();
@@ -75,7 +75,7 @@ final class FanOutRun {
 
     /** @param context all tasks run in it; failures cancel it */
     FanOutRun(
-            RunOptions options, JobLimit jobs, CancellableContext context, Input input, LineRunner runner, MachineGate gate,
+            RunOptions options, JobLimit jobs, CancellableContext context, Input input, JobRunner runner, MachineGate gate,
             Report report, RecordFiles files, Tally tally, Screen screen, Trace trace) {
         this.options = options;
         this.pace = options.pace();
@@ -103,9 +103,9 @@ final class FanOutRun {
         try {
             context.run(() -> {
                 if (isOrdered()) {
-                    policy.collect(lines(), this::runAttempt, Collector.of(() -> this, FanOutRun::print, (a, b) -> a));
+                    policy.collect(jobs(), this::runAttempt, Collector.of(() -> this, FanOutRun::print, (a, b) -> a));
                 } else {
-                    try (Stream<Optional<TaskResult>> attempts = policy.stream(lines(), this::runAttempt)) {
+                    try (Stream<Optional<TaskResult>> attempts = policy.stream(jobs(), this::runAttempt)) {
                         attempts.forEach(this::print);
                     }
                 }
@@ -142,13 +142,13 @@ final class FanOutRun {
         boolean isStopped = attemptCounter.isToRetry(result) && !gate.awaitRoom();
         boolean isRetried = !isStopped && attemptCounter.shouldRetry(result);
         if (!isRetried) {
-            releaseInput(result.line());
+            releaseInput(result.job());
         }
         return isRetried;
     }
 
-    private void releaseInput(Line line) {
-        StandardInput unused = inputs.remove(line.number());
+    private void releaseInput(Job job) {
+        StandardInput unused = inputs.remove(job.number());
         if (unused != null) {
             unused.release();
         }
@@ -169,8 +169,8 @@ final class FanOutRun {
     }
 
     /** Returns the result of a line that has ended and was not printed. */
-    Optional<TaskResult> unprintedResult(Line line) {
-        return unprinted.get(line);
+    Optional<TaskResult> unprintedResult(Job job) {
+        return unprinted.get(job);
     }
 
     /** Returns whether a result still has text for standard output. */
@@ -178,7 +178,7 @@ final class FanOutRun {
         return unprinted.all().stream().anyMatch(result -> result.output().hasPendingOutput());
     }
 
-    private Iterator<Line> lines() {
+    private Iterator<Job> jobs() {
         return new Iterator<>() {
             @Override
             public boolean hasNext() {
@@ -197,54 +197,54 @@ final class FanOutRun {
             }
 
             @Override
-            public Line next() {
-                Line line = input.next();
+            public Job next() {
+                Job job = input.next();
                 jobs.onTaken();
                 if (isOrdered()) {
-                    queue.add(line.number());
+                    queue.add(job.number());
                 }
-                claimed.put(line.number(), line);
-                inputs.put(line.number(), line.standardInput());
-                return line;
+                claimed.put(job.number(), job);
+                inputs.put(job.number(), job.standardInput());
+                return job;
             }
         };
     }
 
     /** Makes one attempt at a line. Returns the previous attempt's result, or empty, if nothing may be started any more. */
-    private Optional<TaskResult> runAttempt(Line lineWithInput) throws InterruptedException {
-        Line line = lineWithInput.withoutInput(); // thousands of results may wait for an earlier line
-        Optional<TaskResult> done = files.unprintedResult(line);
+    private Optional<TaskResult> runAttempt(Job jobWithInput) throws InterruptedException {
+        Job job = jobWithInput.withoutInput(); // thousands of results may wait for an earlier line
+        Optional<TaskResult> done = files.unprintedResult(job);
         if (done.isPresent()) {
-            releaseInput(line);
-            claimed.remove(line.number());
-            queue.add(line.number());
+            releaseInput(job);
+            claimed.remove(job.number());
+            queue.add(job.number());
             unprinted.add(done.get());
             tally.countStarted();
-            tally.countEnded(line, done.get().outcome(), "");
+            tally.countEnded(job, done.get().outcome(), "");
             return done;
         }
-        Optional<TaskResult> earlier = unprinted.get(line);
+        Optional<TaskResult> earlier = unprinted.get(job);
         // The count comes before the check of the limit: a thread that reaches the limit and then counts no running task knows that none
         // will start.
-        earlier.ifPresentOrElse(last -> tally.uncountEnded(line, last.outcome(), last.member()), tally::countStarted);
+        earlier.ifPresentOrElse(last -> tally.uncountEnded(job, last.outcome(), last.member()), tally::countStarted);
         if (limit.isReached()) {
-            earlier.ifPresentOrElse(last -> tally.countEnded(line, last.outcome(), last.member()), tally::uncountStarted);
+            earlier.ifPresentOrElse(last -> tally.countEnded(job, last.outcome(), last.member()), tally::uncountStarted);
             endIfIdle();
             return earlier;
         }
-        claimed.remove(line.number());
-        unprinted.remove(line).ifPresent(last -> last.output().close());
-        GatedResult ended = runTask(line, lineWithInput);
+        claimed.remove(job.number());
+        unprinted.remove(job).ifPresent(last -> last.output().close());
+        GatedResult ended = runTask(job, jobWithInput);
         TaskResult result = ended.result();
         if (!attemptCounter.isToRetry(result)) {
-            releaseInput(line);
+            releaseInput(job);
             result = enqueue(result);
         }
         unprinted.add(result);
-        if (result.outcome() == LineOutcome.OK) {
-            limit.recordEnd(line, Event.SUCCESS);
+        if (result.outcome() == JobOutcome.OK) {
+            limit.recordEnd(job, Event.SUCCESS);
         }
-        if (result.outcome() == LineOutcome.CANCELLED && !ended.isPostponed()) {
+        if (result.outcome() == JobOutcome.CANCELLED && !ended.isPostponed()) {
             new CountDownLatch(1).await(); // its interrupt, sent or on its way, marks the task as cancelled
         }
         if (result.output().hasPendingOutput()) {
@@ -268,44 +268,44 @@ final class FanOutRun {
 
     /** Puts a finished line into the queue. If it has to wait there, it is logged now, and the returned result has its output in files. */
     private TaskResult enqueue(TaskResult result) {
-        long number = result.line().number();
+        long number = result.job().number();
         queue.add(number);
         boolean isNext = queue.first() == number && (isOrdered() || queue.last() == number);
         return isNext ? result : files.logWaiting(result);
     }
 
-    private GatedResult runTask(Line line, Line lineWithInput) throws InterruptedException {
-        LineOutcome outcome = LineOutcome.CANCELLED;
+    private GatedResult runTask(Job job, Job jobWithInput) throws InterruptedException {
+        JobOutcome outcome = JobOutcome.CANCELLED;
         String member = "";
         try {
-            GatedResult ended = gate.run(() -> runner.run(lineWithInput, attemptCounter.attemptNumber(line), new Listener(line)));
+            GatedResult ended = gate.run(() -> runner.run(jobWithInput, attemptCounter.attemptNumber(job), new Listener(job)));
             outcome = ended.result().outcome();
             member = ended.result().member();
             return ended;
         } finally {
-            tally.countEnded(line, outcome, member);
+            tally.countEnded(job, outcome, member);
         }
     }
 
     /** Receives the events of one attempt. */
-    private final class Listener implements LineRunner.Listener {
+    private final class Listener implements JobRunner.Listener {
 
-        private final Line line;
+        private final Job job;
 
-        Listener(Line line) {
-            this.line = line;
+        Listener(Job job) {
+            this.job = job;
         }
 
         @Override
         public void onStart(CommandForm form, int slot) {
             if (options.output().isVerbose()) {
-                screen.printError(form.commandLine(line, slot));
+                screen.printError(form.commandLine(job, slot));
             }
         }
 
         @Override
         public void onFailure() {
-            attemptCounter.recordFailure(line);
+            attemptCounter.recordFailure(job);
         }
     }
 
@@ -318,19 +318,19 @@ final class FanOutRun {
 
     private void printResult(TaskResult ended) {
         TaskResult result = attemptCounter.isToRetry(ended) ? cancel(ended) : ended;
-        unprinted.remove(result.line());
+        unprinted.remove(result.job());
         try (var output = result.output()) {
             output.printOutput(result, screen);
             output.printErrorOutput(result, screen);
             files.logPrinted(result);
         }
-        queue.remove(result.line().number());
+        queue.remove(result.job().number());
     }
 
     /** Returns the result of a line that was to run again when the run was stopped. */
     private TaskResult cancel(TaskResult last) {
-        tally.uncountEnded(last.line(), last.outcome(), last.member());
-        tally.countEnded(last.line(), LineOutcome.CANCELLED, last.member());
+        tally.uncountEnded(last.job(), last.outcome(), last.member());
+        tally.countEnded(last.job(), JobOutcome.CANCELLED, last.member());
         return last.cancelled();
     }
 

@@ -2,7 +2,7 @@ package dev.braid.cli.run;
 
 import dev.braid.CancellableContext;
 import dev.braid.cli.input.Input;
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.plan.HaltPolicy;
 import dev.braid.cli.plan.HaltPolicy.Event;
 import java.util.Optional;
@@ -20,10 +20,10 @@ final class HaltLimit {
 
     // Guarded by this.
     private long count;
-    private @Nullable Line lastLine;
+    private @Nullable Job lastJob;
 
     /** The line that reached the threshold, and the number of counted lines at that moment. */
-    private @Nullable Line decisiveLine;
+    private @Nullable Job decisiveJob;
 
     private long countAtLimit;
 
@@ -35,8 +35,8 @@ final class HaltLimit {
     }
 
     /** Counts a line that has ended and will not be retried, if the policy is about such lines. */
-    void recordEnd(Line line, Event event) {
-        if (halt.event().includes(event) && countAndTest(line)) {
+    void recordEnd(Job job, Event event) {
+        if (halt.event().includes(event) && countAndTest(job)) {
             stopRun();
         }
     }
@@ -48,17 +48,17 @@ final class HaltLimit {
         }
     }
 
-    /** Counts {@code line} unless it is null. Returns true for the one call that reaches the threshold. */
-    private synchronized boolean countAndTest(@Nullable Line line) {
-        if (line != null) {
+    /** Counts {@code job} unless it is null. Returns true for the one call that reaches the threshold. */
+    private synchronized boolean countAndTest(@Nullable Job job) {
+        if (job != null) {
             count++;
-            lastLine = line;
+            lastJob = job;
         }
-        boolean isNew = halt.effect() != HaltPolicy.Effect.NEVER && decisiveLine == null && lastLine != null && (halt.isPercentage()
-                ? input.isCountFinal() && count * 100 >= halt.threshold() * input.lineCount()
+        boolean isNew = halt.effect() != HaltPolicy.Effect.NEVER && decisiveJob == null && lastJob != null && (halt.isPercentage()
+                ? input.isCountFinal() && count * 100 >= halt.threshold() * input.jobCount()
                 : count >= halt.threshold());
         if (isNew) {
-            decisiveLine = lastLine;
+            decisiveJob = lastJob;
             countAtLimit = count;
         }
         return isNew;
@@ -73,12 +73,12 @@ final class HaltLimit {
 
     /** Returns whether the threshold was reached. Nothing is started afterwards. */
     boolean isReached() {
-        return decisiveLine().isPresent();
+        return decisiveJob().isPresent();
     }
 
     /** Returns whether the threshold was reached and running tasks were cancelled. */
     boolean hasEndedRun() {
-        return halt.effect() == HaltPolicy.Effect.NOW && decisiveLine().isPresent();
+        return halt.effect() == HaltPolicy.Effect.NOW && decisiveJob().isPresent();
     }
 
     /** Returns whether the run has succeeded by reaching the threshold, whatever failed before. */
@@ -92,17 +92,17 @@ final class HaltLimit {
     }
 
     /** Returns the line that reached the threshold, as a continuation of {@link #describeCount}. */
-    synchronized String describeDecisiveLine() {
-        return decisiveLine == null ? "" : (countAtLimit == 1 ? ", " : ", most recently ") + decisiveLine.toShortString();
+    synchronized String describeDecisiveJob() {
+        return decisiveJob == null ? "" : (countAtLimit == 1 ? ", " : ", most recently ") + decisiveJob.toShortString();
     }
 
     /** Returns the failed line that reached the threshold, if the policy is about failures. */
-    Optional<Line> decisiveFailure() {
-        return decisiveLine().filter(_ -> halt.event() == Event.FAIL);
+    Optional<Job> decisiveFailure() {
+        return decisiveJob().filter(_ -> halt.event() == Event.FAIL);
     }
 
     /** Returns the line that reached the threshold; empty if it was not reached. */
-    private synchronized Optional<Line> decisiveLine() {
-        return Optional.ofNullable(decisiveLine);
+    private synchronized Optional<Job> decisiveJob() {
+        return Optional.ofNullable(decisiveJob);
     }
 }

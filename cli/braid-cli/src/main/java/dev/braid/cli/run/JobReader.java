@@ -7,8 +7,8 @@ import dev.braid.cli.input.GapCheck;
 import dev.braid.cli.input.Grouping;
 import dev.braid.cli.input.Input;
 import dev.braid.cli.input.InputException;
-import dev.braid.cli.input.Line;
-import dev.braid.cli.input.LineSource;
+import dev.braid.cli.input.Job;
+import dev.braid.cli.input.JobSource;
 import dev.braid.cli.input.MappedSource;
 import dev.braid.cli.input.WordSource;
 import dev.braid.cli.plan.HaltPolicy.Event;
@@ -29,7 +29,7 @@ final class JobReader {
     private final Grouping grouping;
     private final JobCommand command;
     private final RecordFiles files;
-    private final LineSource inputs;
+    private final JobSource inputs;
 
     /** The inputs of the jobs that an earlier run has done; written by the thread that takes lines. */
     private final AtomicLong doneInputs = new AtomicLong();
@@ -43,11 +43,11 @@ final class JobReader {
         this.grouping = options.sources().grouping();
         this.command = command;
         this.files = files;
-        LineSource lines = options.sources().open(console, warn);
+        JobSource lines = options.sources().open(console, warn);
         this.inputs = options.sources().blocks().isPresent() ? lines : readInputs(lines, warn);
     }
 
-    private LineSource readInputs(LineSource lines, Consumer<String> warn) {
+    private JobSource readInputs(JobSource lines, Consumer<String> warn) {
         if (grouping.splitting() != Grouping.Splitting.NONE) {
             return new WordSource(lines, grouping.splitting());
         }
@@ -63,7 +63,7 @@ final class JobReader {
 
     /** Returns the jobs that an earlier run has not done. Must be called only once. */
     Input jobs(List<Bytes> arguments, ArgumentLimit limit, IntSupplier slots) throws UsageException {
-        LineSource all = grouping.formsBatches() ? new BatchSource(inputs, grouping, command, limit, slots, files.loggedBatches()) : inputs;
+        JobSource all = grouping.formsBatches() ? new BatchSource(inputs, grouping, command, limit, slots, files.loggedBatches()) : inputs;
         boolean hasBlocks = options.sources().blocks().isPresent();
         // Reading the second job before starting the first stops the run before a shared file is overwritten. Blocks are an exception,
         // because the second one may not fit in memory until the first job has finished.
@@ -73,7 +73,7 @@ final class JobReader {
         return new Input(jobs, this::isDone);
     }
 
-    private Line check(Line job) {
+    private Job check(Job job) {
         if (sharedOutput.isPresent()) {
             String remedy = grouping.size() == Grouping.AS_MANY_AS_FIT && options.pace().jobs() == 1
                     ? "the list is too long for one job, so let the program read it, as with tar -T or sort --files0-from"
@@ -85,7 +85,7 @@ final class JobReader {
         return command.checkText(options.output().tagString(), command.check(job));
     }
 
-    private boolean isDone(Line job) {
+    private boolean isDone(Job job) {
         boolean isDone = files.isDone(job) && files.unprintedResult(job).isEmpty();
         doneInputs.addAndGet(isDone ? job.inputCount() : 0);
         return isDone;
@@ -94,6 +94,6 @@ final class JobReader {
     /** Returns how many inputs this run has to process, as far as they have been read. */
     TaskTotal inputTotal() {
         boolean isFinal = inputs.isCountFinal(); // read first, because the count is complete by then
-        return new TaskTotal(inputs.lineCount() - doneInputs.get(), isFinal);
+        return new TaskTotal(inputs.jobCount() - doneInputs.get(), isFinal);
     }
 }

@@ -4,7 +4,7 @@ import dev.braid.CancellableContext;
 import dev.braid.Context;
 import dev.braid.cli.os.MachineStatus;
 import dev.braid.cli.plan.MachineRoom;
-import dev.braid.cli.task.LineOutcome;
+import dev.braid.cli.task.JobOutcome;
 import dev.braid.cli.task.TaskResult;
 import java.time.Duration;
 import java.util.Deque;
@@ -89,9 +89,9 @@ final class MachineGate {
         running.addLast(context);
         try {
             TaskResult result = context.call(process::get);
-            boolean isPostponed = result.outcome() == LineOutcome.CANCELLED && context.cause().orElse(null) instanceof ShortageException;
+            boolean isPostponed = result.outcome() == JobOutcome.CANCELLED && context.cause().orElse(null) instanceof ShortageException;
             if (isPostponed) {
-                messages.accept(result.line() + " was terminated because memory is low, and will be rerun later");
+                messages.accept(result.job() + " was terminated because memory is low, and will be rerun later");
             }
             return new GatedResult(result, isPostponed);
         } finally {

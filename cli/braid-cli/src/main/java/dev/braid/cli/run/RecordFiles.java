@@ -1,8 +1,8 @@
 package dev.braid.cli.run;
 
 import dev.braid.cli.console.UsageException;
-import dev.braid.cli.input.Line;
-import dev.braid.cli.input.LineSource;
+import dev.braid.cli.input.Job;
+import dev.braid.cli.input.JobSource;
 import dev.braid.cli.os.FdFile;
 import dev.braid.cli.os.FileIdentity;
 import dev.braid.cli.os.FileStatus;
@@ -23,7 +23,7 @@ import dev.braid.cli.report.LoggedBatches;
 import dev.braid.cli.report.Report;
 import dev.braid.cli.report.StoringReport;
 import dev.braid.cli.report.WaitingOutputs;
-import dev.braid.cli.task.LineOutcome;
+import dev.braid.cli.task.JobOutcome;
 import dev.braid.cli.task.TaskResult;
 import dev.braid.cli.template.JobCommand;
 import dev.braid.cli.text.Bytes;
@@ -137,7 +137,7 @@ final class RecordFiles implements AutoCloseable {
      * @param arguments the command line
      * @throws UsageException if the earlier run had other blocks; {@code source} is then closed
      */
-    LineSource verified(LineSource source, List<Bytes> arguments) throws UsageException {
+    JobSource verified(JobSource source, List<Bytes> arguments) throws UsageException {
         if (target.isEmpty()) {
             return source;
         }
@@ -156,14 +156,14 @@ final class RecordFiles implements AutoCloseable {
     }
 
     /** Returns whether an earlier run has done a line, and warns if that was another line. Must be called by one thread at a time. */
-    boolean isDone(Line line) {
-        if (!earlier.isDone(line.number())) {
+    boolean isDone(Job job) {
+        if (!earlier.isDone(job.number())) {
             return false;
         }
-        if (blocks.isEmpty() && line.batch().isEmpty()) {
-            earlier.compare(line, command.formFor(line, 1), message -> screen.printError("braid run: " + message));
+        if (blocks.isEmpty() && job.batch().isEmpty()) {
+            earlier.compare(job, command.formFor(job, 1), message -> screen.printError("braid run: " + message));
         }
-        if (earlier.hasFailed(line.number())) {
+        if (earlier.hasFailed(job.number())) {
             skippedFailures.incrementAndGet();
         }
         return true;
@@ -179,13 +179,13 @@ final class RecordFiles implements AutoCloseable {
     }
 
     /** Returns the result of a line that an earlier run has done and not printed; empty if the line must run. */
-    Optional<TaskResult> unprintedResult(Line line) {
-        if (!earlier.isDone(line.number())) {
+    Optional<TaskResult> unprintedResult(Job job) {
+        if (!earlier.isDone(job.number())) {
             return Optional.empty();
         }
-        LineOutcome outcome = earlier.hasFailed(line.number()) ? LineOutcome.FAILED : LineOutcome.OK;
-        return waiting.flatMap(outputs -> outputs.leftBy(line.number()))
-                .map(output -> TaskResult.ofEarlierRun(line, command.formFor(line, 1), outcome, output));
+        JobOutcome outcome = earlier.hasFailed(job.number()) ? JobOutcome.FAILED : JobOutcome.OK;
+        return waiting.flatMap(outputs -> outputs.leftBy(job.number()))
+                .map(output -> TaskResult.ofEarlierRun(job, command.formFor(job, 1), outcome, output));
     }
 
     /** Opens the job log. Empties the file, and deletes outputs that wait beside it, unless this run resumes or appends. */
@@ -243,7 +243,7 @@ final class RecordFiles implements AutoCloseable {
     }
 
     private void append(TaskResult result) {
-        Optional<BlockNote> note = blocks.flatMap(source -> source.takeNote(result.line()));
+        Optional<BlockNote> note = blocks.flatMap(source -> source.takeNote(result.job()));
         if (!isLeftForResume(result)) {
             log.ifPresent(entries -> entries.append(result, note));
         }
@@ -251,7 +251,7 @@ final class RecordFiles implements AutoCloseable {
 
     /** Returns whether a job is omitted from the log for lack of a verdict, so that {@code --resume} runs it. */
     boolean isLeftForResume(TaskResult result) {
-        return log.isPresent() && !result.hasVerdict() && !hasPrintedLive(result) && !hasUnrelatedEntry(result.line());
+        return log.isPresent() && !result.hasVerdict() && !hasPrintedLive(result) && !hasUnrelatedEntry(result.job());
     }
 
     /** Returns whether running a job again would duplicate output. */
@@ -263,7 +263,7 @@ final class RecordFiles implements AutoCloseable {
     }
 
     /** Returns whether {@code +FILE} has another run's entry with this job number, which would count for the job unless superseded. */
-    private synchronized boolean hasUnrelatedEntry(Line line) {
+    private synchronized boolean hasUnrelatedEntry(Job job) {
         LogTarget file = target.orElseThrow();
         if (file.mode() != LogTarget.Mode.APPEND || isResumed() || lock.isEmpty()) {
             return false;
@@ -272,7 +272,7 @@ final class RecordFiles implements AutoCloseable {
             if (unrelated == null) {
                 unrelated = EarlierRun.read(file.name(), Failures.SKIP);
             }
-            return unrelated.isDone(line.number());
+            return unrelated.isDone(job.number());
         } catch (IOException e) {
             return true; // a resumed run reports a logged failure, but would skip a stale success silently
         }

@@ -1,6 +1,6 @@
 package dev.braid.cli.run;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.task.TaskResult;
 import java.util.Collection;
 import java.util.Optional;
@@ -26,19 +26,19 @@ final class ResultBuffer {
     private long bytes;
 
     void add(TaskResult result) {
-        results.put(result.line().number(), result);
+        results.put(result.job().number(), result);
         addBytes(result.memoryBytes());
     }
 
     /** Removes and returns the result of a line; empty if there is none. */
-    Optional<TaskResult> remove(Line line) {
-        Optional<TaskResult> removed = Optional.ofNullable(results.remove(line.number()));
+    Optional<TaskResult> remove(Job job) {
+        Optional<TaskResult> removed = Optional.ofNullable(results.remove(job.number()));
         removed.ifPresent(result -> addBytes(-result.memoryBytes()));
         return removed;
     }
 
-    Optional<TaskResult> get(Line line) {
-        return Optional.ofNullable(results.get(line.number()));
+    Optional<TaskResult> get(Job job) {
+        return Optional.ofNullable(results.get(job.number()));
     }
 
     private void addBytes(long change) {

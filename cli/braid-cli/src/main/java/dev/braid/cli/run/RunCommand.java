@@ -34,7 +34,7 @@ import dev.braid.cli.report.Summary;
 import dev.braid.cli.report.Tags;
 import dev.braid.cli.report.Tally;
 import dev.braid.cli.report.TextReport;
-import dev.braid.cli.task.LineRunner;
+import dev.braid.cli.task.JobRunner;
 import dev.braid.cli.task.LocalProcessRunner;
 import dev.braid.cli.task.ProcessRunner;
 import dev.braid.cli.template.JobCommand;
@@ -161,7 +161,7 @@ public final class RunCommand {
                     .ifPresent(progress -> progress.countInputs(tally::endedInputs, reader::inputTotal));
             views.open(options.views(), canceller);
             files.openJobLog(); // last, because this empties the file
-            return runLines(command, input, runner, report, files, canceller);
+            return runJobs(command, input, runner, report, files, canceller);
         }
     }
 
@@ -176,11 +176,11 @@ public final class RunCommand {
                         message -> screen.printError("braid run: " + message), views::ranAt);
     }
 
-    private int runLines(
+    private int runJobs(
             JobCommand command, Input input, ProcessRunner processRunner, Report report, RecordFiles files, RunCanceller canceller) {
         Trace trace = views.record(
                 TraceLoader.load(name -> console.variable(name).text(), arguments.stream().map(Bytes::text).toList(), console::printError), input);
-        LineRunner runner = new LineRunner(command, processRunner, trace, report::open);
+        JobRunner runner = new JobRunner(command, processRunner, trace, report::open);
         Context context = options.limits().run().map(canceller.context()::withTimeout).orElse(canceller.context());
         JobLimit jobs = jobLimit(processRunner);
         MachineGate gate = new MachineGate(options.pace().room(), console.machine(), message -> screen.printError("braid run: " + message));
@@ -305,7 +305,7 @@ public final class RunCommand {
         files.warnOfSkippedFailures();
         String stop = result.reason() + result.detail();
         if (options.halt().isDefault() && result.decisiveFailure().isPresent()) {
-            screen.printError(summary.stoppedByDefault(stop, duration, result.decisiveFailure().get().line()));
+            screen.printError(summary.stoppedByDefault(stop, duration, result.decisiveFailure().get().job()));
         } else if (result.exitStatus() != ExitStatus.OK && !stop.isEmpty()) {
             screen.printError(summary.stopped(stop, duration));
         } else if (result.exitStatus() != ExitStatus.OK || isSummaryWanted()) {

@@ -31,13 +31,13 @@ record RunResult(int exitStatus, End end, String reason, String detail, Optional
     /** Returns the result after a limit that kept further lines from starting. */
     static RunResult halted(int exitStatus, HaltLimit limit) {
         String reason = "no more jobs started after " + limit.describeCount();
-        return new RunResult(exitStatus, End.COMPLETED, reason, limit.describeDecisiveLine(), Optional.empty());
+        return new RunResult(exitStatus, End.COMPLETED, reason, limit.describeDecisiveJob(), Optional.empty());
     }
 
     /** Returns the result after a limit that ended the running tasks. */
     static RunResult stopped(int exitStatus, HaltLimit limit, Optional<TaskResult> decisiveFailure) {
         End end = exitStatus == ExitStatus.OK ? End.SATISFIED : End.FAILED;
-        return new RunResult(exitStatus, end, "stopped at " + limit.describeCount(), limit.describeDecisiveLine(), decisiveFailure);
+        return new RunResult(exitStatus, end, "stopped at " + limit.describeCount(), limit.describeDecisiveJob(), decisiveFailure);
     }
 
     /** Returns the result for an output failure that a timed-out task threw; rethrows {@code timeout} if it has none. */

@@ -119,7 +119,7 @@ final class RunViews implements AutoCloseable {
         if (views.isEmpty()) {
             return trace;
         }
-        var recording = new RecordingTrace(trace, views, () -> new TaskTotal(input.lineCount(), input.isCountFinal()));
+        var recording = new RecordingTrace(trace, views, () -> new TaskTotal(input.jobCount(), input.isCountFinal()));
         recorded = Optional.of(recording);
         return recording;
     }

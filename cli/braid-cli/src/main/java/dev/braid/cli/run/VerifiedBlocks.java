@@ -4,8 +4,8 @@ import dev.braid.cli.console.UsageException;
 import dev.braid.cli.input.DerivedSource;
 import dev.braid.cli.input.FilePartSource;
 import dev.braid.cli.input.InputException;
-import dev.braid.cli.input.Line;
-import dev.braid.cli.input.LineSource;
+import dev.braid.cli.input.Job;
+import dev.braid.cli.input.JobSource;
 import dev.braid.cli.output.Screen;
 import dev.braid.cli.plan.BlockLayout;
 import dev.braid.cli.report.BlockNote;
@@ -39,7 +39,7 @@ final class VerifiedBlocks extends DerivedSource {
     private boolean hasAllSizes = true;
     private boolean hasWarned;
 
-    private VerifiedBlocks(LineSource source, BlockLayout layout, EarlierRun earlier, Screen screen) {
+    private VerifiedBlocks(JobSource source, BlockLayout layout, EarlierRun earlier, Screen screen) {
         super(source);
         this.options = layout.describe(source);
         this.earlier = earlier;
@@ -52,9 +52,9 @@ final class VerifiedBlocks extends DerivedSource {
      *
      * @throws UsageException if the earlier run had other blocks
      */
-    static VerifiedBlocks of(LineSource source, BlockLayout layout, EarlierRun earlier, Screen screen) throws UsageException {
+    static VerifiedBlocks of(JobSource source, BlockLayout layout, EarlierRun earlier, Screen screen) throws UsageException {
         OptionalLong loggedSize = BlockLayout.partSizeIn(earlier.blocks().options().orElse(""));
-        LineSource resized = layout.isRelative() && loggedSize.isPresent() && source instanceof FilePartSource parts
+        JobSource resized = layout.isRelative() && loggedSize.isPresent() && source instanceof FilePartSource parts
                 ? parts.withPartSize(loggedSize.getAsLong())
                 : source;
         var blocks = new VerifiedBlocks(resized, layout, earlier, screen);
@@ -84,7 +84,7 @@ final class VerifiedBlocks extends DerivedSource {
 
     private void verifyParts(FilePartSource parts, BlockLayout layout) throws UsageException {
         for (long number = 1; number <= logged.lastNumber(); number++) {
-            Line block = parts.next();
+            Job block = parts.next();
             if (block == null) {
                 throw new UsageException(tooFew(number - 1));
             }
@@ -100,11 +100,11 @@ final class VerifiedBlocks extends DerivedSource {
 
     /** @throws InputException if the earlier run had other blocks */
     @Override
-    public @Nullable Line next() {
-        Line block = source.next();
+    public @Nullable Job next() {
+        Job block = source.next();
         if (block == null) {
-            if (source.isCountFinal() && source.lineCount() < logged.lastNumber()) {
-                throw new InputException(tooFew(source.lineCount()));
+            if (source.isCountFinal() && source.jobCount() < logged.lastNumber()) {
+                throw new InputException(tooFew(source.jobCount()));
             }
             return null;
         }
@@ -124,7 +124,7 @@ final class VerifiedBlocks extends DerivedSource {
         return block;
     }
 
-    private BlockNote note(Line block) {
+    private BlockNote note(Job block) {
         try {
             return source instanceof FilePartSource parts
                     ? BlockNote.ofPart(block, parts.fileSize(), options)
@@ -138,12 +138,12 @@ final class VerifiedBlocks extends DerivedSource {
         return "cannot resume: the job log has block " + logged.lastNumber() + ", but this run has only " + count + REMEDY;
     }
 
-    private static String differs(Line block) {
+    private static String differs(Job block) {
         return "cannot resume: block " + block.number() + " (" + block.content() + ") or its input does not match the job log" + REMEDY;
     }
 
     /** Returns the note for the log entry of a block, once. May be called by any thread. */
-    Optional<BlockNote> takeNote(Line block) {
+    Optional<BlockNote> takeNote(Job block) {
         return Optional.ofNullable(notes.remove(block.number()));
     }
 }

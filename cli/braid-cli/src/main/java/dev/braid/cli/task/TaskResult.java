@@ -1,6 +1,6 @@
 package dev.braid.cli.task;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.process.TerminationStatus;
 import dev.braid.cli.template.CommandForm;
 import dev.braid.cli.text.Bytes;
@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param outputBytes the length of the standard output
  */
 public record TaskResult(
-        Line line,
+        Job job,
         CommandForm form,
         int attempt,
         int slot,
         String member,
         Instant start,
         Instant end,
-        LineOutcome outcome,
+        JobOutcome outcome,
         boolean hasVerdict,
         @Nullable TerminationStatus termination,
         String problem,
@@ -39,31 +39,31 @@ public record TaskResult(
     private static final long OWN_BYTES = 1_000L;
 
     /** Returns the result of a line that an earlier run has done, and whose output is printed now. */
-    public static TaskResult ofEarlierRun(Line line, CommandForm form, LineOutcome outcome, FinishedOutput output) {
+    public static TaskResult ofEarlierRun(Job job, CommandForm form, JobOutcome outcome, FinishedOutput output) {
         Instant now = Instant.now();
-        return new TaskResult(line, form, 1, 0, "", now, now, outcome, true, null, "", 0, output);
+        return new TaskResult(job, form, 1, 0, "", now, now, outcome, true, null, "", 0, output);
     }
 
     /** Returns a copy with the same output in another place. */
     public TaskResult withOutput(FinishedOutput other) {
-        return new TaskResult(line, form, attempt, slot, member, start, end, outcome, hasVerdict, termination, problem, outputBytes, other);
+        return new TaskResult(job, form, attempt, slot, member, start, end, outcome, hasVerdict, termination, problem, outputBytes, other);
     }
 
     /** Returns a copy for a line that was to run again when the run was stopped. */
     public TaskResult cancelled() {
         return new TaskResult(
-                line, form, attempt, slot, member, start, end,
-                LineOutcome.CANCELLED, hasVerdict, termination, problem, outputBytes, output);
+                job, form, attempt, slot, member, start, end,
+                JobOutcome.CANCELLED, hasVerdict, termination, problem, outputBytes, output);
     }
 
     /** Returns the command that was run. */
     public List<Bytes> command() {
-        return form.fill(line, slot);
+        return form.fill(job, slot);
     }
 
     /** Returns the command as one line that can be pasted into a shell. */
     public String commandLine() {
-        return form.commandLine(line, slot);
+        return form.commandLine(job, slot);
     }
 
     public Duration duration() {
@@ -77,8 +77,8 @@ public record TaskResult(
 
     /** Returns the approximate memory use, without the output. */
     public long memoryBytes() {
-        long text = line.content().latin1().length();
-        long inputs = line.batch().isEmpty() ? text : 2 * (text + (long) Integer.BYTES * line.arguments().size()); // inputs and columns
+        long text = job.content().latin1().length();
+        long inputs = job.batch().isEmpty() ? text : 2 * (text + (long) Integer.BYTES * job.arguments().size()); // inputs and columns
         return OWN_BYTES + inputs + problem.length();
     }
 }

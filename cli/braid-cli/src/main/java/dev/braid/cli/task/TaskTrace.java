@@ -55,7 +55,7 @@ public final class TaskTrace {
         if (!(out instanceof ExcerptSink output && err instanceof ExcerptSink errors)) {
             return;
         }
-        trace.processEnded(result.outcome() == LineOutcome.OK
+        trace.processEnded(result.outcome() == JobOutcome.OK
                 ? toEndedProcess(result, startedProcess, List.of(), Transcript.NONE)
                 : toEndedProcess(result, startedProcess, lastLines(errors, output), new Transcript(command.get(), errors.text(), output.text())));
     }
@@ -74,7 +74,7 @@ public final class TaskTrace {
             TaskResult result, Optional<StartedProcess> startedProcess, List<String> lastLines, Transcript transcript) {
         Optional<TerminationStatus> termination = result.terminationIfAny();
         return new EndedProcess(
-                result.line().number(),
+                result.job().number(),
                 result.command().stream().map(Bytes::text).toList(),
                 startedProcess,
                 termination.filter(e -> !e.isBySignal()).map(e -> OptionalInt.of(e.exitStatus())).orElse(OptionalInt.empty()),
@@ -84,7 +84,7 @@ public final class TaskTrace {
                 transcript);
     }
 
-    private static Result result(LineOutcome outcome) {
+    private static Result result(JobOutcome outcome) {
         return switch (outcome) {
             case OK -> Result.SUCCESS;
             case FAILED, TIMEOUT -> Result.FAILURE;
@@ -96,10 +96,10 @@ public final class TaskTrace {
         Optional<TerminationStatus> termination = result.terminationIfAny();
         String type = termination.map(e -> e.isBySignal() ? Signal.name(e.signal()) : String.valueOf(e.exitStatus())).orElse("_OTHER");
         String message = termination.map(TerminationStatus::describe).orElse("failed");
-        if (result.outcome() == LineOutcome.TIMEOUT) {
+        if (result.outcome() == JobOutcome.TIMEOUT) {
             type = "timeout";
             message = "timed out";
         }
-        return new Failure(type, message, result.problem(), lastLines, result.line().batch().map(Batch::location));
+        return new Failure(type, message, result.problem(), lastLines, result.job().batch().map(Batch::location));
     }
 }

@@ -1,7 +1,7 @@
 package dev.braid.cli.template;
 
 import dev.braid.cli.input.Grouping;
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.program.ProgramCall;
 import dev.braid.cli.program.Role;
 import dev.braid.cli.program.Trait;
@@ -47,11 +47,11 @@ final class BatchCheck {
     }
 
     /** Returns a warning if the command only picks single values out of a job, although it cannot address all of them. */
-    static Optional<String> unusedInputWarning(MarkedCommand command, Line line) {
+    static Optional<String> unusedInputWarning(MarkedCommand command, Job job) {
         String text = String.join(" ", command.words());
-        return line.batch()
+        return job.batch()
                 .filter(batch -> batch.inputs().size() > 1 && !hasList(command, text))
-                .filter(batch -> batch.grouping().size() == Grouping.AS_MANY_AS_FIT || !line.columnNames().isEmpty())
+                .filter(batch -> batch.grouping().size() == Grouping.AS_MANY_AS_FIT || !job.columnNames().isEmpty())
                 .flatMap(_ -> Markers.indexesIn(text).filter(command::isInput).mapToObj(command::symbol).findFirst())
                 .map(symbol -> new Bytes(symbol) + " stands for a single value, so a job's other inputs may be ignored; "
                         + "use {} for all of them, or one input per job");

@@ -1,6 +1,6 @@
 package dev.braid.cli.template;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.text.Bytes;
 import java.util.List;
 import java.util.function.Function;
@@ -11,19 +11,19 @@ final class ColumnCache<T> {
 
     private record Entry<T>(List<Bytes> names, int count, T value) {}
 
-    private final Function<Line, T> compute;
+    private final Function<Job, T> compute;
 
     /** Written by any thread that computes a value; a race only repeats the work. */
     private volatile @Nullable Entry<T> latest;
 
-    ColumnCache(Function<Line, T> compute) {
+    ColumnCache(Function<Job, T> compute) {
         this.compute = compute;
     }
 
-    T get(Line line) {
+    T get(Job job) {
         Entry<T> entry = latest;
-        if (entry == null || entry.count() != line.arguments().size() || !entry.names().equals(line.columnNames())) {
-            entry = new Entry<>(line.columnNames(), line.arguments().size(), compute.apply(line));
+        if (entry == null || entry.count() != job.arguments().size() || !entry.names().equals(job.columnNames())) {
+            entry = new Entry<>(job.columnNames(), job.arguments().size(), compute.apply(job));
             latest = entry;
         }
         return entry.value();

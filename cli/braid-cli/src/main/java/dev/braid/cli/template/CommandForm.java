@@ -1,6 +1,6 @@
 package dev.braid.cli.template;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.text.Bytes;
 import java.util.List;
 
@@ -8,14 +8,14 @@ import java.util.List;
 public sealed interface CommandForm permits Template, ScriptTemplate {
 
     /** Returns the program and its arguments. The content of the line is never searched for placeholders. */
-    List<Bytes> fill(Line line, int slot);
+    List<Bytes> fill(Job job, int slot);
 
     /** Returns one line of text that runs the same command when it is pasted into a shell. */
-    String commandLine(Line line, int slot);
+    String commandLine(Job job, int slot);
 
     /** Returns why the command cannot be run for a line; empty if it can. */
-    String problem(Line line);
+    String problem(Job job);
 
     /** Returns the ways in which the command may not do what the user expects. */
-    List<String> warnings(Line line);
+    List<String> warnings(Job job);
 }

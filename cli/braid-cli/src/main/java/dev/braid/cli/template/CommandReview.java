@@ -1,6 +1,6 @@
 package dev.braid.cli.template;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.program.ProgramCall;
 import dev.braid.cli.program.Role;
 import dev.braid.cli.script.Expansion;
@@ -18,32 +18,32 @@ import java.util.Optional;
  */
 record CommandReview(Optional<String> refusal, List<String> warnings, List<Word> globs, Optional<Bytes> sharedOutput) {
 
-    static CommandReview of(TypedCommand typed, MarkedCommand.Kind kind, Line line) {
+    static CommandReview of(TypedCommand typed, MarkedCommand.Kind kind, Job job) {
         CommandSettings settings = typed.settings();
-        var command = new MarkedCommand(typed.template(), kind, settings, line);
+        var command = new MarkedCommand(typed.template(), kind, settings, job);
         boolean isPlain = !command.isScript() && !settings.isLiteral();
-        List<Word> globs = isPlain ? GlobWarning.candidates(command).mapToObj(typed.template().words(line)::get).toList() : List.of();
-        Optional<Bytes> sharedOutput = isPlain ? FileLossCheck.sharedOutput(command, line) : Optional.empty();
-        return new CommandReview(findRefusal(command, settings, line), findWarnings(command, settings, line), globs, sharedOutput);
+        List<Word> globs = isPlain ? GlobWarning.candidates(command).mapToObj(typed.template().words(job)::get).toList() : List.of();
+        Optional<Bytes> sharedOutput = isPlain ? FileLossCheck.sharedOutput(command, job) : Optional.empty();
+        return new CommandReview(findRefusal(command, settings, job), findWarnings(command, settings, job), globs, sharedOutput);
     }
 
-    private static Optional<String> findRefusal(MarkedCommand command, CommandSettings settings, Line line) {
+    private static Optional<String> findRefusal(MarkedCommand command, CommandSettings settings, Job job) {
         if (settings.isLiteral()) {
             return settings.expansion() == Expansion.JOINED ? Optional.empty() : BatchCheck.codeRefusal(command);
         }
-        Optional<String> refusal = FileLossCheck.refusal(command, settings, line);
+        Optional<String> refusal = FileLossCheck.refusal(command, settings, job);
         return settings.expansion() == Expansion.JOINED
                 ? refusal
                 : refusal.or(() -> BatchCheck.codeRefusal(command)).or(() -> BatchCheck.fileRefusal(command, settings.expansion()));
     }
 
-    private static List<String> findWarnings(MarkedCommand command, CommandSettings settings, Line line) {
+    private static List<String> findWarnings(MarkedCommand command, CommandSettings settings, Job job) {
         List<String> warnings = new ArrayList<>();
-        BatchCheck.unusedInputWarning(command, line).ifPresent(warnings::add);
+        BatchCheck.unusedInputWarning(command, job).ifPresent(warnings::add);
         BatchCheck.scriptNameWarning(command).ifPresent(warnings::add);
         if (!settings.isLiteral()) {
             Optional<String> syntax = command.isScript() ? Optional.empty() : LiteralWarning.ofShellSyntax(command);
-            syntax.or(() -> settings.replaceText().flatMap(_ -> LiteralWarning.ofLeftover(command, line)))
+            syntax.or(() -> settings.replaceText().flatMap(_ -> LiteralWarning.ofLeftover(command, job)))
                     .or(() -> LiteralWarning.ofOptionValue(command))
                     .ifPresent(warnings::add);
         }

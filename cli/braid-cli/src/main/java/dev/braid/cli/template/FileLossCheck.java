@@ -1,6 +1,6 @@
 package dev.braid.cli.template;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.program.ProgramCall;
 import dev.braid.cli.script.Markers;
 import dev.braid.cli.script.Outline;
@@ -21,12 +21,12 @@ final class FileLossCheck {
     private FileLossCheck() {}
 
     /** Returns the file that every job would replace, as in {@code tar czf all.tgz}. */
-    static Optional<Bytes> sharedOutput(MarkedCommand command, Line line) {
+    static Optional<Bytes> sharedOutput(MarkedCommand command, Job job) {
         ProgramCall call = command.outline().calls().getFirst();
         Stream<String> wrappers = call.words().stream().takeWhile(word -> !word.endsWith(call.program())); // env -C {} changes the file
         return call.replacedFile()
                 .filter(file -> !STANDARD_STREAM.matcher(file).matches() && !varies(command, Stream.concat(wrappers, Stream.of(file))))
-                .filter(_ -> line.isBlock() || varies(command, call.words().stream()))
+                .filter(_ -> job.isBlock() || varies(command, call.words().stream()))
                 .map(command::typed);
     }
 
@@ -35,14 +35,14 @@ final class FileLossCheck {
     }
 
     /** Returns the reason and the corrected command if an operator or a leftover placeholder would name a file to delete or overwrite. */
-    static Optional<String> refusal(MarkedCommand command, CommandSettings settings, Line line) {
+    static Optional<String> refusal(MarkedCommand command, CommandSettings settings, Job job) {
         List<Outline.Target> targets =
                 command.outline().overwrittenFiles().filter(target -> leftovers(command, target).findAny().isPresent()).toList();
         List<Integer> leftovers = targets.stream().flatMapToInt(target -> leftovers(command, target)).boxed().toList();
         Optional<String> unknownColumn =
                 leftovers.stream().map(command::symbol).filter(symbol -> !symbol.matches("[{}\\d./-]+")).findFirst();
         if (unknownColumn.isPresent() && settings.replaceText().isEmpty()) {
-            return unknownColumn.map(new ColumnNames(line.columnNames())::describeUnknown);
+            return unknownColumn.map(new ColumnNames(job.columnNames())::describeUnknown);
         }
         String override = command.isScript() ? "put a backslash before each brace, outside quotes" : "add -q";
         return operatorReason(command)

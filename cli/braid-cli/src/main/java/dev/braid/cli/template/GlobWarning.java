@@ -1,6 +1,6 @@
 package dev.braid.cli.template;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.os.FileStatus;
 import dev.braid.cli.program.ProgramCall;
 import dev.braid.cli.program.Trait;
@@ -36,13 +36,13 @@ final class GlobWarning {
      *
      * @param directory the job's directory with a trailing slash; empty for the working directory
      */
-    Optional<String> check(Word word, Line line, String directory) {
+    Optional<String> check(Word word, Job job, String directory) {
         if (hasWarned) {
             return Optional.empty();
         }
         String marked = Markers.join(word.texts());
         IntFunction<String> value =
-                index -> word.placeholders().get(index).values(line, 1).stream().findFirst().map(Bytes::latin1).orElse("");
+                index -> word.placeholders().get(index).values(job, 1).stream().findFirst().map(Bytes::latin1).orElse("");
         String literal = Markers.replace(marked, value);
         String base = literal.startsWith("/") ? "" : directory;
         String prefix = base + Markers.replace(marked.substring(0, firstWildcard(marked)), value);

@@ -1,6 +1,6 @@
 package dev.braid.cli.template;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.os.Environment;
 import dev.braid.cli.os.FileIdentity;
 import dev.braid.cli.os.FileStatus;
@@ -43,8 +43,8 @@ public final class JobCommand {
     public record Launch(CommandForm preferred, Optional<CommandForm> fallback) {
 
         /** Returns the form that has run, given the file that was executed. */
-        public CommandForm formOf(Bytes file, Line line, int slot) {
-            return fallback.filter(_ -> !file.latin1().endsWith(preferred.fill(line, slot).getFirst().latin1())).orElse(preferred);
+        public CommandForm formOf(Bytes file, Job job, int slot) {
+            return fallback.filter(_ -> !file.latin1().endsWith(preferred.fill(job, slot).getFirst().latin1())).orElse(preferred);
         }
     }
 
@@ -54,7 +54,7 @@ public final class JobCommand {
     private final Consumer<String> printWarning;
     private final Template program;
     private final Optional<ScriptTemplate> script;
-    private final ColumnCache<Boolean> hasShellSyntax = new ColumnCache<>(line -> ScriptTemplate.hasShellSyntax(firstWord(line)));
+    private final ColumnCache<Boolean> hasShellSyntax = new ColumnCache<>(job -> ScriptTemplate.hasShellSyntax(firstWord(job)));
     private final ColumnCache<CommandReview> programReview;
     private final ColumnCache<CommandReview> scriptReview;
     private final GlobWarning globWarning = new GlobWarning();
@@ -71,13 +71,13 @@ public final class JobCommand {
                 .isPresent();
         this.program = isFunction ? template.callingFunction() : template;
         this.script = typed.shell().map(shell -> new ScriptTemplate(template, new ScriptShell.Chosen(shell), typed.settings().expansion()));
-        this.programReview = new ColumnCache<>(line -> CommandReview.of(typed, MarkedCommand.Kind.PROGRAM, line));
-        this.scriptReview = new ColumnCache<>(line -> CommandReview.of(typed, MarkedCommand.Kind.SCRIPT, line));
+        this.programReview = new ColumnCache<>(job -> CommandReview.of(typed, MarkedCommand.Kind.PROGRAM, job));
+        this.scriptReview = new ColumnCache<>(job -> CommandReview.of(typed, MarkedCommand.Kind.SCRIPT, job));
     }
 
     /** Returns why no job can run, as far as that is known before any input is read. */
     public Optional<String> refusal() {
-        Line sample = typed.sample().orElse(Template.SAMPLE);
+        Job sample = typed.sample().orElse(Template.SAMPLE);
         if (possibleScript(sample).isEmpty()) {
             return programReview.get(sample).refusal();
         }
@@ -112,89 +112,89 @@ public final class JobCommand {
      * Returns the line, with a problem if the command cannot run for it. Prints each warning about the command once. Must be called by one
      * thread at a time.
      */
-    public Line check(Line line) {
-        if (!line.problem().isEmpty()) {
-            return line;
+    public Job check(Job job) {
+        if (!job.problem().isEmpty()) {
+            return job;
         }
-        CommandForm form = formFor(line, 1);
-        form.warnings(line).forEach(this::warn);
-        if (location == Location.LOCAL && form instanceof Template && possibleScript(line).isPresent() && startsWithCommand(line)) {
+        CommandForm form = formFor(job, 1);
+        form.warnings(job).forEach(this::warn);
+        if (location == Location.LOCAL && form instanceof Template && possibleScript(job).isPresent() && startsWithCommand(job)) {
             warn("the command looks like a script, but matches an existing path, so it is run as a program; "
                     + "add -q if that is intended, or start the script with 'true;'");
         }
-        CommandReview review = (form instanceof Template ? programReview : scriptReview).get(line);
+        CommandReview review = (form instanceof Template ? programReview : scriptReview).get(job);
         review.warnings().forEach(this::warn);
-        review.globs().forEach(word -> globWarning.check(word, line, directoryPrefix(line)).ifPresent(this::warn));
-        return checkText(typed.folder(), line.withProblem(form.problem(line)).withProblem(review.refusal().orElse("")));
+        review.globs().forEach(word -> globWarning.check(word, job, directoryPrefix(job)).ifPresent(this::warn));
+        return checkText(typed.folder(), job.withProblem(form.problem(job)).withProblem(review.refusal().orElse("")));
     }
 
     /** Like {@link #check}, for the placeholders in the value of an option. */
-    public Line checkText(Optional<Template> text, Line line) {
-        if (text.isEmpty() || !line.problem().isEmpty()) {
-            return line;
+    public Job checkText(Optional<Template> text, Job job) {
+        if (text.isEmpty() || !job.problem().isEmpty()) {
+            return job;
         }
-        text.get().warnings(line).forEach(this::warn);
-        return line.withProblem(text.get().problem(line));
+        text.get().warnings(job).forEach(this::warn);
+        return job.withProblem(text.get().problem(job));
     }
 
     /** Returns the form that runs a line. For a cluster, this is a prediction from the files of this machine. */
-    public CommandForm formFor(Line line, int slot) {
-        Optional<ScriptTemplate> possible = possibleScript(line);
+    public CommandForm formFor(Job job, int slot) {
+        Optional<ScriptTemplate> possible = possibleScript(job);
         if (possible.isEmpty()) {
             return program;
         }
-        boolean isProgram = programName(line, slot).filter(name -> isProgram(name, line, slot)).isPresent()
-                || (location == Location.CLUSTER && possible.get().refusal(line).isPresent() && !startsWithCommand(line));
+        boolean isProgram = programName(job, slot).filter(name -> isProgram(name, job, slot)).isPresent()
+                || (location == Location.CLUSTER && possible.get().refusal(job).isPresent() && !startsWithCommand(job));
         return isProgram ? program : possible.get();
     }
 
     /** Returns what to start for a line. */
-    public Launch launch(CommandForm predicted, Line line, int slot) {
-        if (location == Location.LOCAL || possibleScript(line).isEmpty() || programName(line, slot).isEmpty()) {
+    public Launch launch(CommandForm predicted, Job job, int slot) {
+        if (location == Location.LOCAL || possibleScript(job).isEmpty() || programName(job, slot).isEmpty()) {
             return new Launch(predicted, Optional.empty());
         }
-        return new Launch(program, script.filter(form -> form.problem(line).isEmpty()).map(form -> form));
+        return new Launch(program, script.filter(form -> form.problem(job).isEmpty()).map(form -> form));
     }
 
     /** Returns the job's directory; empty for the working directory. */
-    public Optional<Bytes> folder(Line line, int slot) {
-        return typed.folder().map(folder -> folder.fillText(line, slot));
+    public Optional<Bytes> folder(Job job, int slot) {
+        return typed.folder().map(folder -> folder.fillText(job, slot));
     }
 
     /** Returns the regular file that every job would replace, as far as the command shows it. */
-    public Optional<Bytes> sharedOutput(Line line) {
-        return (possibleScript(line).isEmpty() ? programReview.get(line).sharedOutput() : Optional.<Bytes>empty())
-                .filter(_ -> location == Location.LOCAL && folderWords(line).allMatch(Word::isFixed))
-                .filter(file -> FileIdentity.of(new Bytes((file.latin1().startsWith("/") ? "" : directoryPrefix(line)) + file.latin1()))
+    public Optional<Bytes> sharedOutput(Job job) {
+        return (possibleScript(job).isEmpty() ? programReview.get(job).sharedOutput() : Optional.<Bytes>empty())
+                .filter(_ -> location == Location.LOCAL && folderWords(job).allMatch(Word::isFixed))
+                .filter(file -> FileIdentity.of(new Bytes((file.latin1().startsWith("/") ? "" : directoryPrefix(job)) + file.latin1()))
                         .isPresent());
     }
 
     /** Returns whether the command or its directory has a placeholder for a single value, such as <code>{1}</code>. */
-    public boolean usesPositions(Line line) {
-        return Stream.concat(typed.template().words(line).stream(), folderWords(line))
+    public boolean usesPositions(Job job) {
+        return Stream.concat(typed.template().words(job).stream(), folderWords(job))
                 .flatMap(word -> word.placeholders().stream())
                 .anyMatch(Placeholder.One.class::isInstance);
     }
 
-    private Stream<Word> folderWords(Line line) {
-        return typed.folder().stream().flatMap(folder -> folder.words(line).stream());
+    private Stream<Word> folderWords(Job job) {
+        return typed.folder().stream().flatMap(folder -> folder.words(job).stream());
     }
 
     /** Returns whether a line names a file, in the working directory or in the job's. */
-    public boolean namesFile(Line line) {
-        return FileStatus.exists(line.content())
-                || (typed.folder().isPresent() && FileStatus.exists(new Bytes(directoryPrefix(line) + line.content().latin1())));
+    public boolean namesFile(Job job) {
+        return FileStatus.exists(job.content())
+                || (typed.folder().isPresent() && FileStatus.exists(new Bytes(directoryPrefix(job) + job.content().latin1())));
     }
 
-    private String directoryPrefix(Line line) {
-        return folder(line, 1).map(directory -> directory.latin1() + "/").orElse("");
+    private String directoryPrefix(Job job) {
+        return folder(job, 1).map(directory -> directory.latin1() + "/").orElse("");
     }
 
-    private Optional<ScriptTemplate> possibleScript(Line line) {
-        return hasShellSyntax.get(line) ? script : Optional.empty();
+    private Optional<ScriptTemplate> possibleScript(Job job) {
+        return hasShellSyntax.get(job) ? script : Optional.empty();
     }
 
-    private Optional<ScriptTemplate> certainScript(Line sample) {
+    private Optional<ScriptTemplate> certainScript(Job sample) {
         boolean isKnownNow = program.fixedProgram().filter(this::canLookUpNow).isPresent();
         return possibleScript(sample)
                 .filter(_ -> (isKnownNow || startsWithCommand(sample)) && formFor(sample, 1) instanceof ScriptTemplate);
@@ -208,28 +208,28 @@ public final class JobCommand {
      * Returns the first word after substitution, unless it is unmistakably a script. Otherwise, <code>'wc {}'</code> with the input
      * {@code ./x} would execute a file that an archive has planted in a directory named "wc .".
      */
-    private Optional<Bytes> programName(Line line, int slot) {
-        Word first = firstWord(line);
-        Bytes name = Bytes.join(first.fill(line, slot));
+    private Optional<Bytes> programName(Job job, int slot) {
+        Word first = firstWord(job);
+        Bytes name = Bytes.join(first.fill(job, slot));
         String typedText = String.join("_", first.texts());
         boolean isPathOnlyByInput = name.latin1().contains("/") && !typedText.contains("/");
-        boolean isScript = !first.isFixed() && (isPathOnlyByInput || UNLIKE_A_PATH.matcher(typedText).find()) && startsWithCommand(line);
+        boolean isScript = !first.isFixed() && (isPathOnlyByInput || UNLIKE_A_PATH.matcher(typedText).find()) && startsWithCommand(job);
         return isScript ? Optional.empty() : Optional.of(name);
     }
 
     /** A program that is missing from its directory, or is not executable, has to fail as a program instead of running as a script. */
-    private boolean isProgram(Bytes name, Line line, int slot) {
-        Optional<Bytes> folder = folder(line, slot);
-        String start = firstWord(line).texts().getFirst();
+    private boolean isProgram(Bytes name, Job job, int slot) {
+        Optional<Bytes> folder = folder(job, slot);
+        String start = firstWord(job).texts().getFirst();
         String directory = start.substring(0, start.lastIndexOf('/') + 1);
         return programs.exists(name, folder)
-                ? programs.has(name, folder) || !startsWithCommand(line)
+                ? programs.has(name, folder) || !startsWithCommand(job)
                 : directory.contains(" ") && programs.exists(new Bytes(directory), folder);
     }
 
     /** Returns whether the first word starts as a working script does: with an assignment, a group, or the name of a command. */
-    private boolean startsWithCommand(Line line) {
-        Matcher leading = LEADING_NAME.matcher(firstWord(line).texts().getFirst());
+    private boolean startsWithCommand(Job job) {
+        Matcher leading = LEADING_NAME.matcher(firstWord(job).texts().getFirst());
         if (!leading.find()) {
             return false;
         }
@@ -237,12 +237,12 @@ public final class JobCommand {
         return name == null
                 || "{$\"".indexOf(name.charAt(0)) >= 0
                 || ShellBuiltins.contains(name)
-                || programs.has(new Bytes(name), folder(line, 1))
+                || programs.has(new Bytes(name), folder(job, 1))
                 || Environment.hasFunction(new Bytes(name));
     }
 
-    private Word firstWord(Line line) {
-        return typed.template().words(line).getFirst();
+    private Word firstWord(Job job) {
+        return typed.template().words(job).getFirst();
     }
 
     private void warn(String warning) {

@@ -1,6 +1,6 @@
 package dev.braid.cli.template;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.program.ProgramCall;
 import dev.braid.cli.program.Role;
 import dev.braid.cli.program.Trait;
@@ -35,11 +35,11 @@ final class LiteralWarning {
     }
 
     /** Returns a warning about the first placeholder that {@code -I} disables, except <code>{}</code>, which is why people use -I. */
-    static Optional<String> ofLeftover(MarkedCommand command, Line line) {
+    static Optional<String> ofLeftover(MarkedCommand command, Job job) {
         List<Bytes> words = command.words().stream()
                 .map(word -> new Bytes(Markers.replace(word, index -> command.isLeftover(index) ? command.symbol(index) : "{}")))
                 .toList();
-        return PlaceholderParser.parse(words, line.arguments().size(), line).words().stream()
+        return PlaceholderParser.parse(words, job.arguments().size(), job).words().stream()
                 .flatMap(word -> word.symbols().stream())
                 .filter(symbol -> !symbol.equals("{}"))
                 .findFirst()

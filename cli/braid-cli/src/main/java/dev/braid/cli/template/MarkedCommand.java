@@ -1,6 +1,6 @@
 package dev.braid.cli.template;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.script.Markers;
 import dev.braid.cli.script.Outline;
 import dev.braid.cli.text.Bytes;
@@ -32,12 +32,12 @@ final class MarkedCommand {
     private final List<String> words;
     private final Outline outline;
 
-    MarkedCommand(Template template, Kind kind, CommandSettings settings, Line line) {
-        String leftovers = leftoverRegex(settings, line);
+    MarkedCommand(Template template, Kind kind, CommandSettings settings, Job job) {
+        String leftovers = leftoverRegex(settings, job);
         this.kind = kind;
-        this.words = template.words(line).stream().map(word -> mark(word, leftovers)).toList();
+        this.words = template.words(job).stream().map(word -> mark(word, leftovers)).toList();
         List<String> complete = new ArrayList<>(words);
-        if (template.appends(line) && !line.isBlock()) {
+        if (template.appends(job) && !job.isBlock()) {
             complete.add(add("{}", new Placeholder.All(PathForm.WHOLE)));
         }
         this.outline = kind == Kind.SCRIPT ? Outline.ofScript(String.join(" ", complete)) : Outline.ofWords(complete);
@@ -84,12 +84,12 @@ final class MarkedCommand {
         return marks.get(index).placeholder() instanceof Placeholder.All;
     }
 
-    private static String leftoverRegex(CommandSettings settings, Line line) {
+    private static String leftoverRegex(CommandSettings settings, Job job) {
         if (settings.replaceText().isPresent()) {
-            String names = line.columnNames().stream().map(name -> "|" + Pattern.quote(name.latin1())).collect(Collectors.joining());
+            String names = job.columnNames().stream().map(name -> "|" + Pattern.quote(name.latin1())).collect(Collectors.joining());
             return "(?<![${])\\{(?:[#%]|(?:-?[1-9]\\d*" + names + ")?" + FORM + "?)}";
         }
-        String column = line.columnNames().isEmpty() ? "[1-9]\\d*" : "[\\w\\x80-\\xff-]+";
+        String column = job.columnNames().isEmpty() ? "[1-9]\\d*" : "[\\w\\x80-\\xff-]+";
         return "(?<=[\\])])\\{" + column + FORM + "?}|(?<=@)\\{" + FORM + "}";
     }
 

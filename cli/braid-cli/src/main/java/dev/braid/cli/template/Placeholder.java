@@ -1,6 +1,6 @@
 package dev.braid.cli.template;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.text.Bytes;
 import java.util.List;
 
@@ -8,7 +8,7 @@ import java.util.List;
 sealed interface Placeholder {
 
     /** Returns the values. They become separate arguments if the placeholder is a whole argument. */
-    List<Bytes> values(Line line, int slot);
+    List<Bytes> values(Job job, int slot);
 
     /** Returns whether the values come from the input, and can therefore be any text. */
     default boolean isInput() {
@@ -19,10 +19,10 @@ sealed interface Placeholder {
     record All(PathForm form) implements Placeholder {
 
         @Override
-        public List<Bytes> values(Line line, int slot) {
+        public List<Bytes> values(Job job, int slot) {
             return form == PathForm.WHOLE
-                    ? line.arguments()
-                    : line.arguments().stream().map(argument -> new Bytes(form.of(argument.latin1()))).toList();
+                    ? job.arguments()
+                    : job.arguments().stream().map(argument -> new Bytes(form.of(argument.latin1()))).toList();
         }
     }
 
@@ -34,8 +34,8 @@ sealed interface Placeholder {
     record One(int position, PathForm form) implements Placeholder {
 
         @Override
-        public List<Bytes> values(Line line, int slot) {
-            List<Bytes> arguments = line.arguments();
+        public List<Bytes> values(Job job, int slot) {
+            List<Bytes> arguments = job.arguments();
             int index = position < 0 ? arguments.size() + position : position - 1;
             return index < 0 || index >= arguments.size() ? List.of() : List.of(new Bytes(form.of(arguments.get(index).latin1())));
         }
@@ -45,23 +45,23 @@ sealed interface Placeholder {
     record Script(ScriptShell shell) implements Placeholder {
 
         @Override
-        public List<Bytes> values(Line line, int slot) {
-            return shell.call(line.content());
+        public List<Bytes> values(Job job, int slot) {
+            return shell.call(job.content());
         }
     }
 
     record LineNumber() implements Placeholder {
 
         @Override
-        public List<Bytes> values(Line line, int slot) {
-            return List.of(new Bytes(String.valueOf(line.number())));
+        public List<Bytes> values(Job job, int slot) {
+            return List.of(new Bytes(String.valueOf(job.number())));
         }
     }
 
     record Slot() implements Placeholder {
 
         @Override
-        public List<Bytes> values(Line line, int slot) {
+        public List<Bytes> values(Job job, int slot) {
             return List.of(new Bytes(String.valueOf(slot)));
         }
     }

@@ -1,6 +1,6 @@
 package dev.braid.cli.template;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.program.ProgramTable;
 import dev.braid.cli.program.Trait;
 import dev.braid.cli.text.Bytes;
@@ -50,10 +50,10 @@ public final class PlaceholderParser {
     /** Where the last placeholder for a column ends in the current word; negative if there is none. */
     private int lastColumnEnd;
 
-    private PlaceholderParser(int maxColumns, Line line) {
+    private PlaceholderParser(int maxColumns, Job job) {
         this.maxColumns = maxColumns;
-        this.columns = Math.max(line.arguments().size(), line.columnNames().size());
-        this.names = new ColumnNames(line.columnNames());
+        this.columns = Math.max(job.arguments().size(), job.columnNames().size());
+        this.names = new ColumnNames(job.columnNames());
     }
 
     /**
@@ -61,8 +61,8 @@ public final class PlaceholderParser {
      *
      * @param maxColumns braces with a higher number are text
      */
-    static ParsedWords parse(List<Bytes> command, int maxColumns, Line line) {
-        var parser = new PlaceholderParser(maxColumns, line);
+    static ParsedWords parse(List<Bytes> command, int maxColumns, Job job) {
+        var parser = new PlaceholderParser(maxColumns, job);
         Pattern pattern = parser.names.addTo(CANDIDATE);
         List<Word> words = new ArrayList<>();
         for (Bytes word : command) {

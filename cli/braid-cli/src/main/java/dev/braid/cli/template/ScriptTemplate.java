@@ -1,6 +1,6 @@
 package dev.braid.cli.template;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.script.Dialect;
 import dev.braid.cli.script.Expansion;
 import dev.braid.cli.script.ScriptException;
@@ -24,8 +24,8 @@ final class ScriptTemplate implements CommandForm {
 
     private record Accepted(ShellScript script, List<Placeholder> placeholders, List<String> warnings) implements Analysis {
 
-        List<List<Bytes>> values(Line line, int slot) {
-            return placeholders.stream().map(placeholder -> placeholder.values(line, slot)).toList();
+        List<List<Bytes>> values(Job job, int slot) {
+            return placeholders.stream().map(placeholder -> placeholder.values(job, slot)).toList();
         }
     }
 
@@ -50,27 +50,27 @@ final class ScriptTemplate implements CommandForm {
     }
 
     /** Returns why the script cannot run with any values in these columns. */
-    Optional<String> refusal(Line line) {
-        return analyses.get(line) instanceof Refused refused ? Optional.of(refused.reason()) : Optional.empty();
+    Optional<String> refusal(Job job) {
+        return analyses.get(job) instanceof Refused refused ? Optional.of(refused.reason()) : Optional.empty();
     }
 
     @Override
-    public List<Bytes> fill(Line line, int slot) {
-        if (!(analyses.get(line) instanceof Accepted accepted)) {
-            return template.fill(line, slot);
+    public List<Bytes> fill(Job job, int slot) {
+        if (!(analyses.get(job) instanceof Accepted accepted)) {
+            return template.fill(job, slot);
         }
-        List<Bytes> arguments = accepted.script().arguments(shell.program(), accepted.values(line, slot));
+        List<Bytes> arguments = accepted.script().arguments(shell.program(), accepted.values(job, slot));
         return Stream.concat(shell.command().stream(), arguments.stream()).toList();
     }
 
     @Override
-    public String commandLine(Line line, int slot) {
-        if (!(analyses.get(line) instanceof Accepted accepted) || !problem(line).isEmpty()) {
-            return "# " + template.commandLine(line, slot); // pasting it must not run what Braid has refused to run
+    public String commandLine(Job job, int slot) {
+        if (!(analyses.get(job) instanceof Accepted accepted) || !problem(job).isEmpty()) {
+            return "# " + template.commandLine(job, slot); // pasting it must not run what Braid has refused to run
         }
-        Optional<Bytes> readable = accepted.script().withLiterals(accepted.values(line, slot));
+        Optional<Bytes> readable = accepted.script().withLiterals(accepted.values(job, slot));
         if (readable.isEmpty() || !shell.hasKnownGrammar()) {
-            return ShellQuoter.quote(fill(line, slot));
+            return ShellQuoter.quote(fill(job, slot));
         }
         Bytes script = readable.get();
         boolean isPrintable = script.isText() && script.printable().equals(script);
@@ -80,24 +80,24 @@ final class ScriptTemplate implements CommandForm {
     }
 
     @Override
-    public String problem(Line line) {
-        String problem = template.problem(line);
+    public String problem(Job job) {
+        String problem = template.problem(job);
         if (!problem.isEmpty()) {
             return problem;
         }
-        return analyses.get(line) instanceof Accepted accepted
-                ? accepted.script().problem(accepted.values(line, 1)).orElse("")
-                : refusal(line).orElseThrow();
+        return analyses.get(job) instanceof Accepted accepted
+                ? accepted.script().problem(accepted.values(job, 1)).orElse("")
+                : refusal(job).orElseThrow();
     }
 
     @Override
-    public List<String> warnings(Line line) {
-        return analyses.get(line) instanceof Accepted accepted ? accepted.warnings() : List.of();
+    public List<String> warnings(Job job) {
+        return analyses.get(job) instanceof Accepted accepted ? accepted.warnings() : List.of();
     }
 
-    private Analysis analyze(Line line) {
-        Word code = Word.join(template.words(line));
-        boolean appends = template.appends(line) && !line.arguments().isEmpty();
+    private Analysis analyze(Job job) {
+        Word code = Word.join(template.words(job));
+        boolean appends = template.appends(job) && !job.arguments().isEmpty();
         List<Placeholder> placeholders = appends ? List.of(new Placeholder.All(PathForm.WHOLE)) : code.placeholders();
         if (!placeholders.isEmpty() && !shell.hasPosixSyntax()) {
             return new Refused(shell.program() + " is not a POSIX shell, so the input cannot be passed to the script; use --shell bash");
@@ -108,7 +108,7 @@ final class ScriptTemplate implements CommandForm {
                     ? ShellScript.parseAndAppend(code.texts().getFirst(), dialect)
                     : ShellScript.parse(code.texts(), dialect, expansion);
             Optional<String> warning = script.warning(index -> placeholders.get(index).isInput());
-            return new Accepted(script, placeholders, Stream.concat(template.warnings(line).stream(), warning.stream()).toList());
+            return new Accepted(script, placeholders, Stream.concat(template.warnings(job).stream(), warning.stream()).toList());
         } catch (ScriptException e) {
             return new Refused(String.valueOf(e.getMessage()));
         }

@@ -1,6 +1,6 @@
 package dev.braid.cli.template;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.PackedList;
 import dev.braid.cli.text.ShellQuoter;
@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 public final class Template implements CommandForm {
 
     /** Stands in for the input before any has been read. */
-    public static final Line SAMPLE = new Line(1, Bytes.of("1"), Instant.EPOCH);
+    public static final Job SAMPLE = new Job(1, Bytes.of("1"), Instant.EPOCH);
 
     /** What happens to the line if the command has no placeholder. */
     private enum UnusedLine {
@@ -29,7 +29,7 @@ public final class Template implements CommandForm {
     private final ColumnCache<ParsedWords> parsed;
     private final UnusedLine unusedLine;
 
-    private Template(Function<Line, ParsedWords> parser, UnusedLine unusedLine) {
+    private Template(Function<Job, ParsedWords> parser, UnusedLine unusedLine) {
         this.parsed = new ColumnCache<>(parser);
         this.unusedLine = unusedLine;
     }
@@ -40,12 +40,12 @@ public final class Template implements CommandForm {
      * @param columns the maximum number of arguments of a line; braces with a higher number are text
      */
     public static Template of(List<Bytes> command, int columns) {
-        return new Template(line -> PlaceholderParser.parse(command, columns, line), UnusedLine.APPENDED);
+        return new Template(job -> PlaceholderParser.parse(command, columns, job), UnusedLine.APPENDED);
     }
 
     /** Creates a template for words with placeholders, to which the line is not appended. */
     public static Template ofText(List<Bytes> words, int columns) {
-        return new Template(line -> PlaceholderParser.parse(words, columns, line), UnusedLine.DROPPED);
+        return new Template(job -> PlaceholderParser.parse(words, columns, job), UnusedLine.DROPPED);
     }
 
     /** Creates a template for lines that are commands themselves. */
@@ -63,33 +63,33 @@ public final class Template implements CommandForm {
     }
 
     @Override
-    public List<Bytes> fill(Line line, int slot) {
+    public List<Bytes> fill(Job job, int slot) {
         List<List<Bytes>> filled = new ArrayList<>();
-        words(line).forEach(word -> filled.add(word.fill(line, slot)));
-        if (appends(line)) {
-            filled.add(line.arguments());
+        words(job).forEach(word -> filled.add(word.fill(job, slot)));
+        if (appends(job)) {
+            filled.add(job.arguments());
         }
         return PackedList.concat(filled);
     }
 
     /** Returns the text for a line, if this is a template of a text. */
-    public Bytes fillText(Line line, int slot) {
-        return Bytes.join(fill(line, slot));
+    public Bytes fillText(Job job, int slot) {
+        return Bytes.join(fill(job, slot));
     }
 
     @Override
-    public String commandLine(Line line, int slot) {
-        return ShellQuoter.quote(fill(line, slot));
+    public String commandLine(Job job, int slot) {
+        return ShellQuoter.quote(fill(job, slot));
     }
 
     @Override
-    public String problem(Line line) {
-        return parsed.get(line).problem();
+    public String problem(Job job) {
+        return parsed.get(job).problem();
     }
 
     @Override
-    public List<String> warnings(Line line) {
-        return parsed.get(line).warnings();
+    public List<String> warnings(Job job) {
+        return parsed.get(job).warnings();
     }
 
     /** Returns the program if it is certainly the same for all lines. Any braces may turn out to be the name of a column. */
@@ -109,14 +109,14 @@ public final class Template implements CommandForm {
     /** Returns a template in which bash runs the program, which is a function that it has exported. */
     Template callingFunction() {
         List<Bytes> call = List.of(Bytes.of("bash"), Bytes.of("-c"), new Bytes(fixedProgram().orElseThrow().latin1() + " \"$@\""));
-        return new Template(line -> parsed.get(line).after(call), unusedLine);
+        return new Template(job -> parsed.get(job).after(call), unusedLine);
     }
 
-    List<Word> words(Line line) {
-        return parsed.get(line).words();
+    List<Word> words(Job job) {
+        return parsed.get(job).words();
     }
 
-    boolean appends(Line line) {
-        return unusedLine == UnusedLine.APPENDED && !parsed.get(line).hasPlaceholder();
+    boolean appends(Job job) {
+        return unusedLine == UnusedLine.APPENDED && !parsed.get(job).hasPlaceholder();
     }
 }

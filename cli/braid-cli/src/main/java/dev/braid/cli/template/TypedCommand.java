@@ -1,6 +1,6 @@
 package dev.braid.cli.template;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.text.Bytes;
 import java.util.Optional;
 
@@ -12,4 +12,4 @@ import java.util.Optional;
  * @param sample a line like the ones that will be read, for checks before any input is available; empty if a header names the columns
  */
 public record TypedCommand(
-        Template template, Optional<Template> folder, Optional<Bytes> shell, CommandSettings settings, Optional<Line> sample) {}
+        Template template, Optional<Template> folder, Optional<Bytes> shell, CommandSettings settings, Optional<Job> sample) {}

@@ -1,6 +1,6 @@
 package dev.braid.cli.template;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.script.Expansion;
 import dev.braid.cli.script.Markers;
 import dev.braid.cli.text.Bytes;
@@ -57,18 +57,18 @@ record Word(List<String> texts, List<Placeholder> placeholders, List<String> sym
     }
 
     /** Returns the arguments that this word becomes: one, unless it is only a placeholder or the job has several inputs. */
-    List<Bytes> fill(Line line, int slot) {
+    List<Bytes> fill(Job job, int slot) {
         if (isFixed()) {
             return List.of(new Bytes(texts.getFirst()));
         }
         if (placeholders.size() == 1 && texts.stream().allMatch(String::isEmpty)) {
-            return placeholders.getFirst().values(line, slot);
+            return placeholders.getFirst().values(job, slot);
         }
-        List<List<Bytes>> values = placeholders.stream().map(placeholder -> placeholder.values(line, slot)).toList();
-        if (line.expansion() == Expansion.JOINED) {
+        List<List<Bytes>> values = placeholders.stream().map(placeholder -> placeholder.values(job, slot)).toList();
+        if (job.expansion() == Expansion.JOINED) {
             return split(values.stream().map(list -> List.of(Bytes.join(list))).toList());
         }
-        return line.expansion().repeats(Markers.join(texts), index -> values.get(index).size() > 1)
+        return job.expansion().repeats(Markers.join(texts), index -> values.get(index).size() > 1)
                 ? Expansion.rows(values).map(row -> split(row).getFirst()).toList()
                 : split(values);
     }

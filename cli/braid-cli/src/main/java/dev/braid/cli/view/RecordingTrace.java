@@ -22,7 +22,7 @@ public final class RecordingTrace implements Trace {
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
     private final Trace next;
-    private final LineObserver observer;
+    private final JobObserver observer;
 
     /**
      * Creates a trace.
@@ -31,7 +31,7 @@ public final class RecordingTrace implements Trace {
      */
     public RecordingTrace(Trace next, List<RunView> views, Supplier<TaskTotal> total) {
         this.next = next;
-        this.observer = new LineObserver(new Recorder(INTERVAL, views), total);
+        this.observer = new JobObserver(new Recorder(INTERVAL, views), total);
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.braid.cli.view;
 import dev.braid.Observer.End;
 import dev.braid.Observer.Run;
 import dev.braid.Observer.Summary;
-import dev.braid.cli.view.StoredLine.StoredProcess;
+import dev.braid.cli.view.StoredJob.StoredProcess;
 import dev.braid.view.internal.log.LineSink;
 import dev.braid.view.internal.log.RunLog;
 import dev.braid.view.internal.model.Replay;
@@ -26,10 +26,10 @@ public final class StoredRuns {
     /** The command may have been killed, and then has not printed all lines. */
     private static final String SOURCE = "inferred from its --jsonl output";
 
-    private final StoredLines lines;
+    private final StoredJobs jobs;
 
     /** The line to be shown next; empty at the end. */
-    private Optional<StoredLine> next;
+    private Optional<StoredJob> next;
 
     /** The time of the log: the latest end so far in the current run. */
     private long now;
@@ -41,8 +41,8 @@ public final class StoredRuns {
      * @throws IOException if it cannot be read, or is something else; the message says what
      */
     public StoredRuns(InputStream text) throws IOException {
-        this.lines = new StoredLines(text);
-        this.next = lines.next();
+        this.jobs = new StoredJobs(text);
+        this.next = jobs.next();
     }
 
     /** Returns whether there is no further line. */
@@ -52,12 +52,12 @@ public final class StoredRuns {
 
     /** Returns whether the last line was incomplete, and is left out. Known at the end. */
     public boolean isCutOff() {
-        return lines.isCutOff();
+        return jobs.isCutOff();
     }
 
     /** Returns how many other lines are none of a run, and are left out. Known at the end. */
     public long leftOut() {
-        return lines.leftOut();
+        return jobs.leftOut();
     }
 
     /**
@@ -66,7 +66,7 @@ public final class StoredRuns {
      * @throws IOException if the rest cannot be read
      */
     public void writeTo(LineSink sink) throws IOException {
-        now = next.map(StoredLine::queued).orElseGet(() -> TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
+        now = next.map(StoredJob::queued).orElseGet(() -> TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
         var log = new RunLog(sink, Duration.ZERO, TimeUnit.NANOSECONDS.toMillis(now), () -> now);
         for (long id = 1; id == 1 || next.isPresent(); id++) {
             writeRun(id, log, sink);
@@ -74,22 +74,22 @@ public final class StoredRuns {
     }
 
     private void writeRun(long id, RunLog log, LineSink sink) throws IOException {
-        long begin = next.map(StoredLine::queued).orElse(now);
+        long begin = next.map(StoredJob::queued).orElse(now);
         now = begin;
         var run = new Replay(log, new Run(id, RecordingTrace.NAME, OptionalInt.empty(), OptionalLong.empty()), begin);
         var numbers = new SeenNumbers();
         Map<String, Long> outcomes = new HashMap<>();
         String command = "";
         Optional<StoredProcess> firstJob = Optional.empty();
-        for (; next.isPresent() && numbers.add(next.get().number()); next = lines.next()) {
-            StoredLine line = next.get();
-            command = command.isEmpty() ? line.runCommand() : command;
-            firstJob = firstJob.or(line::process);
-            outcomes.merge(line.outcome(), 1L, Long::sum);
-            line.process().ifPresentOrElse(process -> {
+        for (; next.isPresent() && numbers.add(next.get().number()); next = jobs.next()) {
+            StoredJob job = next.get();
+            command = command.isEmpty() ? job.runCommand() : command;
+            firstJob = firstJob.or(job::process);
+            outcomes.merge(job.outcome(), 1L, Long::sum);
+            job.process().ifPresentOrElse(process -> {
                 now = Math.max(now, process.end());
                 run.addEnded(
-                        line.number(), line.text(), process.member(), process.slot() - 1,
+                        job.number(), job.text(), process.member(), process.slot() - 1,
                         process.start(), process.result(), process.duration());
             }, run::addNotStarted);
         }

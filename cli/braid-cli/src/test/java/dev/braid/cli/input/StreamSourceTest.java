@@ -32,10 +32,10 @@ class StreamSourceTest {
     @CsvSource({"'',''", "a,1a", "'a\n',1a", "'a\nb',1a 2b", "'a\nb\n',1a 2b", "'\n',''", "'\n\n',''", "'a\n\nb',1a 3b", "'a\n\n',1a", "'\n\na',3a"})
     void empty_lines_are_skipped_and_not_numbered(String text, String expected) {
         try (Input input = of(text)) {
-            List<Line> read = all(input);
+            List<Job> read = all(input);
 
             assertThat(shown(read)).isEqualTo(expected);
-            assertThat(input.lineCount()).isEqualTo(read.size());
+            assertThat(input.jobCount()).isEqualTo(read.size());
             assertThat(input.emptyLineCount()).isEqualTo(text.lines().filter(String::isEmpty).count());
             assertThat(input.isCountFinal()).isTrue();
         }
@@ -45,10 +45,10 @@ class StreamSourceTest {
     @CsvSource({"'',''", "a,1a", "'a\0',1a", "'a\0b',1a 2b", "'\0',1", "'a\0\0b\0',1a 2 3b", "'a\r\n\0',1a\\r\\n"})
     void lines_ending_in_NUL_are_unchanged(String text, String expected) {
         try (Input input = of(text, Separator.NUL)) {
-            List<Line> read = all(input);
+            List<Job> read = all(input);
 
             assertThat(shown(read)).isEqualTo(expected);
-            assertThat(input.lineCount()).isEqualTo(read.size());
+            assertThat(input.jobCount()).isEqualTo(read.size());
             assertThat(input.emptyLineCount()).isZero();
         }
     }
@@ -124,7 +124,7 @@ class StreamSourceTest {
 
         try (Input input = new Input(new StreamSource(inPieces(bytes, random), Separator.NEWLINE))) {
             assertThat(all(input)).extracting(line -> line.content().text()).isEqualTo(expected);
-            assertThat(input.lineCount()).isEqualTo(expected.size());
+            assertThat(input.jobCount()).isEqualTo(expected.size());
         }
     }
 
@@ -156,7 +156,7 @@ class StreamSourceTest {
             }
         }, Separator.NEWLINE));
         allIsTaken.await();
-        assertThat(input.lineCount()).isEqualTo(3);
+        assertThat(input.jobCount()).isEqualTo(3);
         assertThat(input.next().content().text()).isEqualTo("a");
 
         input.close();
@@ -182,7 +182,7 @@ class StreamSourceTest {
         try (Input input = of("x\n".repeat(1_000_000))) {
             awaitWhole(input);
 
-            assertThat(input.lineCount()).isEqualTo(1_000_000);
+            assertThat(input.jobCount()).isEqualTo(1_000_000);
         }
     }
 
@@ -279,16 +279,16 @@ class StreamSourceTest {
 
     @Test
     void UTF_16_without_a_mark_is_not_mistaken_for_lines_ending_in_NUL() {
-        assertThat(all(of("a\0b\0\n\0c\0d\0\n\0"))).extracting(Line::problem).first().asString()
+        assertThat(all(of("a\0b\0\n\0c\0d\0\n\0"))).extracting(Job::problem).first().asString()
                 .contains("convert it with iconv -f UTF-16LE").doesNotContain("use -0");
     }
 
     @Test
     void P8_a_line_too_long_for_a_command_has_a_problem_and_keeps_only_its_beginning() {
         try (Input input = of("a\n" + "x".repeat(5_000_000) + "\ny\0z\nb\n")) {
-            List<Line> lines = all(input);
+            List<Job> lines = all(input);
 
-            assertThat(lines).extracting(Line::problem).satisfiesExactly(
+            assertThat(lines).extracting(Job::problem).satisfiesExactly(
                     none -> assertThat(none).isEmpty(),
                     tooLong -> assertThat(tooLong)
                             .startsWith("the line is too long for a command line (5,000,000 bytes)").contains("use -0"),
@@ -307,12 +307,12 @@ class StreamSourceTest {
         return new Input(new StreamSource(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), separator));
     }
 
-    private static String shown(List<Line> lines) {
+    private static String shown(List<Job> lines) {
         return String.join(" ", lines.stream().map(line -> line.number() + line.content().toString()).toList());
     }
 
-    private static List<Line> all(Input input) {
-        List<Line> lines = new ArrayList<>();
+    private static List<Job> all(Input input) {
+        List<Job> lines = new ArrayList<>();
         input.forEachRemaining(lines::add);
         return lines;
     }

@@ -2,7 +2,7 @@ package dev.braid.cli.template;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.input.StandardInput;
 import dev.braid.cli.text.Bytes;
 import java.time.Instant;
@@ -43,7 +43,7 @@ class TemplateTest {
     void path_forms_work_on_any_bytes() {
         Bytes name = new Bytes("a\nb/\u00ff\u00e4.x/c\n.\u00ff");
 
-        assertThat(Template.of(bytes("{.}", "{/}", "{//}", "{/.}"), 1).fill(new Line(1, name, Instant.EPOCH), 1))
+        assertThat(Template.of(bytes("{.}", "{/}", "{//}", "{/.}"), 1).fill(new Job(1, name, Instant.EPOCH), 1))
                 .extracting(Bytes::latin1).containsExactly("a\nb/\u00ff\u00e4.x/c\n", "c\n.\u00ff", "a\nb/\u00ff\u00e4.x", "c\n");
     }
 
@@ -62,14 +62,14 @@ class TemplateTest {
     void a_placeholder_that_is_a_whole_argument_expands_to_separate_arguments() {
         Template template = Template.of(bytes("cp", "{}", "to:{}", "{2}/{1/.}", "{3}", "{-1}", "{/}"), 2);
 
-        assertThat(template.fill(line("a/b.c", "d e"), 1)).extracting(Bytes::latin1)
+        assertThat(template.fill(job("a/b.c", "d e"), 1)).extracting(Bytes::latin1)
                 .containsExactly("cp", "a/b.c", "d e", "to:a/b.c d e", "d e/b", "{3}", "d e", "b.c", "d e");
-        assertThat(Template.of(bytes("echo"), 2).fill(line("a", "b"), 1)).extracting(Bytes::latin1).containsExactly("echo", "a", "b");
+        assertThat(Template.of(bytes("echo"), 2).fill(job("a", "b"), 1)).extracting(Bytes::latin1).containsExactly("echo", "a", "b");
     }
 
     @Test
     void a_missing_column_adds_no_argument() {
-        assertThat(Template.of(bytes("{3}", "x{4}"), Integer.MAX_VALUE).fill(line("a", "b"), 1)).extracting(Bytes::latin1).containsExactly("x");
+        assertThat(Template.of(bytes("{3}", "x{4}"), Integer.MAX_VALUE).fill(job("a", "b"), 1)).extracting(Bytes::latin1).containsExactly("x");
     }
 
     @ParameterizedTest
@@ -83,13 +83,13 @@ class TemplateTest {
         List<Bytes> names = bytes("name", "unit price", "a.b");
         Template template = Template.of(bytes("x", "{name}", "{name.}.png", "{unit price}", "{a.b/}", "{3}", "${name}", "{other one} text"), 3);
 
-        assertThat(template.fill(line(names, "p/q.jpg", "5", "r/s"), 1)).extracting(Bytes::latin1)
+        assertThat(template.fill(job(names, "p/q.jpg", "5", "r/s"), 1)).extracting(Bytes::latin1)
                 .containsExactly("x", "p/q.jpg", "p/q.png", "5", "s", "r/s", "${name}", "{other one} text");
-        assertThat(template.problem(line(names, "a", "b", "c"))).isEmpty();
-        assertThat(Template.of(bytes("x", "{nme}"), 3).problem(line(names, "a", "b", "c")))
+        assertThat(template.problem(job(names, "a", "b", "c"))).isEmpty();
+        assertThat(Template.of(bytes("x", "{nme}"), 3).problem(job(names, "a", "b", "c")))
                 .isEqualTo("{nme}: unknown column; the columns are {name}, {unit price}, {a.b}. For literal braces, as in awk, "
                         + "put a space after the opening brace");
-        assertThat(Template.of(bytes("x"), 3).fill(line(names, "a", "b", "c"), 1)).hasSize(4);
+        assertThat(Template.of(bytes("x"), 3).fill(job(names, "a", "b", "c"), 1)).hasSize(4);
     }
 
     @ParameterizedTest
@@ -114,31 +114,31 @@ class TemplateTest {
             """)
     void after_an_at_sign_a_column_is_replaced_unless_it_may_be_a_reflog_entry(String command, String filled, int warnings) {
         Template template = Template.ofText(bytes(command.split(" ", -1)), Integer.MAX_VALUE);
-        Line line = line(bytes("user", "host"), "bob", "h.org");
+        Job job = job(bytes("user", "host"), "bob", "h.org");
 
-        assertThat(template.fillText(line, 1).text()).isEqualTo(filled);
-        assertThat(template.problem(line)).isEmpty();
-        assertThat(template.warnings(line)).hasSize(warnings);
+        assertThat(template.fillText(job, 1).text()).isEqualTo(filled);
+        assertThat(template.problem(job)).isEmpty();
+        assertThat(template.warnings(job)).hasSize(warnings);
     }
 
     @Test
     void with_a_custom_placeholder_all_braces_are_text() {
         Template template = Template.withPlaceholder(Bytes.of("%"), bytes("mv", "%", "{}/%.%", "{.}{#}"));
 
-        assertThat(template.fill(line("a.b"), 1)).extracting(Bytes::latin1).containsExactly("mv", "a.b", "{}/a.b.a.b", "{.}{#}");
-        assertThat(Template.withPlaceholder(Bytes.of("{#}"), bytes("date", "x")).fill(line("a"), 1)).as("as with xargs -I").hasSize(2);
+        assertThat(template.fill(job("a.b"), 1)).extracting(Bytes::latin1).containsExactly("mv", "a.b", "{}/a.b.a.b", "{.}{#}");
+        assertThat(Template.withPlaceholder(Bytes.of("{#}"), bytes("date", "x")).fill(job("a"), 1)).as("as with xargs -I").hasSize(2);
     }
 
     private static List<String> fill(String line, String... command) {
-        return Template.of(bytes(command), 1).fill(new Line(7, Bytes.of(line), Instant.EPOCH), 3).stream().map(Bytes::text).toList();
+        return Template.of(bytes(command), 1).fill(new Job(7, Bytes.of(line), Instant.EPOCH), 3).stream().map(Bytes::text).toList();
     }
 
-    private static Line line(String... arguments) {
-        return line(List.of(), arguments);
+    private static Job job(String... arguments) {
+        return job(List.of(), arguments);
     }
 
-    private static Line line(List<Bytes> columnNames, String... arguments) {
-        return new Line(1, Bytes.of(""), bytes(arguments), columnNames, Instant.EPOCH, "", StandardInput.EMPTY);
+    private static Job job(List<Bytes> columnNames, String... arguments) {
+        return new Job(1, Bytes.of(""), bytes(arguments), columnNames, Instant.EPOCH, "", StandardInput.EMPTY);
     }
 
     private static List<Bytes> bytes(String... texts) {

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * @param process empty if none was started
  * @param runCommand the command line of the whole run; empty in most lines
  */
-record StoredLine(long number, String text, String outcome, long queued, Optional<StoredProcess> process, String runCommand) {
+record StoredJob(long number, String text, String outcome, long queued, Optional<StoredProcess> process, String runCommand) {
 
     private static final String USUAL_TIME = "2026-12-21T23:52:56.603094828Z";
 
@@ -55,7 +55,7 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
      * @throws java.time.DateTimeException if a time is none
      * @throws ArithmeticException if a number or a time is too large
      */
-    static StoredLine read(JsonParser json) throws IOException {
+    static StoredJob read(JsonParser json) throws IOException {
         long number = -1;
         int slot = 0;
         String member = "";
@@ -118,7 +118,7 @@ record StoredLine(long number, String text, String outcome, long queued, Optiona
         Optional<StoredProcess> process = start.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new StoredProcess(nanos(start), nanos(end), slot, member, result, command));
-        return new StoredLine(number, Bytes.of(text).toString(), outcome, nanos(queued), process, runCommand);
+        return new StoredJob(number, Bytes.of(text).toString(), outcome, nanos(queued), process, runCommand);
     }
 
     /** Lines of earlier versions have only {@code argv}. */

@@ -13,7 +13,7 @@ import java.util.Optional;
  * Reads the lines that {@code --jsonl} has printed, one at a time. Leaves out what is none: the last line if it was cut off, because the command
  * was killed or the disk was full, and whatever else has got into the file. For use by one thread at a time.
  */
-final class StoredLines {
+final class StoredJobs {
 
     /** A file that has nothing else so far is something else. */
     private static final int MAX_LEFT_OUT_FIRST = 100;
@@ -26,7 +26,7 @@ final class StoredLines {
     private boolean isCutOff;
 
     /** @param text in UTF-8 */
-    StoredLines(InputStream text) throws IOException {
+    StoredJobs(InputStream text) throws IOException {
         this.text = new JsonLinesInput(text);
         this.json = factory.createParser(this.text);
     }
@@ -36,15 +36,15 @@ final class StoredLines {
      *
      * @throws IOException if the text cannot be read, or is something else; the message says what
      */
-    Optional<StoredLine> next() throws IOException {
+    Optional<StoredJob> next() throws IOException {
         while (hasLines || leftOut < MAX_LEFT_OUT_FIRST) {
             try {
                 if (json.nextToken() == null) {
                     break;
                 }
-                StoredLine line = StoredLine.read(json);
+                StoredJob job = StoredJob.read(json);
                 hasLines = true;
-                return Optional.of(line);
+                return Optional.of(job);
             } catch (JsonProcessingException e) {
                 boolean isRead = json.releaseBuffered(OutputStream.nullOutputStream()) == 0;
                 leaveOut(isRead);

@@ -3,7 +3,7 @@ package dev.braid.cli.input;
 import org.jspecify.annotations.Nullable;
 
 /** A source of lines. One thread at a time may take lines; the other methods may be called by any thread. */
-public interface LineSource {
+public interface JobSource {
 
     /**
      * Returns the next line, null at the end. Blocking; after {@link #close} it returns only lines that were already read and does not
@@ -11,7 +11,7 @@ public interface LineSource {
      *
      * @throws InputException if the input could not be read to its end
      */
-    @Nullable Line next();
+    @Nullable Job next();
 
     /** Returns true only if a further line of the input has been read completely. Must be called by the thread that takes lines. */
     default boolean isReady() {
@@ -24,9 +24,9 @@ public interface LineSource {
     }
 
     /** Returns the number of lines known so far, without skipped ones. */
-    long lineCount();
+    long jobCount();
 
-    /** Returns whether {@link #lineCount} covers the whole input. */
+    /** Returns whether {@link #jobCount} covers the whole input. */
     boolean isCountFinal();
 
     /** Returns how many empty lines were skipped so far. */

@@ -2,7 +2,7 @@ package dev.braid.cli.task;
 
 import dev.braid.Context;
 import dev.braid.TaskTimeoutException;
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.os.Folder;
 import dev.braid.cli.os.ResourceShortageException;
 import dev.braid.cli.process.ProcessSpec;
@@ -29,7 +29,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the command of a line as a process. Safe for use by many threads. */
-public final class LineRunner {
+public final class JobRunner {
 
     /** Receives the events of a running task. */
     public interface Listener {
@@ -44,7 +44,7 @@ public final class LineRunner {
     private final JobCommand command;
     private final ProcessRunner processes;
     private final Trace trace;
-    private final BiFunction<Line, Integer, TaskOutput> outputs;
+    private final BiFunction<Job, Integer, TaskOutput> outputs;
     private final SlotAllocator slots = new SlotAllocator();
 
     /** The numbers of poison jobs. That verdict stands even if they have left no member for a retry. */
@@ -56,7 +56,7 @@ public final class LineRunner {
      * @param trace receives the process of each task
      * @param outputs creates the destination of a task's output from its line and slot
      */
-    public LineRunner(JobCommand command, ProcessRunner processes, Trace trace, BiFunction<Line, Integer, TaskOutput> outputs) {
+    public JobRunner(JobCommand command, ProcessRunner processes, Trace trace, BiFunction<Job, Integer, TaskOutput> outputs) {
         this.command = command;
         this.processes = processes;
         this.trace = trace;
@@ -69,11 +69,11 @@ public final class LineRunner {
      *
      * @param attempt from 1
      */
-    public TaskResult run(Line line, int attempt, Listener listener) {
+    public TaskResult run(Job job, int attempt, Listener listener) {
         int slot = slots.acquire();
-        TaskOutput output = outputs.apply(line, slot);
+        TaskOutput output = outputs.apply(job, slot);
         try {
-            return new Attempt(line, attempt, slot, output, listener).run();
+            return new Attempt(job, attempt, slot, output, listener).run();
         } catch (RuntimeException e) {
             output.close();
             throw e;
@@ -85,7 +85,7 @@ public final class LineRunner {
     /** One attempt at a line, with one process. */
     private final class Attempt implements ProcessRunner.Listener {
 
-        private final Line line;
+        private final Job job;
         private final int number;
         private final int slot;
         private final TaskOutput output;
@@ -106,22 +106,22 @@ public final class LineRunner {
         /** The length of the standard output so far. Used by the task's thread only. */
         private long outputBytes;
 
-        Attempt(Line line, int number, int slot, TaskOutput output, Listener listener) {
-            this.line = line;
+        Attempt(Job job, int number, int slot, TaskOutput output, Listener listener) {
+            this.job = job;
             this.number = number;
             this.slot = slot;
             this.output = output;
             this.listener = listener;
             this.taskTrace = new TaskTrace(trace, output);
-            this.form = command.formFor(line, slot);
-            this.launch = command.launch(form, line, slot);
+            this.form = command.formFor(job, slot);
+            this.launch = command.launch(form, job, slot);
         }
 
         TaskResult run() {
             // The form is checked again, because files that have changed since the line was read may have selected another one.
-            String problem = line.withProblem(form.problem(line)).withProblem(output.problem()).problem();
+            String problem = job.withProblem(form.problem(job)).withProblem(output.problem()).problem();
             if (!problem.isEmpty()) {
-                return resultWithoutRun(LineOutcome.FAILED, null, problem);
+                return resultWithoutRun(JobOutcome.FAILED, null, problem);
             }
             try {
                 output.requireStorage();
@@ -129,37 +129,37 @@ public final class LineRunner {
                 return runProcess();
             } catch (SpawnException e) {
                 hasVerdict = !e.isShortage();
-                return resultWithoutRun(LineOutcome.FAILED, new TerminationStatus(e.exitStatus(), 0), String.valueOf(e.getMessage()));
+                return resultWithoutRun(JobOutcome.FAILED, new TerminationStatus(e.exitStatus(), 0), String.valueOf(e.getMessage()));
             } catch (InterruptedException e) {
                 hasVerdict = false;
                 return resultWithoutRun(outcomeOfStop(Context.current()), null, ""); // interrupted while waiting for room
             } catch (PoisonJobException e) {
-                poisonJobs.add(line.number());
-                return resultWithoutRun(LineOutcome.FAILED, null, String.valueOf(e.getMessage()));
+                poisonJobs.add(job.number());
+                return resultWithoutRun(JobOutcome.FAILED, null, String.valueOf(e.getMessage()));
             } catch (IOException e) {
                 hasVerdict = false;
-                return resultWithoutRun(LineOutcome.FAILED, null, String.valueOf(e.getMessage()));
+                return resultWithoutRun(JobOutcome.FAILED, null, String.valueOf(e.getMessage()));
             } catch (RuntimeException e) {
                 // Stops the run, such as output that cannot be printed, and is no failure of this line.
-                result(LineOutcome.CANCELLED, null, "");
+                result(JobOutcome.CANCELLED, null, "");
                 throw e;
             }
         }
 
         private TaskResult runProcess() throws SpawnException, InterruptedException, IOException {
-            Optional<Bytes> processFolder = command.folder(line, slot);
+            Optional<Bytes> processFolder = command.folder(job, slot);
             Map<String, String> variables = variables();
             if (processFolder.isPresent()) {
                 try {
                     Folder.createAll(processFolder.get());
                 } catch (IOException e) {
                     hasVerdict = !(e instanceof ResourceShortageException); // the name may come from the input
-                    return resultWithoutRun(LineOutcome.FAILED, null, String.valueOf(e.getMessage()));
+                    return resultWithoutRun(JobOutcome.FAILED, null, String.valueOf(e.getMessage()));
                 }
                 variables.put("PWD", Folder.realName(processFolder.get()).filter(Bytes::isText).map(Bytes::text).orElse("")); // none rather than a wrong one
             }
-            List<Bytes> fallback = launch.fallback().map(other -> other.fill(line, slot)).orElse(List.of());
-            var process = new ProcessSpec(launch.preferred().fill(line, slot), fallback, variables, processFolder, line.standardInput());
+            List<Bytes> fallback = launch.fallback().map(other -> other.fill(job, slot)).orElse(List.of());
+            var process = new ProcessSpec(launch.preferred().fill(job, slot), fallback, variables, processFolder, job.standardInput());
             ProcessEnd end = processes.run(process, this::takeOutput, taskTrace.err(), this);
             output.finish();
             return result(outcome(end), end.termination(), end.leftBackgroundProcesses() ? describeBackgroundProcesses() : "");
@@ -167,7 +167,7 @@ public final class LineRunner {
 
         @Override
         public void onStart(Bytes file, int pid) {
-            form = launch.formOf(file, line, slot);
+            form = launch.formOf(file, job, slot);
             taskTrace.onStart(file, pid);
         }
 
@@ -199,11 +199,11 @@ public final class LineRunner {
             hasTimedOutAtMember = true;
         }
 
-        private LineOutcome outcome(ProcessEnd end) {
+        private JobOutcome outcome(ProcessEnd end) {
             if (end.wasStopped()) {
-                return hasTimedOutAtMember ? LineOutcome.TIMEOUT : outcomeOfStop(Context.current());
+                return hasTimedOutAtMember ? JobOutcome.TIMEOUT : outcomeOfStop(Context.current());
             }
-            return end.termination().isSuccess() ? LineOutcome.OK : LineOutcome.FAILED;
+            return end.termination().isSuccess() ? JobOutcome.OK : JobOutcome.FAILED;
         }
 
         private void takeOutput(byte[] bytes, int length) throws IOException {
@@ -214,8 +214,8 @@ public final class LineRunner {
         /** Returns the variables of the trace, and the numbers of the line and the slot, also under their names in GNU parallel. */
         private Map<String, String> variables() {
             Map<String, String> variables = new HashMap<>(taskTrace.variables());
-            variables.put("BRAID_SEQ", String.valueOf(line.number()));
-            variables.put("PARALLEL_SEQ", String.valueOf(line.number()));
+            variables.put("BRAID_SEQ", String.valueOf(job.number()));
+            variables.put("PARALLEL_SEQ", String.valueOf(job.number()));
             variables.put("BRAID_SLOT", String.valueOf(slot));
             variables.put("PARALLEL_JOBSLOT", String.valueOf(slot));
             return variables;
@@ -226,20 +226,20 @@ public final class LineRunner {
                     + " after it exited (see --grace)";
         }
 
-        private static LineOutcome outcomeOfStop(Context context) {
-            return context.cause().filter(TaskTimeoutException.class::isInstance).isPresent() ? LineOutcome.TIMEOUT : LineOutcome.CANCELLED;
+        private static JobOutcome outcomeOfStop(Context context) {
+            return context.cause().filter(TaskTimeoutException.class::isInstance).isPresent() ? JobOutcome.TIMEOUT : JobOutcome.CANCELLED;
         }
 
         /** Returns the result of a process that was not started or whose output could not be stored. */
-        private TaskResult resultWithoutRun(LineOutcome outcome, @Nullable TerminationStatus termination, String problem) {
+        private TaskResult resultWithoutRun(JobOutcome outcome, @Nullable TerminationStatus termination, String problem) {
             output.finish();
             return result(outcome, termination, problem);
         }
 
-        private TaskResult result(LineOutcome outcome, @Nullable TerminationStatus termination, String problem) {
+        private TaskResult result(JobOutcome outcome, @Nullable TerminationStatus termination, String problem) {
             TaskResult result = new TaskResult(
-                    line.withoutInput(), form, number, slot, member, start, Instant.now(),
-                    outcome, hasVerdict || poisonJobs.contains(line.number()), termination, problem, outputBytes, output);
+                    job.withoutInput(), form, number, slot, member, start, Instant.now(),
+                    outcome, hasVerdict || poisonJobs.contains(job.number()), termination, problem, outputBytes, output);
             taskTrace.onEnd(result, this::commandForShell);
             if (outcome.isFailure()) {
                 onFailure();
@@ -249,13 +249,13 @@ public final class LineRunner {
 
         /** Returns the command that runs the line again; empty if the line has none. */
         private String commandForShell() {
-            if (!line.problem().isEmpty()) {
+            if (!job.problem().isEmpty()) {
                 return "";
             }
-            String text = form.commandLine(line, slot);
+            String text = form.commandLine(job, slot);
             String separator = form instanceof Template ? " && " : " || exit; "; // && would guard only a script's first command
-            return command.folder(line, slot).map(name -> "(cd -- " + ShellQuoter.quote(name) + separator + text + ")").orElse(text)
-                    + (line.standardInput().size() == 0 ? "" : " # with block " + line.number() + " as standard input");
+            return command.folder(job, slot).map(name -> "(cd -- " + ShellQuoter.quote(name) + separator + text + ")").orElse(text)
+                    + (job.standardInput().size() == 0 ? "" : " # with block " + job.number() + " as standard input");
         }
     }
 }

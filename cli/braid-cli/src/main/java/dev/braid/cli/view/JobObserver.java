@@ -3,7 +3,7 @@ package dev.braid.cli.view;
 import dev.braid.Observer;
 import dev.braid.Outcome;
 import dev.braid.Propagator;
-import dev.braid.cli.input.Line;
+import dev.braid.cli.input.Job;
 import dev.braid.cli.trace.EndedProcess;
 import dev.braid.cli.trace.EndedProcess.Failure;
 import dev.braid.cli.trace.EndedRun;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Passes the events of the run to a recorder as the command reports them: a line has its own text as a name, has failed if its process has,
  * and did not run if nothing was started for it.
  */
-final class LineObserver implements Observer {
+final class JobObserver implements Observer {
 
     /** The line whose task the thread runs. */
     private static final ThreadLocal<@Nullable LineTask> CURRENT = new ThreadLocal<>();
@@ -32,7 +32,7 @@ final class LineObserver implements Observer {
     /** Set before the first task begins. */
     private volatile @Nullable LineRun run;
 
-    LineObserver(Recorder recorder, Supplier<TaskTotal> total) {
+    JobObserver(Recorder recorder, Supplier<TaskTotal> total) {
         this.recorder = recorder;
         this.total = total;
     }
@@ -93,9 +93,9 @@ final class LineObserver implements Observer {
 
         @Override
         public OfTask taskStarted(Task task, Object element) {
-            Line line = (Line) element;
-            String text = line.content().toString();
-            return new LineTask(recorded.taskStarted(new Task(task.run(), line.number(), task.waited()), text, () -> text), text);
+            Job job = (Job) element;
+            String text = job.content().toString();
+            return new LineTask(recorded.taskStarted(new Task(task.run(), job.number(), task.waited()), text, () -> text), text);
         }
 
         @Override

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Sources that combine, pair and split lines. */
-class LineSourcesTest {
+class JobSourcesTest {
 
     private final List<String> warnings = new ArrayList<>();
 
@@ -50,14 +50,14 @@ class LineSourcesTest {
         }
 
         @Override
-        public @Nullable Line next() {
+        public @Nullable Job next() {
             isRead = true;
             return source.next();
         }
 
         @Override
-        public long lineCount() {
-            return isRead ? source.lineCount() : 0;
+        public long jobCount() {
+            return isRead ? source.jobCount() : 0;
         }
 
         @Override
@@ -100,21 +100,21 @@ class LineSourcesTest {
     @Test
     void the_first_line_can_have_the_names_of_the_columns() {
         var format = new LineFormat.Columns(Separator.NEWLINE, Pattern.compile(","));
-        List<Line> lines = all(new HeaderSource(format.read(stream("name,price\na,1\nb,2\n"), Header.NONE, warnings::add)));
+        List<Job> lines = all(new HeaderSource(format.read(stream("name,price\na,1\nb,2\n"), Header.NONE, warnings::add)));
 
-        assertThat(lines).extracting(Line::number).containsExactly(1L, 2L);
-        assertThat(lines).extracting(Line::columnNames).containsOnly(List.of(Bytes.of("name"), Bytes.of("price")));
+        assertThat(lines).extracting(Job::number).containsExactly(1L, 2L);
+        assertThat(lines).extracting(Job::columnNames).containsOnly(List.of(Bytes.of("name"), Bytes.of("price")));
     }
 
     @Test
     void the_number_of_lines_is_known_at_the_end() {
-        for (LineSource source : List.of(
+        for (JobSource source : List.of(
                 new CrossProductSource(text("a\nb\n"), text("1\n\n2\n3\n")), new PairedSource(text("a\n\nc\n"), list("1")))) {
             Input input = new Input(source);
             long count = Stream.generate(input::hasNext).takeWhile(hasNext -> hasNext).peek(_ -> input.next()).count();
 
             assertThat(input.isCountFinal()).isTrue();
-            assertThat(input.lineCount()).isEqualTo(count).isPositive();
+            assertThat(input.jobCount()).isEqualTo(count).isPositive();
             assertThat(input.emptyLineCount()).isEqualTo(1);
         }
     }
@@ -129,15 +129,15 @@ class LineSourcesTest {
         assertThat(input.next().number()).isEqualTo(3);
         assertThat(input.next().number()).isEqualTo(5);
         assertThat(input.hasNext()).isFalse();
-        assertThat(input.lineCount()).isEqualTo(2);
-        assertThat(input.doneLineCount()).isEqualTo(3);
+        assertThat(input.jobCount()).isEqualTo(2);
+        assertThat(input.doneJobCount()).isEqualTo(3);
     }
 
-    private static LineSource list(String... lines) {
+    private static JobSource list(String... lines) {
         return ListSource.of(Stream.of(lines).map(Bytes::of).toList());
     }
 
-    private static LineSource text(String text) {
+    private static JobSource text(String text) {
         return new StreamSource(stream(text), Separator.NEWLINE);
     }
 
@@ -150,13 +150,13 @@ class LineSourcesTest {
                 .map(line -> line.arguments().stream().map(Bytes::latin1).toList()).toList();
     }
 
-    private static List<Line> all(LineSource source) {
-        List<Line> lines = new ArrayList<>();
+    private static List<Job> all(JobSource source) {
+        List<Job> lines = new ArrayList<>();
         new Input(source).forEachRemaining(lines::add);
         return lines;
     }
 
-    private static List<String> shown(LineSource source) {
+    private static List<String> shown(JobSource source) {
         return all(source).stream().map(line -> line.number() + " " + line.content()).toList();
     }
 }

@@ -20,24 +20,24 @@ import java.util.stream.Stream;
  * @param standardInput what the process of the line reads
  * @param batch present if inputs were grouped or split into this job, in which case {@code number} counts jobs instead of lines
  */
-public record Line(
+public record Job(
         long number, Bytes content, List<Bytes> arguments, List<Bytes> columnNames, Instant readAt, String problem,
         StandardInput standardInput, Optional<Batch> batch) {
 
     private static final int MAX_LENGTH = 200;
     private static final int MAX_SHORT_LENGTH = 40;
 
-    public Line(
+    public Job(
             long number, Bytes content, List<Bytes> arguments, List<Bytes> columnNames, Instant readAt, String problem,
             StandardInput standardInput) {
         this(number, content, arguments, columnNames, readAt, problem, standardInput, Optional.empty());
     }
 
-    public Line(long number, Bytes content, Instant readAt) {
+    public Job(long number, Bytes content, Instant readAt) {
         this(number, content, readAt, "");
     }
 
-    Line(long number, Bytes content, Instant readAt, String problem) {
+    Job(long number, Bytes content, Instant readAt, String problem) {
         this(number, content, List.of(content), List.of(), readAt, problem, StandardInput.EMPTY);
     }
 
@@ -63,38 +63,38 @@ public record Line(
     }
 
     /** Returns a copy with other arguments. */
-    public Line withArguments(List<Bytes> others) {
-        return new Line(number, content, others, columnNames, readAt, problem, standardInput, batch);
+    public Job withArguments(List<Bytes> others) {
+        return new Job(number, content, others, columnNames, readAt, problem, standardInput, batch);
     }
 
     /** Returns a copy with one text in place of its content and of each argument. */
-    public Line replacing(Bytes text) {
-        return new Line(number, text, Collections.nCopies(arguments.size(), text), columnNames, readAt, problem, standardInput);
+    public Job replacing(Bytes text) {
+        return new Job(number, text, Collections.nCopies(arguments.size(), text), columnNames, readAt, problem, standardInput);
     }
 
     /** Returns a copy without the text for standard input, which may be large. */
-    public Line withoutInput() {
-        return standardInput.size() == 0 ? this : new Line(number, content, arguments, columnNames, readAt, problem, StandardInput.EMPTY);
+    public Job withoutInput() {
+        return standardInput.size() == 0 ? this : new Job(number, content, arguments, columnNames, readAt, problem, StandardInput.EMPTY);
     }
 
     /** Returns a copy whose arguments have names. */
-    Line withNames(List<Bytes> names, long newNumber) {
-        return new Line(newNumber, content, arguments, names, readAt, problem, standardInput);
+    Job withNames(List<Bytes> names, long newNumber) {
+        return new Job(newNumber, content, arguments, names, readAt, problem, standardInput);
     }
 
     /** Returns a copy with a problem, unless it is empty or this line has one already. */
-    public Line withProblem(String found) {
+    public Job withProblem(String found) {
         return found.isEmpty() || !problem.isEmpty()
                 ? this
-                : new Line(number, content, arguments, columnNames, readAt, found, standardInput, batch);
+                : new Job(number, content, arguments, columnNames, readAt, found, standardInput, batch);
     }
 
     /** Returns this line with the arguments of another line appended. */
-    Line with(Line other, long newNumber) {
+    Job with(Job other, long newNumber) {
         Bytes bothContents = new Bytes(content.latin1() + " " + other.content.latin1());
         List<Bytes> names = columnNames.isEmpty() ? columnNames : concat(columnNames, other.columnNames);
         List<Bytes> both = isEmptyRow() || other.isEmptyRow() ? List.of() : concat(arguments, other.arguments);
-        return new Line(newNumber, bothContents, both, names, readAt, problem, standardInput).withProblem(other.problem);
+        return new Job(newNumber, bothContents, both, names, readAt, problem, standardInput).withProblem(other.problem);
     }
 
     private static List<Bytes> concat(List<Bytes> first, List<Bytes> second) {

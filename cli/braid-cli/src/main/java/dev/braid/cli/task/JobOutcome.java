@@ -3,7 +3,7 @@ package dev.braid.cli.task;
 import java.util.Locale;
 
 /** The outcome of a line. */
-public enum LineOutcome {
+public enum JobOutcome {
     /** Exit status 0. */
     OK,
     /** Another exit status, a signal, or a program that could not be started. */
