@@ -14,6 +14,7 @@ import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.plan.SharedLimitOptions;
 import dev.braid.internal.run.ContextSnapshot;
 import dev.braid.internal.run.TaskWorker;
+import dev.braid.internal.run.UndeliveredResults;
 import dev.braid.internal.run.Wrapper;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,16 @@ import org.jspecify.annotations.Nullable;
 public final class AttemptLayers {
 
     private AttemptLayers() {}
+
+    /** Wraps a run's task function in all layers that its plan requires, innermost first: propagation, attempts and result tracking. */
+    public static <T, V extends @Nullable Object> TaskFunction<? super T, ? extends V, ?> wrapAll(
+            TaskFunction<? super T, ? extends V, ?> function,
+            RunPlan plan,
+            ContextSnapshot snapshot,
+            ContextNode parent,
+            UndeliveredResults results) {
+        return results.<T, V>track(AttemptLayers.<T, V>wrap(snapshot.wrap(function), plan, parent));
+    }
 
     /**
      * Wraps the function of a run that the calling code starts. Returns the function itself if there are no policies.

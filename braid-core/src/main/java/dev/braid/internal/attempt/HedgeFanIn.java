@@ -3,7 +3,7 @@ package dev.braid.internal.attempt;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.QueueFullException;
 import dev.braid.internal.context.HoldingContext;
-import dev.braid.internal.fanin.RacingFanIn;
+import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.plan.ResultIds;
 import dev.braid.internal.run.TaskWorker;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Fan-in of a hedged task: returns the first success, or the failures of all attempts that started. */
-public final class HedgeFanIn extends RacingFanIn<@Nullable Object, @Nullable Object> {
+public final class HedgeFanIn extends FanIn<@Nullable Object, @Nullable Object> {
 
     private static final int BOTH = 2;
 
@@ -45,6 +45,11 @@ public final class HedgeFanIn extends RacingFanIn<@Nullable Object, @Nullable Ob
     HedgeFanIn(HedgeSource attempts, boolean winnerKeepsPermits) {
         this.attempts = attempts;
         this.winnerKeepsPermits = winnerKeepsPermits;
+    }
+
+    @Override
+    public boolean isRace() {
+        return true;
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.braid.internal.executor;
 
 import dev.braid.TaskFunction;
+import dev.braid.internal.attempt.AttemptLayers;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.crew.ListSource;
 import dev.braid.internal.flight.Flight;
-import dev.braid.internal.form.Forms;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ElementOptions;
 import dev.braid.internal.plan.RunOptions;
@@ -110,7 +110,7 @@ final class TaskPolicy {
         var source = new ListSource(List.of(task));
         UndeliveredResults results = UndeliveredResults.of(plan.discardHandler());
         try {
-            var layered = Forms.<SubmittedTask, V>layered(attempt, plan, ContextSnapshot.capture(plan), parent, results);
+            var layered = AttemptLayers.<SubmittedTask, V>wrapAll(attempt, plan, ContextSnapshot.capture(plan), parent, results);
             var fanIn = new SingleResultFanIn<V>();
             var run = LocalRun.<SubmittedTask, V, V>of(plan, "executor", parent, source, layered, fanIn);
             run.startAndFinish();

@@ -37,6 +37,7 @@ public final class CollectorFanIn<
         this.container = new PartialResult<>(collector.supplier().get());
     }
 
+    @Override
     public PartialResult<S> container() {
         return container;
     }

@@ -1,18 +1,25 @@
 package dev.braid.internal.fanin;
 
+import dev.braid.DeadlineExceededException;
+import dev.braid.internal.crew.CrewControl;
+import dev.braid.internal.crew.CrewListener;
+import dev.braid.internal.host.PartialResult;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Combines the results of one run. Each form of {@link dev.braid.FanOut} has its own. Several threads call these methods at once, except
  * {@link #result()}, which is called after all tasks have finished.
  *
- * <p>Two kinds of fan-in need more from their run: a {@link RacingFanIn} and a {@link StreamingFanIn}.
+ * <p>The defaults describe a fail-fast form that returns its result after the last task. A fan-in overrides the hooks in which its form
+ * differs, so the run never needs to know which form it serves.
  *
  * @param <R> the type of a task's result
  * @param <A> the type of the run's result
  */
-public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Object> {
+public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Object> implements CrewListener {
 
     /** The operations through which a fan-in controls its run. */
     public interface Control {
@@ -40,9 +47,46 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         this.control = control;
     }
 
+    /** Connects this fan-in to the crew of its run, before the first task. */
+    public void attachCrew(CrewControl crew) {}
+
     protected final Control control() {
         return Objects.requireNonNull(control);
     }
+
+    // Properties of the form
+
+    /** Returns whether the result may be complete before all tasks have finished, so that one task's success can cancel the others. */
+    public boolean isRace() {
+        return false;
+    }
+
+    /** Returns whether the form may succeed although {@code task} fails, even if the policy tolerates no failure. */
+    public boolean isOptional(Object task) {
+        return isRace();
+    }
+
+    /** Returns whether the failures that the run survives reach the caller or a later pipeline stage. */
+    public boolean deliversFailures() {
+        return false;
+    }
+
+    /** Returns whether this fan-in implements {@link #resultAtDeadline}. */
+    public boolean hasResultAtDeadline() {
+        return false;
+    }
+
+    /** Returns the window that bounds the buffered results, or null if the fan-in needs no bound. */
+    public @Nullable Window window() {
+        return null;
+    }
+
+    /** Returns the container of the user's collector, which the run drops if the heap is full, or null if there is no collector. */
+    public @Nullable PartialResult<?> container() {
+        return null;
+    }
+
+    // While tasks are running
 
     public abstract void onSucceeded(Object task, long index, R value);
 
@@ -53,16 +97,6 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
         } else {
             control().fail(failure);
         }
-    }
-
-    /** Returns whether the form may succeed although {@code task} fails, even if the policy tolerates no failure. */
-    public boolean isOptional(Object task) {
-        return false;
-    }
-
-    /** Returns whether the failures that the run survives reach the caller or a later pipeline stage. */
-    public boolean deliversFailures() {
-        return false;
     }
 
     /** Called when a task has failed and has no result, and the run continues. */
@@ -84,5 +118,27 @@ public abstract class FanIn<R extends @Nullable Object, A extends @Nullable Obje
     /** Drops the results, because the run has failed and they may be what fills the heap. */
     public void discard() {}
 
+    // After the join
+
+    /** Returns whether the result is complete although the run was cancelled, as in a race that has a winner. */
+    public boolean isSatisfied() {
+        return false;
+    }
+
+    /** Returns the failures that this fan-in has kept instead of failing the run, to be reported if there is no result. */
+    public List<Throwable> failures() {
+        return List.of();
+    }
+
     public abstract A result();
+
+    /** Returns the partial result of a run that exceeded its deadline. Called instead of {@link #result()}. */
+    public A resultAtDeadline(long tasks, DeadlineExceededException exceeded) {
+        throw new UnsupportedOperationException();
+    }
+
+    /** Returns the task values, or their outcomes, that the caller receives with {@code result}. They must not be discarded. */
+    public Stream<?> valuesIn(A result) {
+        return Stream.empty();
+    }
 }

@@ -2,6 +2,7 @@ package dev.braid.internal.fanin;
 
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The fail-fast fan-in for {@code map}: collects all results in task order. */
@@ -50,5 +51,10 @@ public final class ListFanIn<V extends @Nullable Object, R extends @Nullable Obj
     @Override
     public List<R> result() {
         return results.toList(gaps ? results.closeGaps(size) : size);
+    }
+
+    @Override
+    public Stream<?> valuesIn(List<R> result) {
+        return result.stream().map(mapper::toValue);
     }
 }

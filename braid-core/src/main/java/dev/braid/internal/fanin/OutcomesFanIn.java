@@ -5,12 +5,13 @@ import dev.braid.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The fan-in for {@code outcomes}: lets tasks settle, and collects one outcome per task, in task order. */
 public final class OutcomesFanIn<R extends @Nullable Object> extends FanIn<R, List<Outcome<R>>> {
 
-    /** A placeholder for a cancelled task, until {@link #partial} supplies the cancellation cause. */
+    /** A placeholder for a cancelled task, until {@link #resultAtDeadline} supplies the cancellation cause. */
     private record StoppedTask(Throwable thrown, int attempts) {}
 
     private final ResultArray outcomes;
@@ -61,8 +62,13 @@ public final class OutcomesFanIn<R extends @Nullable Object> extends FanIn<R, Li
         return outcomes.toList(size);
     }
 
-    /** Returns the partial result of a run that exceeded its deadline. Called instead of {@link #result()}. */
-    public List<Outcome<R>> partial(long tasks, DeadlineExceededException exceeded) {
+    @Override
+    public boolean hasResultAtDeadline() {
+        return true;
+    }
+
+    @Override
+    public List<Outcome<R>> resultAtDeadline(long tasks, DeadlineExceededException exceeded) {
         var notStarted = new Outcome.Cancelled<R>(exceeded, Optional.empty());
         outcomes.replaceAll(tasks, outcome -> switch (outcome) {
             case null -> notStarted;
@@ -70,5 +76,10 @@ public final class OutcomesFanIn<R extends @Nullable Object> extends FanIn<R, Li
             default -> outcome;
         });
         return outcomes.toList(tasks);
+    }
+
+    @Override
+    public Stream<?> valuesIn(List<Outcome<R>> result) {
+        return result.stream();
     }
 }

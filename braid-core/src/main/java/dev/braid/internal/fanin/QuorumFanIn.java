@@ -5,13 +5,14 @@ import dev.braid.internal.context.Failures;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The fan-in for {@code quorum} and {@code firstSuccess}: collects the first successes in completion order. Fails as soon as too few tasks
  * are left to succeed.
  */
-public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable Object> extends RacingFanIn<V, List<R>> {
+public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable Object> extends FanIn<V, List<R>> {
 
     private static final long UNKNOWN = -1;
 
@@ -39,6 +40,11 @@ public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable O
         this.form = form;
         this.needed = needed;
         this.mapper = mapper;
+    }
+
+    @Override
+    public boolean isRace() {
+        return true;
     }
 
     @Override
@@ -119,5 +125,10 @@ public final class QuorumFanIn<V extends @Nullable Object, R extends @Nullable O
     @Override
     public synchronized List<R> result() {
         return Collections.unmodifiableList(successes);
+    }
+
+    @Override
+    public Stream<?> valuesIn(List<R> result) {
+        return result.stream().map(mapper::toValue);
     }
 }

@@ -1,7 +1,6 @@
 package dev.braid.internal.fanin;
 
 import dev.braid.internal.crew.CrewControl;
-import dev.braid.internal.crew.CrewListener;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A fan-in that delivers results while tasks are still running. A window bounds how many it buffers, so it has to start threads when it
  * makes room.
  */
-public abstract class StreamingFanIn<R extends @Nullable Object, A extends @Nullable Object> extends FanIn<R, A> implements CrewListener {
+public abstract class StreamingFanIn<R extends @Nullable Object, A extends @Nullable Object> extends FanIn<R, A> {
 
     private final Window window;
     private @Nullable CrewControl crew;
@@ -18,11 +17,12 @@ public abstract class StreamingFanIn<R extends @Nullable Object, A extends @Null
         this.window = window;
     }
 
-    /** Connects this fan-in to the crew of its run, before the first task. */
+    @Override
     public void attachCrew(CrewControl crew) {
         this.crew = crew;
     }
 
+    @Override
     public final Window window() {
         return window;
     }

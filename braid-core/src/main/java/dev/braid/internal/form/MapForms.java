@@ -3,6 +3,7 @@ package dev.braid.internal.form;
 import dev.braid.Outcome;
 import dev.braid.TaskConsumer;
 import dev.braid.TaskFunction;
+import dev.braid.internal.fanin.ListFanIn;
 import dev.braid.internal.fanin.ResultMapper;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.run.TaskInput;
@@ -20,7 +21,8 @@ public final class MapForms {
 
     public static <K, T, R extends @Nullable Object> List<Map.Entry<K, R>> map(
             RunPlan plan, TaskInput<Map.Entry<K, T>> tasks, TaskFunction<? super T, ? extends R, ?> function) throws InterruptedException {
-        return Forms.list(forEntries(plan), "map", tasks, MapForms.<K, T, R>ofValue(function), ResultMapper.<K, R>entries());
+        var fanIn = new ListFanIn<R, Map.Entry<K, R>>(tasks.source().size(), ResultMapper.<K, R>entries());
+        return MapForms.<K, T, R>ofEntries(plan, "map", tasks, function).run(fanIn);
     }
 
     public static <K, T> void forEach(RunPlan plan, TaskInput<Map.Entry<K, T>> tasks, TaskConsumer<? super T, ?> consumer)
@@ -37,14 +39,13 @@ public final class MapForms {
 
     public static <K, T, R extends @Nullable Object> Map.Entry<K, R> firstSuccess(
             RunPlan plan, TaskInput<Map.Entry<K, T>> tasks, TaskFunction<? super T, ? extends R, ?> function) throws InterruptedException {
-        return Forms.first(forEntries(plan), "firstSuccess", 1, tasks, MapForms.<K, T, R>ofValue(function), ResultMapper.<K, R>entries())
-                .getFirst();
+        return MapForms.<K, T, R>ofEntries(plan, "firstSuccess", tasks, function).first(1, ResultMapper.<K, R>entries()).getFirst();
     }
 
     public static <K, T, R extends @Nullable Object> List<Map.Entry<K, R>> quorum(
             RunPlan plan, int k, TaskInput<Map.Entry<K, T>> tasks, TaskFunction<? super T, ? extends R, ?> function)
             throws InterruptedException {
-        return Forms.first(forEntries(plan), "quorum", k, tasks, MapForms.<K, T, R>ofValue(function), ResultMapper.<K, R>entries());
+        return MapForms.<K, T, R>ofEntries(plan, "quorum", tasks, function).first(k, ResultMapper.<K, R>entries());
     }
 
     public static <K, T, R extends @Nullable Object, C extends @Nullable Object> C collect(
@@ -53,8 +54,13 @@ public final class MapForms {
             TaskFunction<? super T, ? extends R, ?> function,
             Collector<? super Map.Entry<K, R>, ?, ? extends C> collector)
             throws InterruptedException {
-        return Forms.<Map.Entry<K, T>, R, Map.Entry<K, R>, C>collect(
-                forEntries(plan), tasks, MapForms.<K, T, R>ofValue(function), ResultMapper.<K, R>entries(), collector);
+        return MapForms.<K, T, R>ofEntries(plan, "collect", tasks, function)
+                .<Map.Entry<K, R>, C>collect(ResultMapper.<K, R>entries(), collector);
+    }
+
+    private static <K, T, R extends @Nullable Object> BlockingCall<Map.Entry<K, T>, R> ofEntries(
+            RunPlan plan, String form, TaskInput<Map.Entry<K, T>> tasks, TaskFunction<? super T, ? extends R, ?> function) {
+        return new BlockingCall<>(forEntries(plan), form, tasks, MapForms.<K, T, R>ofValue(function));
     }
 
     /** Returns the plan for a run of entries, whose values are the user's elements. */

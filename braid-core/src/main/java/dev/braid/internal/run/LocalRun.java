@@ -1,23 +1,20 @@
 package dev.braid.internal.run;
 
+import dev.braid.DeadlineExceededException;
 import dev.braid.Observer;
 import dev.braid.RetriesExhaustedException;
 import dev.braid.TaskFunction;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.crew.Crew;
-import dev.braid.internal.crew.CrewListener;
 import dev.braid.internal.crew.CrewSettings;
 import dev.braid.internal.crew.ElementSource;
 import dev.braid.internal.crew.Roster;
 import dev.braid.internal.crew.Source;
 import dev.braid.internal.crew.UninterruptibleWait;
 import dev.braid.internal.crew.Worker;
-import dev.braid.internal.fanin.CollectorFanIn;
 import dev.braid.internal.fanin.FanIn;
-import dev.braid.internal.fanin.OutcomesFanIn;
-import dev.braid.internal.fanin.RacingFanIn;
-import dev.braid.internal.fanin.StreamingFanIn;
+import dev.braid.internal.fanin.Window;
 import dev.braid.internal.host.Host;
 import dev.braid.internal.host.Interrupts;
 import dev.braid.internal.host.PartialResult;
@@ -146,14 +143,13 @@ public final class LocalRun<A extends @Nullable Object> {
                 unstarted);
         this.crew = new Crew(source, runner, crewSettings(parent.host()), roster);
         fanIn.attach(termination);
-        if (fanIn instanceof StreamingFanIn<?, ?> streaming) {
-            ((ElementSource) tasks).boundBy(streaming.window());
-            crew.boundBy(streaming.window());
-            streaming.attachCrew(crew);
+        fanIn.attachCrew(crew);
+        Window window = fanIn.window();
+        if (window != null) {
+            ((ElementSource) tasks).boundBy(window);
+            crew.boundBy(window);
         }
-        if (fanIn instanceof CollectorFanIn<?, ?, ?, ?> collecting) {
-            context.setPartialResult(collecting.container());
-        }
+        context.setPartialResult(fanIn.container());
     }
 
     private CrewSettings crewSettings(Host host) {
@@ -391,7 +387,7 @@ public final class LocalRun<A extends @Nullable Object> {
             LiveRuns.remove(context.live());
         }
         context.resolveNames();
-        if (fanIn instanceof OutcomesFanIn) {
+        if (fanIn.hasResultAtDeadline()) {
             reportIfPartial();
         }
         if (observation != null) {
@@ -439,6 +435,11 @@ public final class LocalRun<A extends @Nullable Object> {
     }
 
     private A answer(String method) {
+        DeadlineExceededException exceeded = fanIn.hasResultAtDeadline() ? termination.deadlineOfPartialAnswer(interrupt) : null;
+        if (exceeded != null) {
+            termination.logErrors();
+            return fanIn.resultAtDeadline(progress.knownTasks(), exceeded);
+        }
         if (interrupt != null || !termination.hasAnswer()) {
             throw Exceptions.<RuntimeException>sneakyThrow(termination.exception(method, interrupt));
         }
@@ -468,8 +469,6 @@ public final class LocalRun<A extends @Nullable Object> {
     /** The run as its runner and its tasks see it. */
     private final class RunnerOwner implements TaskRunner.Owner {
 
-        private final CrewListener results = fanIn instanceof StreamingFanIn<?, ?> streaming ? streaming : CrewListener.NONE;
-
         @Override
         public RunPlan plan() {
             return plan;
@@ -492,7 +491,7 @@ public final class LocalRun<A extends @Nullable Object> {
 
         @Override
         public boolean isRace() {
-            return fanIn instanceof RacingFanIn;
+            return fanIn.isRace();
         }
 
         @Override
@@ -577,19 +576,19 @@ public final class LocalRun<A extends @Nullable Object> {
 
         @Override
         public void onLimitReached() {
-            results.onLimitReached();
+            fanIn.onLimitReached();
         }
 
         @Override
         public void onIdle() {
-            results.onIdle();
+            fanIn.onIdle();
         }
 
         @Override
         public void onClosed() {
             Runnable action = afterTasks;
             if (action == null) {
-                results.onClosed();
+                fanIn.onClosed();
                 return;
             }
             try {
@@ -600,7 +599,7 @@ public final class LocalRun<A extends @Nullable Object> {
             } catch (Throwable thrown) {
                 termination.fail(thrown); // before the owner is woken
             }
-            results.onClosed();
+            fanIn.onClosed();
             action.run();
         }
     }

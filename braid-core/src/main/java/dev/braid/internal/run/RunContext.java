@@ -108,7 +108,7 @@ final class RunContext extends ContextNode implements LiveRun.Member {
         return pipeline;
     }
 
-    void setPartialResult(PartialResult<?> result) {
+    void setPartialResult(@Nullable PartialResult<?> result) {
         partialResult = result;
     }
 

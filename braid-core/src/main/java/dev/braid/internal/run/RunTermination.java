@@ -11,7 +11,6 @@ import dev.braid.internal.context.Exceptions;
 import dev.braid.internal.context.FailureNote;
 import dev.braid.internal.context.Failures;
 import dev.braid.internal.fanin.FanIn;
-import dev.braid.internal.fanin.RacingFanIn;
 import dev.braid.internal.fanin.Tolerance;
 import dev.braid.internal.host.BraidLog;
 import dev.braid.internal.host.FullHeap;
@@ -171,7 +170,7 @@ public final class RunTermination implements FanIn.Control {
             if (fanIn.deliversFailures() || outracedError != null || !Failures.holdsError(thrown, null) || laterErrors.has(thrown)) {
                 return;
             }
-            if (fanIn instanceof RacingFanIn) {
+            if (fanIn.isRace()) {
                 outracedError = thrown;
             } else {
                 logOmittedError(thrown);
@@ -284,11 +283,7 @@ public final class RunTermination implements FanIn.Control {
 
     /** Returns whether the fan-in has a result: the run did not stop early, or was cancelled only because its result was complete. */
     boolean hasAnswer() {
-        return cause() == null || isSatisfied();
-    }
-
-    private boolean isSatisfied() {
-        return fanIn instanceof RacingFanIn<?, ?> race && race.isSatisfied();
+        return cause() == null || fanIn.isSatisfied();
     }
 
     /** Returns the summary for observers. */
@@ -327,7 +322,7 @@ public final class RunTermination implements FanIn.Control {
         if (failure != null) {
             return Observer.End.FAILED;
         }
-        if (isSatisfied()) {
+        if (fanIn.isSatisfied()) {
             return Observer.End.SATISFIED;
         }
         if (context.isCancelledByDeadline()) {
@@ -348,9 +343,7 @@ public final class RunTermination implements FanIn.Control {
             others.addAll(failureCounter.failures());
         }
         others.addAll(laterFailures.all());
-        if (fanIn instanceof RacingFanIn<?, ?> race) {
-            others.addAll(race.failures());
-        }
+        others.addAll(fanIn.failures());
         all.addAll(cleanupFailures().rankedWith(others));
         return all;
     }
@@ -447,7 +440,7 @@ public final class RunTermination implements FanIn.Control {
     }
 
     /** Returns the deadline exception if the caller {@linkplain #acceptPartialAnswer gets partial results}; otherwise null. */
-    public @Nullable DeadlineExceededException deadlineOfPartialAnswer(@Nullable InterruptedException interrupt) {
+    @Nullable DeadlineExceededException deadlineOfPartialAnswer(@Nullable InterruptedException interrupt) {
         if (!acceptPartialAnswer(interrupt)) {
             return null;
         }

@@ -14,7 +14,6 @@ import dev.braid.internal.crew.Work;
 import dev.braid.internal.crew.Worker;
 import dev.braid.internal.crew.WorkerLoop;
 import dev.braid.internal.fanin.FanIn;
-import dev.braid.internal.fanin.RacingFanIn;
 import dev.braid.internal.text.Durations;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,6 +48,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     private final TaskEndListener ends;
     private final TaskFunction<? super T, ? extends R, ?> function;
     private final FanIn<R, ?> fanIn;
+    private final boolean isRace; // cached to save a virtual call per task
     private final TaskListener listener;
     private final UnstartedTasks unstarted;
 
@@ -69,6 +69,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
         this.ends = TaskEndListener.of(source);
         this.function = function;
         this.fanIn = fanIn;
+        this.isRace = fanIn.isRace();
         this.listener = listener;
         this.unstarted = unstarted;
         this.sized = source.size().isPresent();
@@ -172,7 +173,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     private void onReturned(TaskWorker worker, Object task, long index, R value) {
         worker.restoreThread();
         listener.functionReturned(worker, index);
-        if (fanIn instanceof RacingFanIn) {
+        if (isRace) {
             fanIn.onSucceeded(task, index, value); // this may cancel the run, and no other task may get the permits before that
             worker.releaseHeld();
         } else {

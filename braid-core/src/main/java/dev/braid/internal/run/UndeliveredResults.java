@@ -3,11 +3,11 @@ package dev.braid.internal.run;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.braid.Outcome;
 import dev.braid.TaskFunction;
+import dev.braid.internal.fanin.FanIn;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.plan.ResultIds;
 import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collector;
@@ -116,15 +116,15 @@ public final class UndeliveredResults {
         handler.discard(value);
     }
 
-    /** Marks the results in a call's answer as delivered, along with any IDs that equal them, which the losers of a race may return. */
-    public <R extends @Nullable Object> void deliverAll(List<R> answer, Function<? super R, ? extends @Nullable Object> toValue) {
+    /** Marks the values in a call's result as delivered, along with any IDs that equal them, which the losers of a race may return. */
+    public <A extends @Nullable Object> void deliverAll(FanIn<?, A> fanIn, A result) {
         if (this == NONE) {
             return;
         }
         synchronized (this) {
-            answer.forEach(result -> deliver(toValue.apply(result)));
+            fanIn.valuesIn(result).forEach(this::deliver);
             if (!undelivered.isEmpty()) {
-                Set<?> ids = answer.stream().map(toValue).filter(ResultIds::isComparedByValue).collect(Collectors.toSet());
+                Set<?> ids = fanIn.valuesIn(result).filter(ResultIds::isComparedByValue).collect(Collectors.toSet());
                 undelivered.keySet().removeIf(other -> ResultIds.isComparedByValue(other) && ids.contains(other));
             }
         }

@@ -2,6 +2,7 @@ package dev.braid.internal.stream;
 
 import dev.braid.FanOut;
 import dev.braid.TaskFunction;
+import dev.braid.internal.attempt.AttemptLayers;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.context.CurrentContext;
 import dev.braid.internal.context.Exceptions;
@@ -11,7 +12,6 @@ import dev.braid.internal.crew.IteratorSource;
 import dev.braid.internal.crew.Source;
 import dev.braid.internal.fanin.ListFanIn;
 import dev.braid.internal.fanin.NoResultFanIn;
-import dev.braid.internal.form.Forms;
 import dev.braid.internal.host.PartialResult;
 import dev.braid.internal.observe.RunObservation;
 import dev.braid.internal.plan.DiscardHandler;
@@ -175,7 +175,8 @@ public final class PipelineRuns {
         var fanIn = new ParallelFanIn(plan.newWindow(), stage);
         Function<ContextNode, LocalRun<?>> factory = parent -> {
             RunPlan handled = plan.with(stage.results().start());
-            var function = ofTasks(Forms.<Object, Object>layered(stage.function(), plan, captured, parent, UndeliveredResults.NONE));
+            var function =
+                    ofTasks(AttemptLayers.<Object, Object>wrapAll(stage.function(), plan, captured, parent, UndeliveredResults.NONE));
             RunObservation observation = plan.observation(source.size(), captured.observerSnapshot());
             if (observation != null && timer != null) {
                 observation.setStageWaits(timer);

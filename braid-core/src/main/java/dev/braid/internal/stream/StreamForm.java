@@ -2,9 +2,9 @@ package dev.braid.internal.stream;
 
 import dev.braid.FanOut;
 import dev.braid.TaskFunction;
+import dev.braid.internal.attempt.AttemptLayers;
 import dev.braid.internal.context.ContextNode;
 import dev.braid.internal.fanin.ResultMapper;
-import dev.braid.internal.form.Forms;
 import dev.braid.internal.form.MapForms;
 import dev.braid.internal.observe.ObserverSnapshot;
 import dev.braid.internal.observe.RunObservation;
@@ -45,7 +45,7 @@ public final class StreamForm {
         var fanIn = new StreamFanIn<V>(plan.newWindow(), mapper);
         UndeliveredResults results = UndeliveredResults.of(plan.discardHandler());
         Supplier<LocalRun<?>> factory = () -> {
-            var layered = Forms.<T, V>layered(function, plan, snapshot, parent, results);
+            var layered = AttemptLayers.<T, V>wrapAll(function, plan, snapshot, parent, results);
             RunObservation observation = plan.observation(tasks.source().size(), isReadAsInput() ? ofCaller : ObserverSnapshot.NONE);
             var created = LocalRun.<T, V, @Nullable Object>observedAs(plan, "stream", parent, tasks.source(), layered, fanIn, observation);
             return created.whenTasksEnd(() -> {}); // so that the run does not count as running while its results wait for the reader

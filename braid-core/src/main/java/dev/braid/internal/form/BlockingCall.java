@@ -1,0 +1,117 @@
+package dev.braid.internal.form;
+
+import dev.braid.TaskFunction;
+import dev.braid.internal.attempt.AttemptLayers;
+import dev.braid.internal.context.ContextNode;
+import dev.braid.internal.fanin.CollectorFanIn;
+import dev.braid.internal.fanin.FanIn;
+import dev.braid.internal.fanin.QuorumFanIn;
+import dev.braid.internal.fanin.ResultMapper;
+import dev.braid.internal.plan.RunPlan;
+import dev.braid.internal.run.ContextSnapshot;
+import dev.braid.internal.run.LocalRun;
+import dev.braid.internal.run.TaskInput;
+import dev.braid.internal.run.UndeliveredResults;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.stream.Collector;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of a blocking form. It runs the tasks, closes their input, and discards the results that the caller does not receive.
+ *
+ * @param <T> the type of the elements
+ * @param <V> the type that the task function returns
+ */
+final class BlockingCall<T, V extends @Nullable Object> {
+
+    private final RunPlan plan;
+    private final String form;
+    private final TaskInput<T> tasks;
+    private final TaskFunction<? super T, ? extends V, ?> function;
+    private final UndeliveredResults results;
+
+    BlockingCall(RunPlan plan, String form, TaskInput<T> tasks, TaskFunction<? super T, ? extends V, ?> function) {
+        this.plan = plan;
+        this.form = form;
+        this.tasks = tasks;
+        this.function = function;
+        this.results = UndeliveredResults.of(plan.discardHandler());
+    }
+
+    /** Runs the tasks, and returns the result of {@code fanIn}. */
+    <A extends @Nullable Object> A run(FanIn<V, A> fanIn) throws InterruptedException {
+        LocalRun<A> run = newRun(fanIn);
+        try {
+            A result;
+            try {
+                result = run.call();
+            } catch (Throwable thrown) {
+                tasks.closeAfter(run, thrown);
+                throw thrown;
+            }
+            tasks.closeAfter(run);
+            results.deliverAll(fanIn, result);
+            return result;
+        } finally {
+            results.discardRest();
+        }
+    }
+
+    /** Runs the tasks, and returns the first {@code k} successes. */
+    <R extends @Nullable Object> List<R> first(int k, ResultMapper<V, R> mapper) throws InterruptedException {
+        QuorumFanIn<V, R> fanIn = tasks.closeOnFailure(() -> {
+            requirePossibleQuorum(k);
+            return new QuorumFanIn<V, R>(form, k, mapper);
+        });
+        return run(fanIn);
+    }
+
+    /** Runs the tasks, and passes their results to {@code collector}. */
+    @SuppressWarnings("unchecked") // a collector only consumes its elements
+    <R extends @Nullable Object, C extends @Nullable Object> C collect(
+            ResultMapper<V, R> mapper, Collector<? super R, ?, ? extends C> collector) throws InterruptedException {
+        FanIn<V, C> fanIn = tasks.closeOnFailure(() -> {
+            var ofResults = (Collector<R, Object, C>) Objects.requireNonNull(collector, "collector");
+            var delivering = results.<R, Object, C>deliverTo(ofResults, mapper::toValue);
+            return new CollectorFanIn<V, R, Object, C>(plan.newWindow(), mapper, delivering);
+        });
+        return run(fanIn);
+    }
+
+    private <A extends @Nullable Object> LocalRun<A> newRun(FanIn<V, A> fanIn) {
+        try {
+            Objects.requireNonNull(function, "function");
+            RunPlan effective = fanIn.window() == null ? planWithLookahead() : plan;
+            ContextSnapshot snapshot = ContextSnapshot.capture(effective);
+            ContextNode parent = effective.run().callerContext();
+            var layered = AttemptLayers.<T, V>wrapAll(function, effective, snapshot, parent, results);
+            return LocalRun.<T, V, A>of(effective, form, parent, tasks.source(), layered, fanIn).reportingEndLater();
+        } catch (Throwable thrown) {
+            tasks.closeAfter(thrown);
+            throw thrown;
+        }
+    }
+
+    /**
+     * Lets a per-key limit defer any number of tasks that are already in memory, unless the user has set a window. Otherwise input that is
+     * sorted by key would run one key at a time. Not for forms that buffer results, because the same window bounds that buffer.
+     */
+    private RunPlan planWithLookahead() {
+        return plan.elements().limitPerKey() != null && tasks.source().size().isPresent()
+                ? plan.with(plan.limits().orWindow(Integer.MAX_VALUE))
+                : plan;
+    }
+
+    private void requirePossibleQuorum(int k) {
+        if (k < 1) {
+            throw new IllegalArgumentException("FanOut." + form + "(" + k + ", …): the quorum must be at least 1");
+        }
+        OptionalLong size = tasks.source().size();
+        if (size.isPresent() && size.getAsLong() < k) {
+            throw new IllegalArgumentException("FanOut." + form + ": " + k + " " + (k == 1 ? "success is" : "successes are")
+                    + " required, but the number of tasks is " + size.getAsLong() + "; pass at least " + k);
+        }
+    }
+}
