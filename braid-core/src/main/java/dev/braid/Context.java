@@ -213,7 +213,8 @@ public sealed interface Context permits CancellableContext, ContextNode {
     Optional<Duration> remaining();
 
     /**
-     * Returns the time remaining until the deadline, capped at {@code most}. Use it to pass the deadline to a client that takes a timeout:
+     * Returns the time remaining until the deadline, capped at {@code maxTime}. Use it to pass the deadline to a client that takes a
+     * timeout:
      *
      * <pre>{@code
      * HttpRequest.newBuilder(uri).timeout(Context.current().remainingAtMost(ofSeconds(5)).plusMillis(1)).build();
@@ -226,12 +227,12 @@ public sealed interface Context permits CancellableContext, ContextNode {
      *     it as no timeout
      * @throws DeadlineExceededException if the deadline has passed
      * @throws CancelledException if the context was cancelled for another reason
-     * @throws IllegalArgumentException if {@code most} is not positive
+     * @throws IllegalArgumentException if {@code maxTime} is not positive
      */
-    default Duration remainingAtMost(Duration most) {
-        Durations.requirePositive(most, "time", "Context.remainingAtMost");
+    default Duration remainingAtMost(Duration maxTime) {
+        Durations.requirePositive(maxTime, "time", "Context.remainingAtMost");
         throwIfCancelled();
-        return remaining().map(remaining -> Durations.shorter(Durations.atLeastOneMilli(remaining), most)).orElse(most);
+        return remaining().map(remaining -> Durations.shorter(Durations.atLeastOneMilli(remaining), maxTime)).orElse(maxTime);
     }
 
     /**

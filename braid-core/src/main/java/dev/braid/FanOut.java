@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * CRAWL.forEach(pages, this::store);                                 // the same without results
  * List<Outcome<Page>> outcomes = CRAWL.outcomes(urls, this::fetch);  // success or failure of each task
  * Trip trip = CRAWL.all(this::flight, this::hotel, Trip::new);       // different calls, combined
- * Answer answer = CRAWL.parts(this::answer);                         // different calls, some of them optional
+ * Profile profile = CRAWL.parts(this::profile);                      // different calls, some of them optional
  * }</pre>
  *
  * <table class="striped">

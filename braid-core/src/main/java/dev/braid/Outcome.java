@@ -107,9 +107,10 @@ public sealed interface Outcome<R extends @Nullable Object> {
         }
     }
 
-    private static void requireAttempts(int attempts, int least) {
-        if (attempts < least) {
-            throw new IllegalArgumentException("Outcome with " + attempts + " attempts: the number of attempts must be at least " + least);
+    private static void requireAttempts(int attempts, int minAttempts) {
+        if (attempts < minAttempts) {
+            throw new IllegalArgumentException(
+                    "Outcome with " + attempts + " attempts: the number of attempts must be at least " + minAttempts);
         }
     }
 }

@@ -62,11 +62,11 @@ public final class Permits {
     }
 
     /**
-     * Creates an adaptive concurrency limit: a pool that adjusts its size between {@code least} and {@code most} based on observed latency.
-     * Use it for a service whose capacity is unknown or varies, and that gets most of its load through this pool.
+     * Creates an adaptive concurrency limit: a pool that adjusts its size between {@code minPermits} and {@code maxPermits} based on
+     * observed latency. Use it for a service whose capacity is unknown or varies, and that gets most of its load through this pool.
      *
-     * <p>The pool starts at {@code least}, grows as long as more concurrency does not slow the service down, and shrinks when requests
-     * start to queue at the service. The first adjustment comes after 16 attempts. To shorten the ramp-up, set {@code least} close to
+     * <p>The pool starts at {@code minPermits}, grows as long as more concurrency does not slow the service down, and shrinks when requests
+     * start to queue at the service. The first adjustment comes after 16 attempts. To shorten the ramp-up, set {@code minPermits} close to
      * what the service can always handle.
      *
      * <p>Latency is measured as the time that an attempt or call runs. Failures, task timeouts and results that {@link Retry#onResult}
@@ -79,14 +79,14 @@ public final class Permits {
      * Netflix's <a href="https://github.com/Netflix/concurrency-limits">concurrency-limits</a>, which derives from TCP Vegas (Brakmo and
      * Peterson, 1995).
      *
-     * @throws IllegalArgumentException if {@code least} is less than 1 or greater than {@code most}
+     * @throws IllegalArgumentException if {@code minPermits} is less than 1 or greater than {@code maxPermits}
      */
-    public static Permits adaptive(int least, int most) {
-        if (least < 1 || least > most) {
-            throw new IllegalArgumentException("Permits.adaptive(" + least + ", " + most
+    public static Permits adaptive(int minPermits, int maxPermits) {
+        if (minPermits < 1 || minPermits > maxPermits) {
+            throw new IllegalArgumentException("Permits.adaptive(" + minPermits + ", " + maxPermits
                     + "): the minimum must be at least 1 and must not exceed the maximum");
         }
-        return new Permits(PermitRequest.of(PermitPool.adaptive(least, most)));
+        return new Permits(PermitRequest.of(PermitPool.adaptive(minPermits, maxPermits)));
     }
 
     /**

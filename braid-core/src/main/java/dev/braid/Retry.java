@@ -152,7 +152,7 @@ public final class Retry {
      * {@code Optional}. If you register several functions, the first one to return a delay wins.
      *
      * <pre>{@code
-     * retry.delayFrom(HttpResponse.class, answer -> answer.headers().firstValue("Retry-After").flatMap(RetryAfterHeader::parse))
+     * retry.delayFrom(HttpResponse.class, response -> response.headers().firstValue("Retry-After").flatMap(RetryAfterHeader::parse))
      * }</pre>
      *
      * <p>This method only sets the delay; {@link #on} and {@link #onResult} determine what is retried. A task is not retried if the delay
@@ -165,8 +165,8 @@ public final class Retry {
         Class<T> boxed = BoxedTypes.of(Objects.requireNonNull(type, "type"));
         Objects.requireNonNull(delay, "delay");
         String problem = "the function passed to Retry.delayFrom returned null; return an empty Optional to use the backoff";
-        return new Retry(rule.withDelayFrom(answer ->
-                boxed.isInstance(answer) ? Objects.requireNonNull(delay.apply(boxed.cast(answer)), problem) : Optional.empty()));
+        return new Retry(rule.withDelayFrom(outcome ->
+                boxed.isInstance(outcome) ? Objects.requireNonNull(delay.apply(boxed.cast(outcome)), problem) : Optional.empty()));
     }
 
     /**
@@ -280,7 +280,7 @@ public final class Retry {
      * exhausted, the last result is returned normally, unless you add {@link #failWhenExhausted}. If the predicate throws, the task fails
      * with that exception and is not retried.
      *
-     * <p>The result of the last permitted attempt is tested only if something needs the answer: {@code failWhenExhausted},
+     * <p>The result of the last permitted attempt is tested only if something needs the verdict: {@code failWhenExhausted},
      * {@linkplain Permits#adaptive adaptive permits}, which count a matching result as a failure, or an
      * {@linkplain Observer.OfTask#exhausted observer}. If only an observer needs it and the predicate throws, the result is returned, and
      * the run's first such exception is logged. Because a matching result may still be returned, the predicate should neither close nor

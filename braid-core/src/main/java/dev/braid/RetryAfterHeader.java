@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 public final class RetryAfterHeader {
 
     private static final Pattern SECONDS = Pattern.compile("[0-9]+");
-    private static final BigInteger MOST_SECONDS = BigInteger.valueOf(Long.MAX_VALUE);
+    private static final BigInteger MAX_SECONDS = BigInteger.valueOf(Long.MAX_VALUE);
 
     private RetryAfterHeader() {}
 
@@ -36,7 +36,7 @@ public final class RetryAfterHeader {
     public static Optional<Duration> parse(String value) {
         String text = Objects.requireNonNull(value, "value").strip();
         Optional<Duration> delay = SECONDS.matcher(text).matches()
-                ? Optional.of(Duration.ofSeconds(new BigInteger(text).min(MOST_SECONDS).longValue()))
+                ? Optional.of(Duration.ofSeconds(new BigInteger(text).min(MAX_SECONDS).longValue()))
                 : untilDate(text);
         return delay.filter(Duration::isPositive);
     }

@@ -28,7 +28,8 @@ final class RingBuffer extends Buffer {
 
         /**
          * Returns for how many slots a thread that found none ready spins at first. For many, so that their cache line moves to the other
-         * processor and back once, not with each element. For one if only one was ready last time: its thread may be waiting for an answer.
+         * processor and back once, not with each element. For one if only one was ready last time: its thread may be waiting for a
+         * response.
          */
         int slotsToAwait(int length) {
             if (length < MIN_CAPACITY_FOR_SEVERAL) {

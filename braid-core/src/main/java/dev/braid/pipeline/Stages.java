@@ -102,13 +102,13 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     }
 
     /**
-     * Keeps the first {@code most} elements and requests no more.
+     * Keeps the first {@code maxCount} elements and requests no more.
      *
      * <p>In a branch, this stage stops reading once it has enough elements. While later stages of that branch are still working, the
-     * branch's buffer can fill up and block the other branches. Use {@code take(most).buffer(1)} to prevent that.
+     * branch's buffer can fill up and block the other branches. Use {@code take(maxCount).buffer(1)} to prevent that.
      */
-    public final Pipeline<T> take(long most) {
-        return then(TakePull.of(last(), most));
+    public final Pipeline<T> take(long maxCount) {
+        return then(TakePull.of(last(), maxCount));
     }
 
     /** Keeps the elements before the first one that {@code predicate} rejects. */
@@ -274,13 +274,13 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
     }
 
     /**
-     * Groups elements into lists with a total weight of at most {@code most}; a heavier element gets a list of its own. A list is emitted
-     * as soon as it reaches this weight. Elements of weight zero do not count toward it.
+     * Groups elements into lists with a total weight of at most {@code maxWeight}; a heavier element gets a list of its own. A list is
+     * emitted as soon as it reaches this weight. Elements of weight zero do not count toward it.
      *
      * @param weight returns the weight of an element, which must not be negative
      */
-    public final Pipeline<List<T>> batchByWeight(long most, TaskFunction<? super T, Long, ? extends Exception> weight) {
-        return batchByWeight(most, BatchSize.ANY_COUNT, weight);
+    public final Pipeline<List<T>> batchByWeight(long maxWeight, TaskFunction<? super T, Long, ? extends Exception> weight) {
+        return batchByWeight(maxWeight, BatchSize.ANY_COUNT, weight);
     }
 
     /**
@@ -288,18 +288,18 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * elements. Use it for services that limit both the size of a request and its number of items, as in
      * {@code batchByWeight(256_000, 10, Message::bytes)}.
      *
-     * @throws IllegalArgumentException if {@code most} or {@code maxCount} is less than 1
+     * @throws IllegalArgumentException if {@code maxWeight} or {@code maxCount} is less than 1
      */
-    public final Pipeline<List<T>> batchByWeight(long most, int maxCount, TaskFunction<? super T, Long, ? extends Exception> weight) {
-        return then(BatchPull.of(last(), BatchSize.ofWeight(most, maxCount, Objects.requireNonNull(weight, "weight"))));
+    public final Pipeline<List<T>> batchByWeight(long maxWeight, int maxCount, TaskFunction<? super T, Long, ? extends Exception> weight) {
+        return then(BatchPull.of(last(), BatchSize.ofWeight(maxWeight, maxCount, Objects.requireNonNull(weight, "weight"))));
     }
 
     /**
      * Groups elements as {@link #batchByWeight(long, TaskFunction)} does, but emits a list no later than {@code time} after its first
      * element. Reads ahead in its own task.
      */
-    public final Pipeline<List<T>> batchByWeight(long most, Duration time, TaskFunction<? super T, Long, ? extends Exception> weight) {
-        return batchByWeight(most, BatchSize.ANY_COUNT, time, weight);
+    public final Pipeline<List<T>> batchByWeight(long maxWeight, Duration time, TaskFunction<? super T, Long, ? extends Exception> weight) {
+        return batchByWeight(maxWeight, BatchSize.ANY_COUNT, time, weight);
     }
 
     /**
@@ -307,8 +307,8 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      * element. Reads ahead in its own task.
      */
     public final Pipeline<List<T>> batchByWeight(
-            long most, int maxCount, Duration time, TaskFunction<? super T, Long, ? extends Exception> weight) {
-        return then(TimedBatchPull.of(last(), BatchSize.ofWeight(most, maxCount, Objects.requireNonNull(weight, "weight")), time));
+            long maxWeight, int maxCount, Duration time, TaskFunction<? super T, Long, ? extends Exception> weight) {
+        return then(TimedBatchPull.of(last(), BatchSize.ofWeight(maxWeight, maxCount, Objects.requireNonNull(weight, "weight")), time));
     }
 
     /**
@@ -451,7 +451,7 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
 
     /**
      * Groups the elements by key, sends each group through a pipeline that {@code perGroup} builds, and emits the results as they arrive.
-     * Each group runs in its own task. At most {@code mostOpen} groups are open at a time: to open another one, the group that has gone
+     * Each group runs in its own task. At most {@code maxOpen} groups are open at a time: to open another one, the group that has gone
      * without an element for the longest time is closed. Later elements with its key form a new group. When the pipeline of an open group
      * needs no more elements ({@code take}), further ones are dropped. The unread results of closed groups together count as one more
      * buffer, and no group opens while it is full, unless that would deadlock branches. They then accumulate without bound.
@@ -467,11 +467,11 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
      */
     public final <K, R> Pipeline<R> groupBy(
             TaskFunction<? super T, ? extends K, ? extends Exception> key,
-            int mostOpen,
+            int maxOpen,
             BiFunction<? super K, ? super Pipeline<T>, ? extends Pipeline<? extends R>> perGroup) {
         var of = UserFunctions.untyped(Objects.requireNonNull(key, "key"));
         Objects.requireNonNull(perGroup, "perGroup");
-        return then(GroupByPull.of(last(), of, mostOpen, (group, start) -> {
+        return then(GroupByPull.of(last(), of, maxOpen, (group, start) -> {
             @SuppressWarnings("unchecked")
             K ofGroup = (K) group;
             return Pipeline.lastOf(perGroup.apply(ofGroup, this.<T>then(start)), "groupBy");
@@ -480,9 +480,9 @@ public abstract sealed class Stages<T> extends Sinks<T> permits Pipeline {
 
     // Timing and buffers
 
-    /** Limits the rate to {@code most} elements in any period of length {@code per}. Excess elements are delayed, not dropped. */
-    public final Pipeline<T> throttle(int most, Duration per) {
-        return then(ThrottlePull.of(last(), most, per));
+    /** Limits the rate to {@code maxCount} elements in any period of length {@code per}. Excess elements are delayed, not dropped. */
+    public final Pipeline<T> throttle(int maxCount, Duration per) {
+        return then(ThrottlePull.of(last(), maxCount, per));
     }
 
     /**

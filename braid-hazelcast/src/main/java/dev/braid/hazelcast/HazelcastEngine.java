@@ -54,7 +54,7 @@ public final class HazelcastEngine extends Engine implements AutoCloseable {
     /** How long requests wait for {@link #configuration}. It needs the common pool, which applications may block. */
     private static final Duration MAX_CONFIGURATION_TIME = Duration.ofSeconds(1);
 
-    /** How long a thread waits for an answer: longer than Braid waits for a member, so that the answer on a slow link counts. */
+    /** How long a thread waits for a response: longer than Braid waits for a member, so that the response on a slow link counts. */
     private static final int MAX_WAIT_SECONDS = 15;
 
     private static final System.Logger LOG = System.getLogger("dev.braid.hazelcast");

@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** Carries a request to a member, and its answer back. */
+/** Carries a request to a member, and its response back. */
 final class MemberCall implements Callable<byte[]>, HazelcastInstanceAware, Serializable {
 
     private static final long serialVersionUID = 1;

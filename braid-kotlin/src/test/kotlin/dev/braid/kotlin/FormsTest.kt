@@ -110,15 +110,15 @@ class FormsTest {
     @ParameterizedTest
     @EnumSource
     fun first_success_leaves_out_failures_and_cancels_the_rest(elements: Elements) {
-        val answer = elements.of(3).firstSuccess(any) {
+        val result = elements.of(3).firstSuccess(any) {
             when (it) {
                 1 -> throw IOException("connection refused")
-                2 -> "answer of $it"
+                2 -> "result of $it"
                 else -> CountDownLatch(1).await() // until it is cancelled
             }
         }
 
-        assertThat(answer).isEqualTo("answer of 2")
+        assertThat(result).isEqualTo("result of 2")
     }
 
     @Test
@@ -171,7 +171,7 @@ class FormsTest {
     }
 
     @Test
-    fun an_answer_has_required_and_optional_parts() {
+    fun a_result_has_required_and_optional_parts() {
         val text = parts(any) {
             val name = required("name") { "Ada" }
             val stars = optional<Int>("stars") { throw IOException("HTTP 500") }

@@ -79,8 +79,8 @@ class MdcObserverTest {
 
     @Test
     void tasks_of_a_stream_log_with_their_names() throws InterruptedException {
-        try (Stream<Integer> answers = CRAWL.stream(List.of(0, 1, 2), this::fetch)) {
-            assertThat(answers.toList()).containsExactlyInAnyOrder(0, 1, 2);
+        try (Stream<Integer> results = CRAWL.stream(List.of(0, 1, 2), this::fetch)) {
+            assertThat(results.toList()).containsExactlyInAnyOrder(0, 1, 2);
         }
 
         assertThat(List.of(0, 1, 2)).allSatisfy(
@@ -89,7 +89,7 @@ class MdcObserverTest {
 
     @Test
     void tasks_of_a_pipeline_log_with_their_names() throws InterruptedException {
-        Pipeline.from(List.of(0, 1, 2)).parallel(CRAWL, this::fetch).forEach(answer -> log.logger.info("stored {}", answer));
+        Pipeline.from(List.of(0, 1, 2)).parallel(CRAWL, this::fetch).forEach(result -> log.logger.info("stored {}", result));
 
         assertThat(List.of(0, 1, 2)).allSatisfy(
                 task -> assertThat(log.mdc("fetched " + task)).containsExactly(names("crawl", task)));

@@ -117,15 +117,15 @@ public record Recording(List<Event> events) {
     /** Returns the peak number of concurrently running tasks. */
     public int mostAtOnce() {
         int now = 0;
-        int most = 0;
+        int maxRunning = 0;
         for (Event event : events) {
             switch (event) {
-                case TaskStarted started -> most = Math.max(most, ++now);
+                case TaskStarted started -> maxRunning = Math.max(maxRunning, ++now);
                 case TaskEnded ended -> now--;
                 case RunStarted _, RunEnded _, TaskRetried _, TaskHedged _, TaskStuck _ -> {}
             }
         }
-        return most;
+        return maxRunning;
     }
 
     private <E extends Event> List<E> eventsOf(Class<E> type) {

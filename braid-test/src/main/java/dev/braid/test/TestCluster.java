@@ -221,7 +221,7 @@ public final class TestCluster extends Engine {
             return CompletableFuture.failedFuture(new IllegalStateException("there is no member " + name));
         }
         var response = new CompletableFuture<byte[]>();
-        Consumer<byte[]> respond = answer -> carry(name, SlowLink::in, answer, () -> member.deliver(host, () -> response.complete(answer)));
+        Consumer<byte[]> respond = bytes -> carry(name, SlowLink::in, bytes, () -> member.deliver(host, () -> response.complete(bytes)));
         carry(name, SlowLink::out, request, () -> member.receive(request, respond));
         return response;
     }

@@ -25,7 +25,7 @@ final class TestMember {
     }
 
     void receive(byte[] request, Consumer<byte[]> respond) {
-        deliver(host, () -> server.answer(request).whenComplete((answer, _) -> respond.accept(answer)));
+        deliver(host, () -> server.answer(request).whenComplete((response, _) -> respond.accept(response)));
     }
 
     /** Delivers a message to or from this member in a thread of {@code receiver}. */

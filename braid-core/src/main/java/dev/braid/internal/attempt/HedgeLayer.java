@@ -40,7 +40,7 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
     public @Nullable Object apply(Object task) throws Exception {
         TaskWorker worker = TaskWorker.requireCurrent();
         boolean first = worker.attempts() == 1;
-        if (first && worker.isOver()) { // a claimed task gets its first attempt even then, but a nested run would not start it
+        if (first && worker.mustStop()) { // a claimed task gets its first attempt even then, but a nested run would not start it
             return function.apply(task);
         }
         ContextNode context = worker.context();
@@ -76,7 +76,7 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
                 worker.releaseWhenRecorded(held);
             }
         }
-        if (first && worker.isOver() && !fanIn.hasBegun() && worker.run().mustStart(task)) {
+        if (first && worker.mustStop() && !fanIn.hasBegun() && worker.run().mustStart(task)) {
             if (attempts.interrupt() != null) {
                 Thread.currentThread().interrupt();
             }
@@ -93,6 +93,6 @@ public final class HedgeLayer implements TaskFunction<Object, @Nullable Object, 
             // Throw the failure as a single attempt would, so that users do not see the nested run.
             throw Exceptions.<Exception>sneakyThrow(attempts.termination().withFailures(failure));
         }
-        return attempts.answer();
+        return attempts.result();
     }
 }

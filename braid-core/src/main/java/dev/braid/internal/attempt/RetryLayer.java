@@ -83,7 +83,7 @@ public final class RetryLayer extends WorkerFunction {
         long pause = 0;
         for (int number = 1; ; number++) {
             Outcome<@Nullable Object> attempt = number == 1 ? first : attempt(worker, task, number);
-            if (worker.isOver() || number > retry.times()) {
+            if (worker.mustStop() || number > retry.times()) {
                 return isLastResultRejected(worker, attempt, earlier)
                         ? giveUp(worker, attempt, earlier, null)
                         : accept(worker, attempt, earlier);
@@ -142,16 +142,16 @@ public final class RetryLayer extends WorkerFunction {
         return rejected;
     }
 
-    /** Asks the rule about a result that cannot be retried, but only if something needs the answer: the predicate may have side effects. */
+    /** Asks the rule about a result that cannot be retried, but only if anyone needs the verdict: the predicate may have side effects. */
     private boolean isLastResultRejected(TaskWorker worker, Outcome<@Nullable Object> last, List<Throwable> earlier) {
         if (retry.results() == null || !(last instanceof Outcome.Success<?>)) {
             return false;
         }
-        if (retry.failsWhenExhausted() || (!worker.isOver() && PermitsLayer.needsVerdictOnResults(worker.plan().attempts()))) {
+        if (retry.failsWhenExhausted() || (!worker.mustStop() && PermitsLayer.needsVerdictOnResults(worker.plan().attempts()))) {
             return isRejected(worker, last, earlier);
         }
         try {
-            return !worker.isOver() && worker.run().reportsExhaustion() && retry.isRetried(last);
+            return !worker.mustStop() && worker.run().reportsExhaustion() && retry.isRetried(last);
         } catch (Throwable thrown) { // adding an observer must not fail a task
             if (hasLoggedPredicate.compareAndSet(false, true)) {
                 String task = worker.plan().taskName(worker.index());

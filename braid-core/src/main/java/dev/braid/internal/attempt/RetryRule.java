@@ -74,7 +74,7 @@ public record RetryRule(
     public RetryRule withDelayFrom(Function<@Nullable Object, Optional<Duration>> another) {
         var earlier = delayFrom;
         Function<@Nullable Object, Optional<Duration>> all =
-                earlier == null ? another : answer -> earlier.apply(answer).or(() -> another.apply(answer));
+                earlier == null ? another : outcome -> earlier.apply(outcome).or(() -> another.apply(outcome));
         return new RetryRule(times, backoff, jitter, on, unless, results, all, budget, failsWhenExhausted, listeners);
     }
 

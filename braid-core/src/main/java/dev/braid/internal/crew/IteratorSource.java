@@ -157,8 +157,8 @@ public final class IteratorSource implements ElementSource {
             if (claimPulled(worker, maxTasks)) {
                 return Claim.TASK;
             }
-            long most = room == null ? maxTasks : Math.min(maxTasks, room.roomAfter(claimed));
-            return most > 0 || isAtEnd.getAsBoolean() ? pull(worker, (int) most) : Claim.NOT_NOW;
+            long maxClaimed = room == null ? maxTasks : Math.min(maxTasks, room.roomAfter(claimed));
+            return maxClaimed > 0 || isAtEnd.getAsBoolean() ? pull(worker, (int) maxClaimed) : Claim.NOT_NOW;
         } finally {
             inside = false;
         }

@@ -114,8 +114,8 @@ final class QueueRun implements Source, TaskEndListener {
     }
 
     /** Returns whether the run accepts no more tasks, and all have finished. */
-    boolean isOver() {
-        return queue.isOver();
+    boolean isDrained() {
+        return queue.isDrained();
     }
 
     // For the crew

@@ -67,7 +67,7 @@ final class SubmissionGate {
             ContextNode base = policy.baseContext();
             synchronized (this) {
                 QueueRun current = run;
-                if ((current == null || current.isOver()) && !shutdown && base.host() == context.host()) {
+                if ((current == null || current.isDrained()) && !shutdown && base.host() == context.host()) {
                     context = new CancellableContextNode(base);
                 }
             }

@@ -194,7 +194,7 @@ final class SubmissionQueue<T extends SubmissionQueue.Submission> {
     }
 
     /** Returns whether the queue is closed and all its tasks have finished. */
-    synchronized boolean isOver() {
+    synchronized boolean isDrained() {
         return isExhausted() && taken.get() == ended.get();
     }
 }

@@ -116,7 +116,7 @@ final class TaskPolicy {
             run.startAndFinish();
             // A task that returns despite a shutdown has succeeded (P6), as it would have without a nested run.
             boolean keepsResult = fanIn.hasResult() && run.context().isCancelled() && !run.context().isCancelledByDeadline();
-            V result = keepsResult ? fanIn.result() : run.answerWithoutCallSite();
+            V result = keepsResult ? fanIn.result() : run.resultWithoutCallSite();
             results.deliver(result);
             return result;
         } finally {

@@ -12,7 +12,7 @@ import dev.braid.internal.run.TaskWorker;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One part of an answer: a fork that can be awaited individually. */
+/** One part of a result: a fork that can be awaited individually. */
 public final class PartFork<R extends @Nullable Object> implements Parts.Required<R>, Parts.Optional<R>, ForkListener {
 
     private final ScopeRun<?> scope;

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the parts of one answer as forks of a scope. */
+/** Runs the parts of one result as forks of a scope. */
 public final class PartsRun implements Parts {
 
     private final ScopeRun<Exception> scope;
@@ -38,21 +38,21 @@ public final class PartsRun implements Parts {
         var scope = new ScopeRun<Exception>("parts", plan, attempts -> fork -> PartFork.of(fork).run(fork, attempts));
         var run = new PartsRun(scope);
         try {
-            return scope.<R>call(_ -> run.<R>answer(block));
+            return scope.<R>call(_ -> run.<R>runBlock(block));
         } finally {
             run.parts().forEach(PartFork::completeContext);
         }
     }
 
-    private <R extends @Nullable Object> R answer(PartsFunction<? extends R, ?> block) throws Exception {
-        R answer = block.apply(this);
+    private <R extends @Nullable Object> R runBlock(PartsFunction<? extends R, ?> block) throws Exception {
+        R result = block.apply(this);
         try {
             requireAll();
         } catch (Throwable thrown) {
-            scope.results().add(answer); // the caller will not receive it
+            scope.results().add(result); // the caller will not receive it
             throw thrown;
         }
-        return answer;
+        return result;
     }
 
     /** Throws unless all required parts succeed. Waits for the optional parts too, because any part may start a required one. */

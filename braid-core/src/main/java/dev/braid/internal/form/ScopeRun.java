@@ -249,8 +249,8 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         if (interrupt == null && escaped == null && (cause == null || cause == reportedCause || isCancelledByItself())) {
             return null;
         }
-        if (begun && escaped == null && termination.acceptPartialAnswer(interrupt)) {
-            return null; // the block has its answer
+        if (begun && escaped == null && termination.acceptPartialResult(interrupt)) {
+            return null; // the block has its result
         }
         boolean causedByCancel = escaped != null && escaped != thrown && !isCancelledByItself() && isCausedByCancel(escaped, interrupted);
         if (interrupt == null && escaped != null && !causedByCancel) {
@@ -358,7 +358,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         try {
             InterruptedException interrupt = awaitQuiet();
             if (interrupt != null || isCancelled()) {
-                if (!termination.acceptPartialAnswer(interrupt)) {
+                if (!termination.acceptPartialResult(interrupt)) {
                     throw report(interrupt, method);
                 }
                 reportedCause = context.ownCause();
@@ -385,7 +385,7 @@ public final class ScopeRun<X extends Exception> implements Scope<X> {
         InterruptedException interrupt = awaitQuiet();
         boolean fromOutside = context.isCancelled() && termination.failure() == null && !isCancelledByItself();
         if (interrupt != null || fromOutside) {
-            if (!termination.acceptPartialAnswer(interrupt)) {
+            if (!termination.acceptPartialResult(interrupt)) {
                 throw report(interrupt, "scope.joinOutcomes");
             }
             reportedCause = context.ownCause();

@@ -58,8 +58,8 @@ final class AdaptiveLimit {
      */
     private static final double STANDARD_ERRORS = 1.3;
 
-    private final int least;
-    private final int most;
+    private final int minLimit;
+    private final int maxLimit;
     private final CollapseDetector collapse = new CollapseDetector();
 
     private double limit;
@@ -92,20 +92,20 @@ final class AdaptiveLimit {
     private double sumOfSquares;
     private boolean exhausted;
 
-    AdaptiveLimit(int least, int most) {
-        this.least = least;
-        this.most = most;
-        this.limit = least;
-        this.limitAtProbe = least;
+    AdaptiveLimit(int minLimit, int maxLimit) {
+        this.minLimit = minLimit;
+        this.maxLimit = maxLimit;
+        this.limit = minLimit;
+        this.limitAtProbe = minLimit;
     }
 
-    int most() {
-        return most;
+    int maxLimit() {
+        return maxLimit;
     }
 
     /** Returns how many permits there are now. */
     int permits() {
-        return (int) Math.max(least, probing ? limit / 2 : limit);
+        return (int) Math.max(minLimit, probing ? limit / 2 : limit);
     }
 
     boolean isSlow(long nanos) {
@@ -155,7 +155,7 @@ final class AdaptiveLimit {
             limitBeforeCollapse = roundsSinceCollapse > ROUNDS_TO_RELAPSE ? limit : 0;
         }
         roundsSinceCollapse = 0;
-        limit = Math.max(least, Math.min(limit, held / 2.0));
+        limit = Math.max(minLimit, Math.min(limit, held / 2.0));
         limitAtProbe = limit;
         starting = true;
         toSkip = 0;
@@ -208,6 +208,6 @@ final class AdaptiveLimit {
     private void adapt(double share) {
         double gradient = Math.max(0.5, share * (1 - 0.5 * failures / (successes + failures)));
         starting &= gradient == 1;
-        limit = Math.clamp(gradient * limit + (starting ? limit : Math.sqrt(limit)), least, most);
+        limit = Math.clamp(gradient * limit + (starting ? limit : Math.sqrt(limit)), minLimit, maxLimit);
     }
 }

@@ -80,11 +80,11 @@ final class DurationEstimate {
      * Returns the time that a call needs to make good use of the limit. The yardstick is the time per call that would answer the most
      * calls with the capacity that they get now.
      *
-     * @param efficiency the required answers per cost, relative to that yardstick
+     * @param efficiency the required goodput per cost, relative to that yardstick
      * @param served the share of the calls that get to start now
      */
     long nanosFor(double efficiency, double served) {
-        int index = indexOfMostAnswers(served * averageCost);
+        int index = indexOfMaxGoodput(served * averageCost);
         double required = efficiency * curve.get(index).chance / curve.get(index).cost;
         // A call that falls just short of a point has that point's cost, but only the previous point's chance.
         while (index > 0 && curve.get(index - 1).chance / curve.get(index).cost >= required) {
@@ -94,20 +94,20 @@ final class DurationEstimate {
         return (long) (curve.get(index).nanos * (index > 0 ? 1 : Math.min(1, efficiency / curve.getFirst().chance)));
     }
 
-    private int indexOfMostAnswers(double capacityPerCall) {
+    private int indexOfMaxGoodput(double capacityPerCall) {
         int best = 0;
-        double most = 0;
+        double maxAnswered = 0;
         for (int i = 0; i < curve.size(); i++) {
             double answered = curve.get(i).chance * Math.min(1, capacityPerCall / curve.get(i).cost);
-            if (answered >= most) {
-                most = answered;
+            if (answered >= maxAnswered) {
+                maxAnswered = answered;
                 best = i;
             }
         }
         return best;
     }
 
-    /** If no call was answered in full, as when each has one task that hangs, their partial results count as answers. */
+    /** If no call was answered in full, as when each has one task that hangs, a partial result counts as a success. */
     private static List<Sample> sortedSamples(Collection<CallState> calls) {
         boolean partial = calls.stream().noneMatch(CallState::isAnswered);
         return calls.stream()

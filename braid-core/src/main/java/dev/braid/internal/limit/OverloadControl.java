@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * while. Outside an episode, nothing is estimated, stored or skipped.
  *
  * <p><b>Pressure.</b> Skipping pays only if the capacity goes to a call that would otherwise fail. In a long but stable queue, such as that
- * of a batch, it just turns a likely answer into a certain failure. So the demands on a waiter grow with the share of all calls that miss
+ * of a batch, it just turns a likely success into a certain failure. So the demands on a waiter grow with the share of all calls that miss
  * their deadlines.
  *
  * <p><b>Calls.</b> All attempts under one deadline succeed or fail together, whether they are the tasks of one run or the successive

@@ -79,13 +79,13 @@ public final class PermitPool extends PermitSource {
 
     private PermitPool(AdaptiveLimit adaptive) {
         this.total = adaptive.permits();
-        this.largest = adaptive.most();
+        this.largest = adaptive.maxLimit();
         this.adaptive = adaptive;
     }
 
-    /** Creates a pool that finds its own size, within {@code least} and {@code most}. */
-    public static PermitPool adaptive(int least, int most) {
-        return new PermitPool(new AdaptiveLimit(least, most));
+    /** Creates a pool that finds its own size, within {@code minPermits} and {@code maxPermits}. */
+    public static PermitPool adaptive(int minPermits, int maxPermits) {
+        return new PermitPool(new AdaptiveLimit(minPermits, maxPermits));
     }
 
     /** Returns the position in creation order. */

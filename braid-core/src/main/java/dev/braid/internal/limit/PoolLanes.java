@@ -71,12 +71,12 @@ final class PoolLanes {
 
     /** Returns how many free permits a new attempt with these lanes must leave alone: all of them, if one of its lanes has waiters. */
     long unavailableTo(List<Object> keys) {
-        long most = 0;
+        long maxYielded = 0;
         for (Object key : keys) {
             PoolLane lane = lanes.get(key);
-            most = Math.max(most, lane == null ? 0 : lane.line.first() == null ? lane.yielded : Integer.MAX_VALUE);
+            maxYielded = Math.max(maxYielded, lane == null ? 0 : lane.line.first() == null ? lane.yielded : Integer.MAX_VALUE);
         }
-        return most;
+        return maxYielded;
     }
 
     /** Moves yielded permits between lanes. Allocates nothing if {@code to} is empty. */

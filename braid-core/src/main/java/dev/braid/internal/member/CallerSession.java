@@ -50,7 +50,7 @@ final class CallerSession {
     // All guarded by the lock order.
     private final Inbox<Command> commands = new Inbox<>(Command.class);
     private final Map<Integer, MemberRun> runs = new HashMap<>();
-    private final List<Runnable> answers = new ArrayList<>(); // to be sent without the lock
+    private final List<Runnable> responses = new ArrayList<>(); // to be sent without the lock
     private final Set<String> conflicts = new HashSet<>(); // the shared limits that the caller was warned about
 
     // All guarded by this. Only the responder is called under that lock.
@@ -101,20 +101,22 @@ final class CallerSession {
             renewLease(request.contact());
         }
         long next = inOrder(() -> carryOut(request));
-        var answer = new CompletableFuture<byte[]>();
-        responder.hold(request, next, answer).run();
-        return answer;
+        var response = new CompletableFuture<byte[]>();
+        responder.hold(request, next, response).run();
+        return response;
     }
 
-    /** Does something under the lock {@link #order}. Answers that it causes are sent afterwards, since the engine may call back at once. */
+    /**
+     * Does something under the lock {@link #order}. Responses that it causes are sent afterwards, since the engine may call back at once.
+     */
     private <V> V inOrder(Supplier<V> action) {
         V result;
         List<Runnable> due;
         order.lock();
         try {
             result = action.get();
-            due = List.copyOf(answers);
-            answers.clear();
+            due = List.copyOf(responses);
+            responses.clear();
         } finally {
             order.unlock();
         }
@@ -122,11 +124,11 @@ final class CallerSession {
         return result;
     }
 
-    private void send(Runnable answer) {
+    private void send(Runnable response) {
         if (order.isHeldByCurrentThread()) {
-            answers.add(answer);
+            responses.add(response);
         } else {
-            answer.run();
+            response.run();
         }
     }
 
@@ -364,7 +366,7 @@ final class CallerSession {
     }
 
     /** Returns whether the member should forget this session, because it is broken or its lease had ended at {@code time}. */
-    synchronized boolean isOverAt(long time) {
+    synchronized boolean canBeForgottenAt(long time) {
         return isBroken || (tasks.isEmpty() && isExpiredAt(time));
     }
 }

@@ -117,7 +117,7 @@ public final class MemberNode {
         return draining;
     }
 
-    /** Answers a request, at the latest after {@link Responder#HOLD_NANOS}. Does not block, and the answer is never an exception. */
+    /** Answers a request, at the latest after {@link Responder#HOLD_NANOS}. Does not block, and the response is never an exception. */
     public CompletableFuture<byte[]> answer(byte[] bytes) {
         try {
             Request request = Request.of(bytes);
@@ -148,9 +148,9 @@ public final class MemberNode {
             long now = host.nanoTime();
             long idle = now - MAX_IDLE_NANOS;
             CallerSession own = sessions.get(request.caller());
-            if (now - lastSweep >= SWEEP_INTERVAL_NANOS || (own != null && own.isOverAt(idle))) {
+            if (now - lastSweep >= SWEEP_INTERVAL_NANOS || (own != null && own.canBeForgottenAt(idle))) {
                 lastSweep = now;
-                sessions.values().stream().filter(session -> session.isOverAt(idle)).forEach(over::add);
+                sessions.values().stream().filter(session -> session.canBeForgottenAt(idle)).forEach(over::add);
                 over.forEach(session -> sessions.remove(session.caller()));
             }
             known = sessions.get(request.caller());

@@ -44,15 +44,15 @@ final class Responder {
     private int tasks; // how many of those are tasks
     private @Nullable HeldRequest held;
 
-    /** A request without an answer. */
+    /** A request without a response. */
     private static final class HeldRequest {
 
-        final CompletableFuture<byte[]> answer;
+        final CompletableFuture<byte[]> response;
         @Nullable Timer hold;
         @Nullable Timer flush;
 
-        HeldRequest(CompletableFuture<byte[]> answer) {
-            this.answer = answer;
+        HeldRequest(CompletableFuture<byte[]> response) {
+            this.response = response;
         }
     }
 
@@ -63,7 +63,7 @@ final class Responder {
     }
 
     /** Holds a request, after its commands were carried out, in place of an earlier one. */
-    synchronized Runnable hold(Request request, long nextCommand, CompletableFuture<byte[]> answer) {
+    synchronized Runnable hold(Request request, long nextCommand, CompletableFuture<byte[]> response) {
         expected = Math.max(expected, nextCommand);
         events.confirm(request.expected());
         hasAddedEnd &= !events.isEmpty();
@@ -71,7 +71,7 @@ final class Responder {
         if (request.isAlone()) {
             events.sendAgain(); // nobody waits for the earlier one either
         }
-        var next = new HeldRequest(answer);
+        var next = new HeldRequest(response);
         held = next;
         Runnable now = request.commands().fillsWindow() ? answerHeld() : answerIfDue();
         if (held == next) {
@@ -149,7 +149,7 @@ final class Responder {
         var response =
                 new Response(token, member.host().nanoTime(), member.openSlots(), expected, events.take(), otherTasks, Response.REVISION);
         hasUrgent &= events.unsent() > 0;
-        Runnable complete = () -> request.answer.complete(toBytes(response));
+        Runnable complete = () -> request.response.complete(toBytes(response));
         return () -> SystemHost.runOffTimer(complete); // completing the future runs the engine's callbacks
     }
 

@@ -10,7 +10,7 @@ final class CapacityEstimator {
     private static final long AHEAD_NANOS = 75_000_000;
 
     /** The same towards the end of a run: about as long as a message takes, so that no member waits for its next task. */
-    private static final long LEAST_AHEAD_NANOS = 5_000_000;
+    private static final long MIN_AHEAD_NANOS = 5_000_000;
 
     private static final long REQUEST_COST_NANOS = 50_000;
 
@@ -82,8 +82,8 @@ final class CapacityEstimator {
     }
 
     /** Returns the same for the end of a run, when a member with many tasks could be the last by far. */
-    long leastTasksFor(int slots) {
-        return tasksFor(slots, LEAST_AHEAD_NANOS);
+    long minTasksFor(int slots) {
+        return tasksFor(slots, MIN_AHEAD_NANOS);
     }
 
     private long tasksFor(int slots, long aheadNanos) {

@@ -8,7 +8,7 @@ import dev.braid.internal.host.SystemHost;
 import dev.braid.internal.host.Timer;
 import dev.braid.internal.plan.RunPlan;
 import dev.braid.internal.remote.Connection.Outgoing;
-import dev.braid.internal.remote.SentTask.Answer;
+import dev.braid.internal.remote.SentTask.Result;
 import dev.braid.internal.text.SafeText;
 import dev.braid.internal.wire.Event;
 import dev.braid.internal.wire.IncompatibleException;
@@ -148,7 +148,7 @@ public final class Cluster {
 
     /**
      * A member that was drained, unreachable or unsuitable may have recovered since the last run, and nobody asked it meanwhile. So such
-     * members are asked again, and the tasks whose keys they own wait for the answer.
+     * members are asked again, and the tasks whose keys they own wait for the response.
      */
     private void probeOwners(RemoteRun run, Changes changes) {
         if (run.options.affinity() == null) {
@@ -190,7 +190,7 @@ public final class Cluster {
 
     private void end(RemoteRun run, Changes changes) {
         for (MemberLink link : run.links) {
-            link.end(run).forEach(unsent -> dispatcher.complete(unsent, new Answer.NotRun(null), changes));
+            link.end(run).forEach(unsent -> dispatcher.complete(unsent, new Result.NotRun(null), changes));
             changes.touch(link);
         }
     }
@@ -281,7 +281,7 @@ public final class Cluster {
             dispatcher.cancel(task, changes);
             MemberLink link = task.link;
             if (link != null) {
-                link.cancel(task).forEach(unsent -> dispatcher.complete(unsent, new Answer.NotRun(null), changes));
+                link.cancel(task).forEach(unsent -> dispatcher.complete(unsent, new Result.NotRun(null), changes));
                 changes.touch(link);
             }
         });
@@ -304,7 +304,7 @@ public final class Cluster {
             MemberLink link = task.link;
             if (link != null) {
                 task.run.unconfirmed.add(task.name() + " at " + link.member);
-                dispatcher.complete(task, new Answer.NotRun(null), changes);
+                dispatcher.complete(task, new Result.NotRun(null), changes);
             }
         });
     }

@@ -255,7 +255,7 @@ final class Connection {
         return Math.max(0, otherTasks);
     }
 
-    /** Estimates how long it takes to get the answer to a command, which may first have to wait for a request that is under way. */
+    /** Estimates how long it takes to get the response to a command, which may first have to wait for a request that is under way. */
     long latencyNanos() {
         return 2 * roundTripNanos + 8 * jitterNanos;
     }

@@ -1,7 +1,7 @@
 package dev.braid.internal.remote;
 
 import dev.braid.internal.host.Host;
-import dev.braid.internal.remote.SentTask.Answer;
+import dev.braid.internal.remote.SentTask.Result;
 import dev.braid.internal.wire.Event;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,7 +62,7 @@ final class Dispatcher {
     /** Gives the task to a member, or has it wait for one. */
     void place(SentTask task, Changes changes) {
         if (task.cancelled || task.run.over) {
-            complete(task, new Answer.NotRun(null), changes);
+            complete(task, new Result.NotRun(null), changes);
             return;
         }
         if (task.remainingNanos() == 0) {
@@ -271,7 +271,7 @@ final class Dispatcher {
         String reason = reasonAgainst(task);
         if (reason != null) {
             task.refusals.keySet().forEach(link -> task.run.trust(link, task)); // this task is the odd one
-            complete(task, new Answer.NotRun(reason), changes);
+            complete(task, new Result.NotRun(reason), changes);
         }
         return reason != null;
     }
@@ -373,13 +373,13 @@ final class Dispatcher {
 
     // Ends
 
-    void complete(SentTask task, Answer answer, Changes changes) {
+    void complete(SentTask task, Result result, Changes changes) {
         if (task.link == null) { // otherwise it may still run
             permits.release(task, changes);
         }
-        isReviewDue |= suspects.onCompleted(task, answer);
+        isReviewDue |= suspects.onCompleted(task, result);
         if (!task.isCompleted) {
-            changes.actions.add(() -> task.complete(answer));
+            changes.actions.add(() -> task.complete(result));
             task.isCompleted = true;
             parked.remove(task);
             dequeue(task, changes);
@@ -390,7 +390,7 @@ final class Dispatcher {
     void cancel(SentTask task, Changes changes) {
         task.cancelled = true;
         if (task.backlog != null || parked.contains(task) || rates.cancelWait(task, changes)) {
-            complete(task, new Answer.NotRun(null), changes);
+            complete(task, new Result.NotRun(null), changes);
         }
     }
 
@@ -403,7 +403,7 @@ final class Dispatcher {
         run.capacity.recordSize(task.argument.size() + event.size());
         run.stalled.remove(link);
         changes.resize(run);
-        complete(task, new Answer.Ended(event, link), changes);
+        complete(task, new Result.Ended(event, link), changes);
     }
 
     private void recordOutcome(MemberLink link, SentTask task, long nanos, Event event, Changes changes) {
@@ -456,7 +456,7 @@ final class Dispatcher {
                 place(task, changes);
             } else {
                 String members = String.join(", ", task.losses.members());
-                complete(task, new Answer.NotRun("was abandoned because the members that ran it were lost: " + members), changes);
+                complete(task, new Result.NotRun("was abandoned because the members that ran it were lost: " + members), changes);
             }
         }
         return begun;

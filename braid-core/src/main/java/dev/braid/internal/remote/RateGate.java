@@ -132,7 +132,7 @@ final class RateGate {
     }
 
     /** Corrects the charge of a task that may have waited at its member. Called by the task's thread, without the lock. */
-    static void onAnswered(SentTask task, Event outcome) {
+    static void onResult(SentTask task, Event outcome) {
         Pacing pacing = task.pacing;
         if (pacing != null && pacing.isSentAhead) {
             RemoteTokens tokens = pacing.tokens;

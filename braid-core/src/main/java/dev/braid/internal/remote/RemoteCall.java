@@ -11,7 +11,7 @@ import dev.braid.internal.limit.RemoteTokens;
 import dev.braid.internal.observe.TaskObservation;
 import dev.braid.internal.plan.DiscardHandler;
 import dev.braid.internal.remote.RateGate.Pacing;
-import dev.braid.internal.remote.SentTask.Answer;
+import dev.braid.internal.remote.SentTask.Result;
 import dev.braid.internal.run.AttemptTokens;
 import dev.braid.internal.run.TaskWorker;
 import dev.braid.internal.wire.Event;
@@ -114,7 +114,7 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         int tries = 0;
         for (SentTask task = first; ; ) {
             switch (await(worker, task, hedged)) {
-                case Answer.Ended(Event.Returned(_, _, _, Payload result), MemberLink link) -> {
+                case Result.Ended(Event.Returned(_, _, _, Payload result), MemberLink link) -> {
                     try {
                         member = link.member;
                         return read(task, member, result);
@@ -128,9 +128,9 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
                         run.cluster().sendElsewhere(task, link, "returns results that cannot be read here: " + e);
                     }
                 }
-                case Answer.Ended(Event.Threw(_, _, Payload thrown), MemberLink link) -> throw failure(task, thrown, link.member);
-                case Answer.Ended(Event event, _) -> throw new AssertionError(event);
-                case Answer.NotRun(String reason) -> {
+                case Result.Ended(Event.Threw(_, _, Payload thrown), MemberLink link) -> throw failure(task, thrown, link.member);
+                case Result.Ended(Event event, _) -> throw new AssertionError(event);
+                case Result.NotRun(String reason) -> {
                     worker.context().throwIfCancelled(); // the run may be over, though this thread has not been interrupted yet
                     EngineException failure = unreadable == null
                             ? new EngineException(task.name() + " " + reason)
@@ -144,10 +144,10 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
         }
     }
 
-    private Answer await(TaskWorker worker, SentTask task, boolean hedged) throws InterruptedException {
-        Answer answer;
+    private Result await(TaskWorker worker, SentTask task, boolean hedged) throws InterruptedException {
+        Result result;
         try {
-            answer = task.await(() -> cancel(worker, task, hedged));
+            result = task.await(() -> cancel(worker, task, hedged));
         } finally {
             worker.onWaited();
         }
@@ -156,17 +156,17 @@ final class RemoteCall<R extends @Nullable Object> implements TaskFunction<Objec
             // count as a failure (P6).
             worker.cancelTask();
         }
-        if (answer instanceof Answer.Ended ended) {
+        if (result instanceof Result.Ended ended) {
             recordMember(worker, ended);
-            RateGate.onAnswered(task, ended.event());
+            RateGate.onResult(task, ended.event());
             if (RetryLayer.retriedTask(worker) != null) {
-                run.retrySlots.onAnswered(task, ended.event());
+                run.retrySlots.onResult(task, ended.event());
             }
         }
-        return answer;
+        return result;
     }
 
-    private void recordMember(TaskWorker worker, Answer.Ended ended) {
+    private void recordMember(TaskWorker worker, Result.Ended ended) {
         TaskObservation observation = worker.observation();
         if (observation != null) {
             observation.ranAt(ended.link().member);

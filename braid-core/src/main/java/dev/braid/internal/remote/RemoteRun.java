@@ -138,11 +138,11 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
 
     /** Returns how many tasks may be in flight. The number shrinks toward the end, so that no member has many while others have none. */
     long capacityWith(long tasksLeft) {
-        long least = sumOverMembers(capacity::leastTasksFor);
+        long minTasks = sumOverMembers(capacity::minTasksFor);
         long wanted = sumOverMembers(capacity::tasksFor);
         int loans = retrySlots.lent();
         long lent = loans == 0 ? 0 : Math.min(loans, sumOverMembers(capacity::waitingRetriesFor));
-        return Math.clamp(Math.max(least, Math.min(wanted, tasksLeft / 2)) + lent, 1, options.maxTasks());
+        return Math.clamp(Math.max(minTasks, Math.min(wanted, tasksLeft / 2)) + lent, 1, options.maxTasks());
     }
 
     /** Returns how many tasks may be in flight for the keys of an owner with {@code slots}. */
@@ -216,7 +216,7 @@ public final class RemoteRun implements SourceLimit, AutoCloseable {
         return limited;
     }
 
-    /** Returns the function that sends a task to a member and waits for the answer. */
+    /** Returns the function that sends a task to a member and waits for the result. */
     public <R extends @Nullable Object> TaskFunction<Object, R, RuntimeException> call() {
         TaskWorker caller = TaskWorker.current();
         recordRateUsage(plan);

@@ -82,7 +82,7 @@ final class RetrySlots implements RetryListener {
     }
 
     /** Called before the listener methods for an attempt that ran. Until one may be retried, nothing is recorded or locked. */
-    void onAnswered(SentTask task, Event outcome) {
+    void onResult(SentTask task, Event outcome) {
         if (isRecording || outcome instanceof Event.Threw || run.retriesResults()) {
             record(task);
         }

@@ -14,17 +14,17 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** One attempt of a task that a member runs. Its thread waits here for the answer. */
+/** One attempt of a task that a member runs. Its thread waits here for the result. */
 final class SentTask implements SentReservation.Claimant {
 
     /** How a task ended. */
-    sealed interface Answer {
+    sealed interface Result {
 
         /** A member has returned a result or an exception. */
-        record Ended(Event event, MemberLink link) implements Answer {}
+        record Ended(Event event, MemberLink link) implements Result {}
 
         /** No member will run the task; {@code reason} is null if it was cancelled, and otherwise continues a sentence that begins with the task. */
-        record NotRun(@Nullable String reason) implements Answer {}
+        record NotRun(@Nullable String reason) implements Result {}
     }
 
     final RemoteRun run;
@@ -37,11 +37,11 @@ final class SentTask implements SentReservation.Claimant {
     final Payload observed; // what observers have captured for the function
     private final ContextNode context = CurrentContext.node();
 
-    /** Signalled when the task has its answer or needs new tokens; replaced by the task's thread in the second case. */
+    /** Signalled when the task has its result or needs new tokens; replaced by the task's thread in the second case. */
     private volatile Waiter waiter = newWaiter();
 
     /** Written once, before {@link #waiter} is signalled. */
-    private volatile @Nullable Answer answer;
+    private volatile @Nullable Result result;
 
     // All guarded by the cluster; the volatile one is also read by reports.
     @Nullable SentTask sibling; // the other attempt of a hedged task, which runs elsewhere if possible
@@ -130,27 +130,27 @@ final class SentTask implements SentReservation.Claimant {
     }
 
     /** Ends the wait. Does not block. */
-    void complete(Answer ended) {
-        answer = ended;
+    void complete(Result ended) {
+        result = ended;
         wake();
     }
 
-    /** Wakes the task's thread, which renews its tokens unless there is an answer. */
+    /** Wakes the task's thread, which renews its tokens unless there is a result. */
     void wake() {
         waiter.signal();
     }
 
     /**
-     * Waits for the answer. If the task is cancelled meanwhile, {@code cancel} is called, and the wait goes on until the member has
+     * Waits for the result. If the task is cancelled meanwhile, {@code cancel} is called, and the wait goes on until the member has
      * confirmed that the task has ended, or the join time-out has passed.
      *
      * @throws InterruptedException if the task was cancelled by an interrupt before it began
      * @throws dev.braid.CancelledException if the task was cancelled otherwise before it began
      */
-    Answer await(Runnable cancel) throws InterruptedException {
+    Result await(Runnable cancel) throws InterruptedException {
         try {
             waiter.await();
-            while (answer == null) {
+            while (result == null) {
                 waiter = newWaiter();
                 Objects.requireNonNull(pacing).tokens.renew();
                 run.cluster().onTokensRenewed(this);
@@ -158,8 +158,8 @@ final class SentTask implements SentReservation.Claimant {
             }
         } catch (Throwable thrown) {
             cancel.run();
-            Answer ended = awaitCancelled();
-            if (ended instanceof Answer.NotRun) {
+            Result ended = awaitCancelled();
+            if (ended instanceof Result.NotRun) {
                 throw thrown;
             }
             return ended;
@@ -167,7 +167,7 @@ final class SentTask implements SentReservation.Claimant {
         return awaitEnd();
     }
 
-    private Answer awaitCancelled() {
+    private Result awaitCancelled() {
         long timeout = run.options.joinTimeoutNanos();
         if (timeout < 0) {
             return awaitEnd();
@@ -180,9 +180,9 @@ final class SentTask implements SentReservation.Claimant {
         }
     }
 
-    private Answer awaitEnd() {
-        Answer ended;
-        while ((ended = answer) == null) {
+    private Result awaitEnd() {
+        Result ended;
+        while ((ended = result) == null) {
             LockSupport.park(waiter);
             boolean _ = Thread.interrupted(); // repeated by Braid while the task is cancelled
         }

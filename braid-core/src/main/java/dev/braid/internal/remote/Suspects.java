@@ -1,6 +1,6 @@
 package dev.braid.internal.remote;
 
-import dev.braid.internal.remote.SentTask.Answer;
+import dev.braid.internal.remote.SentTask.Result;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -101,13 +101,13 @@ final class Suspects {
         return isPoison ? alone : null;
     }
 
-    /** Records that a task has its answer. Returns whether other suspects may start now. */
-    boolean onCompleted(SentTask task, Answer answer) {
+    /** Records that a task has its result. Returns whether other suspects may start now. */
+    boolean onCompleted(SentTask task, Result result) {
         if (!task.isSuspect()) {
             return false;
         }
         unfinished.remove(task);
-        finished += answer instanceof Answer.Ended && !task.cancelled ? 1 : 0;
+        finished += result instanceof Result.Ended && !task.cancelled ? 1 : 0;
         return true;
     }
 

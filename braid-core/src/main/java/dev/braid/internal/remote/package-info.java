@@ -1,6 +1,6 @@
 /**
  * A run whose tasks run on other machines. At the caller it is an ordinary run, whose function sends each task to a member and waits for
- * the answer: {@link dev.braid.internal.remote.RemoteCall}. So all that a policy says about many tasks holds as it does for local ones.
+ * the result: {@link dev.braid.internal.remote.RemoteCall}. So all that a policy says about many tasks holds as it does for local ones.
  *
  * <ul>
  * <li>{@code Cluster} discovers the members, detects their loss, and has the only lock. {@code Membership} indexes them, with a

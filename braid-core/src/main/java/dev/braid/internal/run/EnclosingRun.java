@@ -17,7 +17,7 @@ public interface EnclosingRun {
     Source source();
 
     /** Returns whether no more tasks may start, because the run or an enclosing context was cancelled. */
-    boolean isOver();
+    boolean mustStop();
 
     /** Returns whether one task's success may cancel the others. */
     boolean isRace();

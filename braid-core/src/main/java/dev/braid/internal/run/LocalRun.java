@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every run is {@linkplain #start() started}, joined and concluded once. Its owner chooses who does the last two steps:
  * <ul>
- * <li>{@link #finish()} waits for the tasks, and is followed by {@link #answer()}. {@link #call()} does all of this at once.
+ * <li>{@link #finish()} waits for the tasks, and is followed by {@link #result()}. {@link #call()} does all of this at once.
  * <li>{@link #abort} cancels the tasks first, because nobody needs the result. It may race with {@code finish}.
  * <li>With {@link #finishWhenTasksEnd}, nobody waits: the last thread concludes the run.
  * </ul>
@@ -241,10 +241,10 @@ public final class LocalRun<A extends @Nullable Object> {
         }
     }
 
-    /** Runs all tasks and returns the {@link #answer()}. */
+    /** Runs all tasks and returns the {@link #result()}. */
     public A call() throws InterruptedException {
         startAndFinish();
-        return answer();
+        return result();
     }
 
     /**
@@ -319,7 +319,7 @@ public final class LocalRun<A extends @Nullable Object> {
 
     // Finishing
 
-    /** Cancels the run because the caller was interrupted while it waited for results. {@link #answer()} will throw the interrupt. */
+    /** Cancels the run because the caller was interrupted while it waited for results. {@link #result()} will throw the interrupt. */
     public void onCallerInterrupted(InterruptedException e) {
         interrupt = e;
         termination.cancelForInterrupt(e);
@@ -425,22 +425,22 @@ public final class LocalRun<A extends @Nullable Object> {
     }
 
     /** Returns the run's result, or throws the exception that terminated it. Called after {@link #finish()}. */
-    public A answer() throws InterruptedException {
-        return answer(form);
+    public A result() throws InterruptedException {
+        return result(form);
     }
 
-    /** As {@link #answer()}, for a run that the user has not called: a failure does not show where it was called. */
-    public A answerWithoutCallSite() throws InterruptedException {
-        return answer("");
+    /** As {@link #result()}, for a run that the user has not called: a failure does not show where it was called. */
+    public A resultWithoutCallSite() throws InterruptedException {
+        return result("");
     }
 
-    private A answer(String method) {
-        DeadlineExceededException exceeded = fanIn.hasResultAtDeadline() ? termination.deadlineOfPartialAnswer(interrupt) : null;
+    private A result(String method) {
+        DeadlineExceededException exceeded = fanIn.hasResultAtDeadline() ? termination.deadlineOfPartialResult(interrupt) : null;
         if (exceeded != null) {
             termination.logErrors();
             return fanIn.resultAtDeadline(progress.knownTasks(), exceeded);
         }
-        if (interrupt != null || !termination.hasAnswer()) {
+        if (interrupt != null || !termination.hasResult()) {
             throw Exceptions.<RuntimeException>sneakyThrow(termination.exception(method, interrupt));
         }
         termination.logErrors();
@@ -485,8 +485,8 @@ public final class LocalRun<A extends @Nullable Object> {
         }
 
         @Override
-        public boolean isOver() {
-            return context.isOver();
+        public boolean mustStop() {
+            return context.mustStop();
         }
 
         @Override

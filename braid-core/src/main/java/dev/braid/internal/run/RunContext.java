@@ -65,7 +65,7 @@ final class RunContext extends ContextNode implements LiveRun.Member {
      * Returns whether no more tasks may start. An ancestor's cancellation counts as soon as it has a cause, before it has reached this run:
      * the canceller goes from run to run, and may find one that another thread is cancelling.
      */
-    boolean isOver() {
+    boolean mustStop() {
         return isCancelledHereOrAbove() && isCancelled(); // evaluated last, so that this run gets the cause
     }
 

@@ -282,7 +282,7 @@ public final class RunTermination implements FanIn.Control {
     }
 
     /** Returns whether the fan-in has a result: the run did not stop early, or was cancelled only because its result was complete. */
-    boolean hasAnswer() {
+    boolean hasResult() {
         return cause() == null || fanIn.isSatisfied();
     }
 
@@ -422,7 +422,7 @@ public final class RunTermination implements FanIn.Control {
     }
 
     /** Returns whether the caller gets partial results: the deadline cancelled the run, and the plan allows them. */
-    public boolean acceptPartialAnswer(@Nullable InterruptedException interrupt) {
+    public boolean acceptPartialResult(@Nullable InterruptedException interrupt) {
         if (!plan.failures().partialOnDeadline() || !context.isCancelledByDeadline() || failure != null) {
             return false;
         }
@@ -439,9 +439,9 @@ public final class RunTermination implements FanIn.Control {
         return true;
     }
 
-    /** Returns the deadline exception if the caller {@linkplain #acceptPartialAnswer gets partial results}; otherwise null. */
-    @Nullable DeadlineExceededException deadlineOfPartialAnswer(@Nullable InterruptedException interrupt) {
-        if (!acceptPartialAnswer(interrupt)) {
+    /** Returns the deadline exception if the caller {@linkplain #acceptPartialResult gets partial results}; otherwise null. */
+    @Nullable DeadlineExceededException deadlineOfPartialResult(@Nullable InterruptedException interrupt) {
+        if (!acceptPartialResult(interrupt)) {
             return null;
         }
         DeadlineExceededException exceeded = Exceptions.copyOf((DeadlineExceededException) Objects.requireNonNull(context.ownCause()));

@@ -79,7 +79,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
 
     @Override
     public Claim claim(Worker worker, int maxTasks) {
-        if ((source.consumes() || unstarted != UnstartedTasks.NONE) && context.isOver()) {
+        if ((source.consumes() || unstarted != UnstartedTasks.NONE) && context.mustStop()) {
             source.close(); // the cancelling thread is about to close it, but no more elements may be taken in the meantime
         }
         Claim claim = Claim.NONE;
@@ -152,7 +152,7 @@ final class TaskRunner<T, R extends @Nullable Object> implements Work {
     }
 
     private boolean tryStart(TaskWorker worker, Object task, long index) {
-        if (context.isOver()) { // cancelled since the claim
+        if (context.mustStop()) { // cancelled since the claim
             if (!run.mustStart(task)) {
                 skip(worker, task, index);
                 return false;

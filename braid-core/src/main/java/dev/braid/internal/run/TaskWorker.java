@@ -423,7 +423,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
     }
 
     /** Returns whether the task must stop: it was cancelled, or its context was. */
-    public boolean isOver() {
+    public boolean mustStop() {
         return isCancelled() || isContextCancelled();
     }
 
@@ -443,7 +443,7 @@ public final class TaskWorker extends Worker implements ThreadContext, RunningTa
 
     private boolean isContextCancelled() {
         ContextSupplier innermost = innermostContext();
-        return run.isOver() || (innermost != null && innermost.context().isCancelled());
+        return run.mustStop() || (innermost != null && innermost.context().isCancelled());
     }
 
     /** Finishes an attempt even if the run is over, because no other attempt follows. */

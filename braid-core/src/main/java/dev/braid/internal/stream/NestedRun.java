@@ -55,7 +55,7 @@ public abstract sealed class NestedRun permits GroupRun, ParallelRun {
     public final void finish() throws Exception {
         if (run().finish()) {
             pipeline.onFinished(this);
-            run().answer();
+            run().result();
         }
     }
 

@@ -122,7 +122,7 @@ public final class StreamRun {
 
     private void throwFailure(LocalRun<?> finished) {
         try {
-            finished.answer();
+            finished.result();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Exceptions.fanOutException("interrupted while reading the results of " + name, e);

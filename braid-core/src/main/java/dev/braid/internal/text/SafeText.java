@@ -27,12 +27,12 @@ public final class SafeText {
         return line.length() == text.length() ? shorten(line, BRIEF) : shorten(line + "…", BRIEF);
     }
 
-    /** Returns the text, or its beginning with an ellipsis if it has more than {@code most} characters. */
-    static String shorten(String text, int most) {
-        if (text.length() <= most) {
+    /** Returns the text, or its beginning with an ellipsis if it has more than {@code maxLength} characters. */
+    static String shorten(String text, int maxLength) {
+        if (text.length() <= maxLength) {
             return text;
         }
-        int end = most - 1;
+        int end = maxLength - 1;
         boolean splitsCharacter = Character.isSurrogatePair(text.charAt(end - 1), text.charAt(end));
         return text.substring(0, splitsCharacter ? end - 1 : end) + "…";
     }

@@ -1,7 +1,7 @@
 package dev.braid.internal.wire;
 
 /**
- * A member's answer to a {@link Request}.
+ * A member's response to a {@link Request}.
  *
  * @param token tells this session from one with the same number that a late request has begun after a restart; positive. Otherwise that of
  *     {@link #NO_SESSION} or {@link #FAILED}
@@ -25,7 +25,7 @@ public record Response(long token, long time, int slots, long expected, Batch ev
     /** The member could not answer, for lack of memory. The request counts as lost. */
     public static final Response FAILED = new Response(-1, 0, 0, 0, Batch.EMPTY, 0, REVISION);
 
-    /** Returns an answer to a caller with another version of Braid: it can read the version of this one. */
+    /** Returns a response to a caller with another version of Braid: it can read the version of this one. */
     public static byte[] ofOtherVersion() {
         return new byte[] {Frames.VERSION};
     }

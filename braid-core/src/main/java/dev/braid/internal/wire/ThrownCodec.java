@@ -31,7 +31,7 @@ public final class ThrownCodec {
         String problem = "";
         try {
             object = ObjectCodec.write(thrown);
-        } catch (Throwable e) { // whatever the exception's own methods throw: without an answer the caller would wait forever
+        } catch (Throwable e) { // whatever the exception's own methods throw: without a response the caller would wait forever
             object = Payload.EMPTY;
             problem = UnserializablePart.describe(thrown, e);
         }

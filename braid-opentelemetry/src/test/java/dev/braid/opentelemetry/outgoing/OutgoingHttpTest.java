@@ -182,7 +182,7 @@ class OutgoingHttpTest {
     @Test
     void a_reused_builder_has_the_trace_of_the_last_attempt() throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri("/a"));
-        FanOut twice = FanOut.limit(1).withRetry(Retry.times(1).onResult(answer -> answer.equals("again")));
+        FanOut twice = FanOut.limit(1).withRetry(Retry.times(1).onResult(result -> result.equals("again")));
         List<String> sent = new CopyOnWriteArrayList<>();
 
         twice.map(List.of(1), task -> {

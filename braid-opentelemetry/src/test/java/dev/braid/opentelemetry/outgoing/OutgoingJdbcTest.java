@@ -308,9 +308,9 @@ public class OutgoingJdbcTest { // public, because the database calls seen()
     void a_driver_may_lack_query_time_outs() throws Exception {
         Statement statement = statement(() -> {});
 
-        String answer = Context.current().withTimeout(ofHours(1)).call(() -> OutgoingJdbc.call(statement, _ -> "done"));
+        String result = Context.current().withTimeout(ofHours(1)).call(() -> OutgoingJdbc.call(statement, _ -> "done"));
 
-        assertThat(answer).isEqualTo("done");
+        assertThat(result).isEqualTo("done");
     }
 
     @Test

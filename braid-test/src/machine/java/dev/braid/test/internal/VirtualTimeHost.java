@@ -85,7 +85,7 @@ public final class VirtualTimeHost implements Host {
      * Starts {@code caller}, and runs it and the threads that it starts. Returns when no thread can run and {@code caller} has ended, or no
      * timer is left that could resume it: a deadlock.
      *
-     * @return false if threads still ran after {@code mostSteps} steps
+     * @return false if threads still ran after {@code maxSteps} steps
      */
     public boolean run(Thread caller, long maxSteps) {
         caller.start();

@@ -166,8 +166,8 @@ public final class Lane {
         if (writer.spin(() -> tail - head <= capacity - (capacity + 3) / 4 || closed)) {
             return !closed;
         }
-        BooleanSupplier isOver = () -> tail - head < capacity || closed;
-        Objects.requireNonNull(writerSegment).await(writer, isOver, new Wait(isOver, this::readers, this));
+        BooleanSupplier canProceed = () -> tail - head < capacity || closed;
+        Objects.requireNonNull(writerSegment).await(writer, canProceed, new Wait(canProceed, this::readers, this));
         return !closed;
     }
 

@@ -11,7 +11,7 @@ public final class LateReader {
 
     private final @Nullable Segment segment;
     private final @Nullable UnreadBranches branches;
-    private final AtomicBoolean isOver = new AtomicBoolean();
+    private final AtomicBoolean isRemoved = new AtomicBoolean();
     private final Runnable close = this::close;
 
     private LateReader(@Nullable Segment segment, @Nullable UnreadBranches branches) {
@@ -52,7 +52,7 @@ public final class LateReader {
     }
 
     private void remove(boolean isClosed) {
-        if (segment == null || !isOver.compareAndSet(false, true)) {
+        if (segment == null || !isRemoved.compareAndSet(false, true)) {
             return;
         }
         segment.removeOnEnd(close);

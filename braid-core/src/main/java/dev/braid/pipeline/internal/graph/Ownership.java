@@ -84,7 +84,7 @@ public final class Ownership {
         return element instanceof TrackedElement tracked && !tracked.lend() ? null : receive(element);
     }
 
-    /** Returns the user's object for the sink's answer. It is still discarded if the sink throws. */
+    /** Returns the user's object for the sink's result. It is still discarded if the sink throws. */
     public static Object keepForCaller(Object element) {
         if (element instanceof TrackedElement tracked) {
             tracked.tracker().markReturned(tracked.results());

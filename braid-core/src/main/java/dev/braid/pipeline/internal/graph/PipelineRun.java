@@ -89,9 +89,9 @@ public final class PipelineRun {
         OpeningContext opening = OpeningContext.of(this, last);
         Pull pull = open(opening, last, OpeningContext::open, watcher);
         try {
-            A answer = PipelineRuns.call(monitor, contextSnapshot, form, () -> runAndClose(pull, opening.segment(), loop));
+            A result = PipelineRuns.call(monitor, contextSnapshot, form, () -> runAndClose(pull, opening.segment(), loop));
             results.deliverReturned();
-            return answer;
+            return result;
         } catch (Throwable thrown) {
             PipelineCloser.closeLast(pull).attachTo(thrown); // the task may have been cancelled before it started
             throw thrown;
@@ -123,9 +123,9 @@ public final class PipelineRun {
 
     /** Runs a sink's loop, and closes the stages from which it has pulled. */
     <A extends @Nullable Object> A runAndClose(Pull pull, Segment segment, Loop<A> loop) throws Exception {
-        A answer;
+        A result;
         try {
-            answer = loop.run(pull, segment);
+            result = loop.run(pull, segment);
         } catch (Throwable thrown) {
             PipelineCloser.closeLast(pull).attachTo(thrown);
             throw thrown;
@@ -133,7 +133,7 @@ public final class PipelineRun {
         PipelineCloser closing = PipelineCloser.closeLast(pull);
         closeFailures.copyTo(closing);
         closing.throwFailure();
-        return answer;
+        return result;
     }
 
     public CloseFailures closeFailures() {

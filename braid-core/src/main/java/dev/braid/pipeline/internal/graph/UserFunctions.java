@@ -23,7 +23,7 @@ public final class UserFunctions {
         return (TaskConsumer<Object, Exception>) consumer;
     }
 
-    /** Returns the answer of a predicate, which must not be null. */
+    /** Returns the result of a predicate, which must not be null. */
     public static boolean test(TaskFunction<Object, Object, Exception> predicate, Object element, String stage) throws Exception {
         return (boolean) requireResult(predicate.apply(element), stage + ": the predicate returned null for an element; return true or false");
     }

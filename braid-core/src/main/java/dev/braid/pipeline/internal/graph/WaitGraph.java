@@ -79,7 +79,7 @@ final class WaitGraph {
         for (Vertex node = added.poll(); node != null; node = added.poll()) {
             Wait wait = node.wait;
             List<Segment> blockers = wait == null ? List.of() : wait.blockedBy().get();
-            if (wait != null && (blockers.isEmpty() || wait.isOver().getAsBoolean())) {
+            if (wait != null && (blockers.isEmpty() || wait.canProceed().getAsBoolean())) {
                 free(node);
             }
             for (Segment blocker : blockers) {

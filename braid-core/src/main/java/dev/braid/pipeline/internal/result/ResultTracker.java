@@ -125,7 +125,7 @@ public final class ResultTracker {
         }
     }
 
-    /** Called when the sink is about to return its answer. */
+    /** Called when the sink is about to return its result. */
     public synchronized void deliverReturned() {
         for (PendingResult result = pending.first(); result != null; result = pending.next(result)) {
             result.borrowers += result.returned ? 1 : 0;

@@ -52,7 +52,7 @@ final class BatchBuffer {
      */
     Object next(Callable<? extends @Nullable Object> pull) throws Exception {
         Callable<@Nullable Object> weighing = () -> weigh(pull.call());
-        long room = size.most();
+        long room = size.maxWeight();
         while (room > 0 && elements.size() < size.maxCount()) {
             Object next = peek(weighing);
             if (next == null || (weight > room && !elements.isEmpty())) {

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  * When a list is full: at a number of elements or at a total weight, whichever comes first.
  *
  * @param method the name of the stage
- * @param most the total weight
+ * @param maxWeight the total weight
  * @param maxCount the maximum number of elements, whatever they weigh
  * @param weight returns the weight of an element; null if each weighs 1
  */
-public record BatchSize(String method, long most, int maxCount, @Nullable TaskFunction<Object, Object, Exception> weight) {
+public record BatchSize(String method, long maxWeight, int maxCount, @Nullable TaskFunction<Object, Object, Exception> weight) {
 
     public static final int ANY_COUNT = Integer.MAX_VALUE;
 
@@ -22,16 +22,16 @@ public record BatchSize(String method, long most, int maxCount, @Nullable TaskFu
         return new BatchSize("batch", ArgumentChecks.atLeastOne(count, "batch", "the batch size"), ANY_COUNT, null);
     }
 
-    /** Returns the size of lists that weigh {@code most} or have {@code maxCount} elements. */
-    public static BatchSize ofWeight(long most, int maxCount, TaskFunction<?, Long, ?> weight) {
-        if (most < 1) {
-            throw new IllegalArgumentException("Pipeline.batchByWeight(" + most + ", …): the maximum weight must be at least 1");
+    /** Returns the size of lists that weigh {@code maxWeight} or have {@code maxCount} elements. */
+    public static BatchSize ofWeight(long maxWeight, int maxCount, TaskFunction<?, Long, ?> weight) {
+        if (maxWeight < 1) {
+            throw new IllegalArgumentException("Pipeline.batchByWeight(" + maxWeight + ", …): the maximum weight must be at least 1");
         }
         if (maxCount < 1) {
-            throw new IllegalArgumentException("Pipeline.batchByWeight(" + most + ", " + maxCount
+            throw new IllegalArgumentException("Pipeline.batchByWeight(" + maxWeight + ", " + maxCount
                     + ", …): the maximum count must be at least 1; omit it to limit only the weight");
         }
-        return new BatchSize("batchByWeight", most, maxCount, UserFunctions.untyped(weight));
+        return new BatchSize("batchByWeight", maxWeight, maxCount, UserFunctions.untyped(weight));
     }
 
     /** Returns the weight of an element, which must not be negative. */
@@ -49,6 +49,6 @@ public record BatchSize(String method, long most, int maxCount, @Nullable TaskFu
     }
 
     String label() {
-        return (weight == null ? "batch " : "batch by weight ") + most + (maxCount == ANY_COUNT ? "" : " or count " + maxCount);
+        return (weight == null ? "batch " : "batch by weight ") + maxWeight + (maxCount == ANY_COUNT ? "" : " or count " + maxCount);
     }
 }

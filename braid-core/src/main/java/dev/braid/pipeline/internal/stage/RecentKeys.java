@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 /** The keys of the last elements, for a given number of these. */
 final class RecentKeys {
 
-    private final int most;
+    private final int maxElements;
     private final Consumer<Object> onForgotten;
 
     /** The number of the last element with each key; the key that has not come for longest is the first. */
@@ -15,8 +15,8 @@ final class RecentKeys {
 
     private long number;
 
-    RecentKeys(int most, Consumer<Object> onForgotten) {
-        this.most = most;
+    RecentKeys(int maxElements, Consumer<Object> onForgotten) {
+        this.maxElements = maxElements;
         this.onForgotten = onForgotten;
     }
 
@@ -24,7 +24,7 @@ final class RecentKeys {
     boolean add(Object key) {
         number++;
         boolean isNew = lastNumbers.put(key, number) == null;
-        if (lastNumbers.firstEntry().getValue() <= number - most) { // at most one: it was the last before the element just added
+        if (lastNumbers.firstEntry().getValue() <= number - maxElements) { // at most one: it was the last before the element just added
             onForgotten.accept(lastNumbers.pollFirstEntry().getKey());
         }
         return isNew;

@@ -344,10 +344,10 @@ final class Workloads {
     }
 
     private void adaptive() {
-        for (int most : List.of(10, 40, 200)) {
+        for (int maxPermits : List.of(10, 40, 200)) {
             for (int percent : List.of(25, 50, 75)) {
-                add("up to " + most + " permits, " + percent + "% hang",
-                        trial -> hangPartly(trial, Permits.adaptive(4, most), percent, () -> trial.constant(20)));
+                add("up to " + maxPermits + " permits, " + percent + "% hang",
+                        trial -> hangPartly(trial, Permits.adaptive(4, maxPermits), percent, () -> trial.constant(20)));
             }
         }
         add("up to 200 permits, 50% hang, the others are log-normal",
@@ -378,14 +378,14 @@ final class Workloads {
     private static void submit(Trial trial, FanOut submitter, FanOut policy) {
         ExecutorService executor = policy.executor();
         trial.send(75, () -> submitter.run(() -> {
-            Future<?> answer = executor.submit(() -> {
+            Future<?> result = executor.submit(() -> {
                 trial.constant(100);
                 return true;
             });
             try {
-                answer.get();
+                result.get();
             } finally {
-                answer.cancel(true);
+                result.cancel(true);
             }
         }));
         trial.start(() -> {

@@ -175,8 +175,8 @@ final class RealMembers {
 
     private static double sum(HazelcastInstance client, ToDoubleFunction<Counters> counter) throws Exception {
         double sum = 0;
-        for (Future<Counters> answer : client.getExecutorService("counters").submitToAllMembers(new CounterReader()).values()) {
-            sum += counter.applyAsDouble(answer.get());
+        for (Future<Counters> result : client.getExecutorService("counters").submitToAllMembers(new CounterReader()).values()) {
+            sum += counter.applyAsDouble(result.get());
         }
         return sum;
     }
