@@ -55,7 +55,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Preview: for StructuredTaskScope, beside which the manual shows Braid. -->
+          <!-- The manual compares Braid with StructuredTaskScope, which is a preview API. -->
           <argLine>@{jacoco.agent} ${test.jvm.flags} --enable-preview</argLine>
         </configuration>
       </plugin>
@@ -84,7 +84,7 @@
           <artifactId>braid-test</artifactId>
           <scope>test</scope>
         </dependency>
-        <!-- For the traces and metrics of two of the programs. -->
+        <!-- Needed to test the traces and metrics of two examples. -->
         <dependency>
           <groupId>dev.braid</groupId>
           <artifactId>braid-micrometer</artifactId>
@@ -105,7 +105,7 @@
           <artifactId>micrometer-registry-prometheus</artifactId>
           <scope>test</scope>
         </dependency>
-        <!-- For the programs of the manual. -->
+        <!-- Needed to run the programs in the manual. -->
         <dependency>
           <groupId>io.projectreactor</groupId>
           <artifactId>reactor-core</artifactId>
@@ -119,7 +119,7 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- The first job of README.md. -->
+      <!-- Runs Md5All for README's quick start. -->
       <id>example</id>
       <activation>
         <property>
@@ -149,7 +149,6 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>dev.braid.examples.md5.Md5All</argument>
-                    <argument>bounded</argument>
                     <argument>${dir}</argument>
                   </arguments>
                 </configuration>

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The program of {@link Md5All} as pipelines. Files are digested while the tree is still being walked, as in the Go blog, and no list of
+ * Implements {@link Md5Variants} with pipelines. As in the Go blog, files are hashed while the tree is still being walked, so no list of
  * files is kept.
  *
  * <p>{@code java dev.braid.examples.md5.Md5Pipelines serial|parallel|bounded DIR} prints the sums in the format of {@code md5sum}, sorted
@@ -36,12 +36,12 @@ public final class Md5Pipelines {
         }
     }
 
-    /** Reads one file after the other. */
+    /** Reads one file at a time. */
     static Map<Path, String> serial(Path root) throws IOException, InterruptedException {
         return byPath(files(root).map(Sum::of));
     }
 
-    /** Reads each file in a task of its own, all at once. */
+    /** Reads all files at once, each in its own task. */
     static Map<Path, String> parallel(Path root) throws IOException, InterruptedException {
         return byPath(files(root).parallelUnordered(PARALLEL, Sum::of));
     }
@@ -66,17 +66,16 @@ public final class Md5Pipelines {
                 throw cause;
             }
             throw e;
-        } catch (UncheckedIOException e) { // from the walk
+        } catch (UncheckedIOException e) { // thrown by Files.walk
             throw e.getCause();
         }
     }
 
-    /** Prints the sums, or an error. */
     public static void main(String[] args) throws InterruptedException {
-        System.exit(Md5All.run(args, Md5Pipelines::shape, System.out, System.err));
+        System.exit(Md5Variants.run(args, Md5Pipelines::variant, System.out, System.err));
     }
 
-    static Md5All.@Nullable Shape shape(String name) {
+    static Md5Variants.@Nullable Variant variant(String name) {
         return switch (name) {
             case "serial" -> Md5Pipelines::serial;
             case "parallel" -> Md5Pipelines::parallel;

@@ -1,4 +1,4 @@
-/** MD5 sums of all files in a tree: the program of the Go blog's "Pipelines and cancellation", in its three versions. */
+/** Computes the MD5 sums of all files in a directory tree. Start with {@link dev.braid.examples.md5.Md5All}. */
 @NullMarked
 package dev.braid.examples.md5;
 

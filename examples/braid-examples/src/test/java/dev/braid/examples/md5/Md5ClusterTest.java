@@ -15,6 +15,6 @@ class Md5ClusterTest {
     void three_members_compute_the_same_sums_as_this_machine(Engine cluster) throws Exception {
         Path tree = Path.of("../../docs").toAbsolutePath().normalize();
 
-        assertThat(Md5All.onCluster(cluster, tree)).hasSizeGreaterThan(20).isEqualTo(Md5All.serial(tree));
+        assertThat(Md5Variants.onCluster(cluster, tree)).hasSizeGreaterThan(20).isEqualTo(Md5Variants.serial(tree));
     }
 }

@@ -22,45 +22,45 @@ import org.junit.jupiter.params.provider.MethodSource;
 class Md5PipelinesTest {
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
-    static Stream<Md5All.Shape> shapes() {
+    static Stream<Md5Variants.Variant> variants() {
         return Stream.of(Md5Pipelines::serial, Md5Pipelines::parallel, Md5Pipelines::bounded);
     }
 
     @ParameterizedTest
-    @MethodSource("shapes")
-    void a_thousand_files_have_the_sums_of_MessageDigest_in_the_order_of_their_paths(Md5All.Shape shape) throws Exception {
+    @MethodSource("variants")
+    void sums_of_1000_files_are_correct_and_sorted_by_path(Md5Variants.Variant variant) throws Exception {
         Map<Path, String> expected = new TreeMap<>();
         var random = RandomGenerator.of("L64X128MixRandom");
         for (int i = 0; i < 1000; i++) {
             byte[] content = new byte[random.nextInt(5000)];
             random.nextBytes(content);
-            Path file = Files.createDirectories(folder.resolve("" + i % 7)).resolve("file" + i);
+            Path file = Files.createDirectories(directory.resolve("" + i % 7)).resolve("file" + i);
             Files.write(file, content);
             expected.put(file, HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(content)));
         }
 
-        assertNothingLeaks(() -> assertThat(shape.md5All(folder)).containsExactlyEntriesOf(expected));
+        assertNothingLeaks(() -> assertThat(variant.md5All(directory)).containsExactlyEntriesOf(expected));
     }
 
     @ParameterizedTest
-    @MethodSource("shapes")
-    void a_missing_root_is_named_and_nothing_is_left_running(Md5All.Shape shape) throws Exception {
-        Path missing = folder.resolve("nowhere");
+    @MethodSource("variants")
+    void a_missing_directory_fails_the_pipeline_and_leaves_nothing_running(Md5Variants.Variant variant) throws Exception {
+        Path missing = directory.resolve("nowhere");
 
-        assertNothingLeaks(() -> assertThatThrownBy(() -> shape.md5All(missing))
+        assertNothingLeaks(() -> assertThatThrownBy(() -> variant.md5All(missing))
                 .isInstanceOf(NoSuchFileException.class)
                 .hasMessage(missing.toString()));
     }
 
     @ParameterizedTest
-    @MethodSource("shapes")
-    void in_a_cancelled_context_no_file_is_read(Md5All.Shape shape) throws Exception {
+    @MethodSource("variants")
+    void no_file_is_read_in_a_cancelled_context(Md5Variants.Variant variant) throws Exception {
         var cancelled = Context.current().withCancel();
         cancelled.cancel();
 
-        assertNothingLeaks(() -> assertThatThrownBy(() -> cancelled.call(() -> shape.md5All(folder.resolve("nowhere"))))
+        assertNothingLeaks(() -> assertThatThrownBy(() -> cancelled.call(() -> variant.md5All(directory.resolve("nowhere"))))
                 .isInstanceOf(CancelledException.class));
     }
 }

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Computes the sums of the core's sources and of a missing file, and tests the traces, recordings and metrics of that. */
+/** Checks the traces, recordings and metrics of a run that hashes the core's sources and one missing file. */
 class Md5TelemetryTest {
 
     @Test
-    void all_telemetry_of_the_sums_of_a_tree_is_received() throws Exception {
+    void hashing_a_directory_tree_exports_complete_telemetry() throws Exception {
         List<Path> files;
         try (Stream<Path> tree = Files.walk(Path.of("../..", "braid-core", "src"))) {
             files = tree.filter(Files::isRegularFile).collect(toCollection(ArrayList::new));

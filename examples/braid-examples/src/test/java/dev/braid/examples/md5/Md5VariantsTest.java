@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.Named.named;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.braid.examples.md5.Md5Variants.Variant;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -27,48 +28,48 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class Md5AllTest {
+class Md5VariantsTest {
 
     private static final Path THIS_PROJECT = Path.of("src");
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
-    static Stream<Md5All.Shape> shapes() {
+    static Stream<Variant> variants() {
         return Stream.of(
-                Md5All::serial, Md5All::parallel, Md5All::bounded,
+                Md5Variants::serial, Md5Variants::parallel, Md5Variants::bounded,
                 Md5Pipelines::serial, Md5Pipelines::parallel, Md5Pipelines::bounded);
     }
 
-    /** The names of all versions, with the programs that find them: lists and pipelines. */
+    /** Returns each variant's name twice: once for the program that uses lists, and once for the program that uses pipelines. */
     static Stream<Arguments> mains() {
         return Stream.of("serial", "parallel", "bounded")
-                .flatMap(shape -> Stream.of(
-                        arguments(shape, named("lists", (Function<String, Md5All.@Nullable Shape>) Md5All::shape)),
-                        arguments(shape, named("pipelines", (Function<String, Md5All.@Nullable Shape>) Md5Pipelines::shape))));
+                .flatMap(variant -> Stream.of(
+                        arguments(variant, named("lists", (Function<String, @Nullable Variant>) Md5Variants::variant)),
+                        arguments(variant, named("pipelines", (Function<String, @Nullable Variant>) Md5Pipelines::variant))));
     }
 
     @ParameterizedTest
-    @MethodSource("shapes")
+    @MethodSource("variants")
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs symbolic links")
-    void known_files_have_the_known_sums(Md5All.Shape shape) throws Exception {
-        Path deep = Files.createDirectories(folder.resolve("a/b"));
-        Files.writeString(folder.resolve("empty"), "");
+    void sums_match_the_RFC_test_vectors(Variant variant) throws Exception {
+        Path deep = Files.createDirectories(directory.resolve("a/b"));
+        Files.writeString(directory.resolve("empty"), "");
         Files.writeString(deep.resolve("abc"), "abc");
-        Files.createSymbolicLink(folder.resolve("link"), deep.resolve("abc"));
+        Files.createSymbolicLink(directory.resolve("link"), deep.resolve("abc"));
 
         // RFC 1321, appendix A.5
-        assertThat(shape.md5All(folder))
+        assertThat(variant.md5All(directory))
                 .isEqualTo(Map.of(
-                        folder.resolve("empty"), "d41d8cd98f00b204e9800998ecf8427e",
+                        directory.resolve("empty"), "d41d8cd98f00b204e9800998ecf8427e",
                         deep.resolve("abc"), "900150983cd24fb0d6963f7d28e17f72"));
     }
 
     @ParameterizedTest
-    @MethodSource("shapes")
+    @MethodSource("variants")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs md5sum")
-    void the_sums_of_this_projects_sources_equal_those_of_md5sum(Md5All.Shape shape) throws Exception {
-        Map<Path, String> sums = shape.md5All(THIS_PROJECT);
+    void sums_of_real_files_match_md5sum(Variant variant) throws Exception {
+        Map<Path, String> sums = variant.md5All(THIS_PROJECT);
 
         assertThat(sums).isNotEmpty().isEqualTo(md5sum(List.copyOf(sums.keySet())));
         assertThat(List.copyOf(sums.keySet())).isSorted();
@@ -76,39 +77,39 @@ class Md5AllTest {
 
     @ParameterizedTest
     @MethodSource("mains")
-    void a_missing_root_is_named(String shape, Function<String, Md5All.@Nullable Shape> shapes) throws InterruptedException {
-        Path missing = folder.resolve("nowhere");
+    void the_error_identifies_a_missing_directory(String variant, Function<String, @Nullable Variant> variants) throws Exception {
+        Path missing = directory.resolve("nowhere");
 
-        assertThat(errorOf(shape, shapes, missing)).isEqualTo("md5all: " + missing + ": there is no such file or directory\n");
+        assertThat(errorOf(variant, variants, missing)).isEqualTo("md5all: " + missing + ": there is no such file or directory\n");
     }
 
     @ParameterizedTest
     @MethodSource("mains")
-    void a_file_that_cannot_be_read_is_named(String shape, Function<String, Md5All.@Nullable Shape> shapes) throws Exception {
-        // This file can be listed but not read, even by the user root.
+    void the_error_identifies_an_unreadable_file(String variant, Function<String, @Nullable Variant> variants) throws Exception {
+        // This file can be listed but not read, even by root.
         Path unreadable = Path.of("/proc/self/mem");
         assumeTrue(Files.isRegularFile(unreadable));
 
-        assertThat(errorOf(shape, shapes, unreadable)).startsWith("md5all: ").contains("/proc/self/mem").contains("error");
+        assertThat(errorOf(variant, variants, unreadable)).startsWith("md5all: ").contains("/proc/self/mem").contains("error");
     }
 
     @ParameterizedTest
-    @MethodSource("shapes")
-    void an_IOException_is_thrown_unwrapped(Md5All.Shape shape) {
-        assertThatThrownBy(() -> shape.md5All(folder.resolve("nowhere"))).isInstanceOf(NoSuchFileException.class);
+    @MethodSource("variants")
+    void an_IOException_is_thrown_unwrapped(Variant variant) {
+        assertThatThrownBy(() -> variant.md5All(directory.resolve("nowhere"))).isInstanceOf(NoSuchFileException.class);
     }
 
     @ParameterizedTest
     @MethodSource("mains")
-    void an_unknown_version_prints_the_usage(String right, Function<String, Md5All.@Nullable Shape> shapes) throws InterruptedException {
-        assertThat(shapes.apply(right)).isNotNull();
-        assertThat(errorOf("sideways", shapes, folder)).startsWith("usage:");
+    void an_unknown_variant_prints_the_usage(String right, Function<String, @Nullable Variant> variants) throws Exception {
+        assertThat(variants.apply(right)).isNotNull();
+        assertThat(errorOf("sideways", variants, directory)).startsWith("usage:");
     }
 
-    private static String errorOf(String shape, Function<String, Md5All.@Nullable Shape> shapes, Path root) throws InterruptedException {
+    private static String errorOf(String variant, Function<String, @Nullable Variant> variants, Path root) throws InterruptedException {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        int status = Md5All.run(new String[] {shape, root.toString()}, shapes, new PrintStream(out), new PrintStream(err));
+        int status = Md5Variants.run(new String[] {variant, root.toString()}, variants, new PrintStream(out), new PrintStream(err));
         assertThat(status).isNotZero();
         assertThat(out.size()).isZero();
         return err.toString(StandardCharsets.UTF_8);
