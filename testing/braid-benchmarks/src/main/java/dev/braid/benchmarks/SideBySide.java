@@ -12,6 +12,7 @@ import dev.braid.benchmarks.row.Page;
 import dev.braid.benchmarks.row.Section;
 import dev.braid.benchmarks.row.Size;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -130,12 +131,13 @@ public final class SideBySide {
 
     private static void write(Page page, Path results, Machine machine, RowProcess.Plan plan, List<ResultsPage.Part> parts)
             throws IOException {
+        Files.createDirectories(results);
         for (ResultsPage.Part part : parts) {
-            Plot.write(part, results.resolve(part.section().id() + ".svg"));
+            Plot.write(part, results);
         }
         Path file = results.resolve(page.file());
         new ResultsPage(file).write(page.id(), machine, plan.processes() * plan.rounds(), parts);
-        System.out.println("written: " + file + " and its plots");
+        System.out.println("written: " + file);
     }
 
     private static List<Page> pages(CommandLine line) {
@@ -170,7 +172,6 @@ public final class SideBySide {
         }
         return all.stream()
                 .map(section -> new Section(
-                        section.id(),
                         section.title(),
                         section.text(),
                         section.rows().stream().filter(row -> ids.contains(row.id())).toList()))

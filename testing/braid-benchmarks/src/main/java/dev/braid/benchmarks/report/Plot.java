@@ -32,21 +32,24 @@ public final class Plot {
     private static final int WIDTH = 900;
     private static final int BAR = 15;
     private static final int FRAME = 130;
-    private static final Color[] COLOURS = {
+    private static final Color[] COLORS = {
         new Color(0x1b6ca8), new Color(0x5fa8d3), new Color(0xa9d0e6), new Color(0xb5651d), new Color(0xd99a5b), new Color(0xeccfae)
     };
 
     private Plot() {}
 
-    /** Writes the plot. Bars get a logarithmic axis if their values are far apart. */
-    public static void write(ResultsPage.Part part, Path file) throws IOException {
-        SVGGraphics2D svg = switch (part.section().chart()) {
+    /** Writes the section's chart, if it has one. Bars get a logarithmic axis if their values are far apart. */
+    public static void write(ResultsPage.Part part, Path directory) throws IOException {
+        if (part.section().chart().isEmpty()) {
+            return;
+        }
+        Section.Chart chart = part.section().chart().get();
+        SVGGraphics2D svg = switch (chart) {
             case Section.Bars _ -> drawBars(part);
             case Section.Lines lines -> draw(LineChart.of(part, lines), LineChart.HEIGHT);
             case Section.Ratios ratios -> draw(LineChart.of(part, ratios), LineChart.HEIGHT);
         };
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, svg.getSVGElement(part.section().id()) + "\n");
+        Files.writeString(directory.resolve(chart.file()), svg.getSVGElement(chart.id()) + "\n");
     }
 
     private static SVGGraphics2D drawBars(ResultsPage.Part part) {
@@ -85,7 +88,7 @@ public final class Plot {
         bars.setShadowVisible(false);
         bars.setItemMargin(0);
         for (int series = 0; series < data.getRowCount(); series++) {
-            bars.setSeriesPaint(series, COLOURS[series % COLOURS.length]);
+            bars.setSeriesPaint(series, COLORS[series % COLORS.length]);
         }
         if (isWideRange(data)) {
             plot.setRangeAxis(logarithmic(unit, data, bars));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A page of results: the machine, the missed targets, and a plot and tables for each section. */
+/** A page of results: the machine, the missed targets, and the tables of each section. */
 public record ResultsPage(Path file) {
 
     /** The first line of the results begins with their date. */
@@ -58,7 +58,7 @@ public record ResultsPage(Path file) {
 
     private static void appendSection(StringBuilder text, Part part) {
         text.append("## %s%n%n%s%n%n".formatted(part.section().title(), part.section().text()));
-        text.append("![%s](%s.svg)%n%n".formatted(part.section().title(), part.section().id()));
+        part.section().chart().ifPresent(chart -> text.append("![%s](%s)%n%n".formatted(part.section().title(), chart.file())));
         for (Result result : part.results()) {
             boolean hasRatios = result.candidates().contains(Braid.NAME);
             text.append(header(result.row())).append(hasRatios ? " quartiles | Braid / this |" : " quartiles |").append(" target |\n");

@@ -19,7 +19,6 @@ final class Allocation {
     static Section section(Size size) {
         int calls = size.of(500);
         return new Section(
-                "allocation",
                 "Allocation per call",
                 "The bytes that all threads allocate during a call with 10 tasks that each block for 1 ms. No task fails or times out."
                         + " `invokeAll` has no timeouts or retries in either table.",

@@ -22,7 +22,6 @@ final class BoundedExecutors {
 
     static Section section(Size size) {
         return new Section(
-                "executors",
                 "Bounded executors",
                 "`CompletableFuture.supplyAsync` and `allOf` on `FanOut.limit(64).executor()`, and on an executor of virtual threads that"
                         + " each wait for a `Semaphore`.",

@@ -35,7 +35,6 @@ final class Channels {
 
     static Section rendezvous(Size size) {
         return new Section(
-                "rendezvous",
                 "Channels: rendezvous",
                 "Senders and receivers share one unbuffered channel. Each is a virtual thread, a coroutine or a goroutine, and handles"
                         + " the same number of elements. `LinkedTransferQueue` sends with `transfer`. `Exchanger` cannot distinguish"
@@ -48,7 +47,6 @@ final class Channels {
 
     static Section buffered(Size size, int capacity) {
         return new Section(
-                "buffer-" + capacity,
                 "Channels: buffer of %,d".formatted(capacity),
                 "The same with a buffer of %,d elements. `LinkedTransferQueue` is unbounded, so it is omitted.".formatted(capacity),
                 Stream.concat(
@@ -95,7 +93,6 @@ final class Channels {
     static Section select(Size size) {
         int elements = size.of(1_000_000);
         return new Section(
-                "select",
                 "Select over two channels",
                 "Two channels with one sender each, and one receiver that takes from whichever has an element. The JDK's queues have no"
                         + " select.",
@@ -110,7 +107,6 @@ final class Channels {
 
     static Section chain(Size size) {
         return new Section(
-                "chain",
                 "A chain of stages",
                 "%,d stages, each of which receives from the one before it and sends to the one after it.".formatted(STAGES),
                 IntStream.of(0, 16)

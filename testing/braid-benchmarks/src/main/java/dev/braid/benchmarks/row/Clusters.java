@@ -41,7 +41,6 @@ final class Clusters {
         int rawTrivial = size.of(4_000);
         int sleeping = size.of(40_000);
         return new Section(
-                "cluster",
                 "Tasks on a cluster",
                 ("A client calls three members with %d slots each. All four processes share this machine's CPUs. The alternative is"
                         + " Hazelcast's own executor, with `submitToMember` in round-robin order. \"Braid, in this JVM\" runs the same"

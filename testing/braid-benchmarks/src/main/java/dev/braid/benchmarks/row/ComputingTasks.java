@@ -25,7 +25,6 @@ final class ComputingTasks {
 
     static Section section(Size size) {
         return new Section(
-                "computing",
                 "CPU-bound tasks",
                 "Tasks that compute and never block, with a total of one second of work for one core. Braid runs them with `perCore()` and,"
                         + " for comparison, with `unlimited()`.",

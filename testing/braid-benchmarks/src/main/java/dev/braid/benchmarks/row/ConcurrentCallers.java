@@ -36,13 +36,11 @@ final class ConcurrentCallers {
     static Section section(Size size) {
         List<Integer> cores = coreCounts(Runtime.getRuntime().availableProcessors());
         return new Section(
-                "callers",
                 "Concurrent callers",
                 "Four virtual threads per core each make calls with four trivial tasks. The number of cores is the virtual thread"
-                        + " scheduler's parallelism. A flat line is perfect scaling. With a shared parent, each call runs in its own child"
-                        + " of one cancellable context, as a server's requests might.",
-                cores.stream().map(count -> new ConcurrentCallers(count, size).row()).toList(),
-                new Section.Lines("cores", cores));
+                        + " scheduler's parallelism. Equal figures at all core counts mean perfect scaling. With a shared parent, each"
+                        + " call runs in its own child of one cancellable context, as a server's requests might.",
+                cores.stream().map(count -> new ConcurrentCallers(count, size).row()).toList());
     }
 
     /** Returns the powers of two below {@code all}, and {@code all}. */

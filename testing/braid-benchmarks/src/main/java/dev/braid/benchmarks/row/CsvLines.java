@@ -18,7 +18,6 @@ final class CsvLines {
     static Section section(Size size) {
         int lines = size.of(300_000);
         return new Section(
-                "csv",
                 "Parsing CSV",
                 "A file's lines are parsed with `parallel(FanOut.perCore(), …)`, with a single-threaded `map`, with a parallel stream,"
                         + " and with Reactor's `parallel`, which does not preserve order. Two variants use `FanOut.limit(8)` and a"

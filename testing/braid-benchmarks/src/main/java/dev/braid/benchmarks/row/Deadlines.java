@@ -39,7 +39,6 @@ final class Deadlines {
 
     Section cpu() {
         return new Section(
-                "deadlines",
                 "CPU time of expiring deadlines",
                 "Each call runs on its own virtual thread, has a 2 s timeout, and waits for one task that never responds. Both candidates"
                         + " then cancel and join the task.",
@@ -48,7 +47,6 @@ final class Deadlines {
 
     Section lateness() {
         return new Section(
-                "deadlines-late",
                 "Latency of expiring deadlines",
                 "The same calls. The figure is the longest time from a call's deadline until that call returns.",
                 List.of(againstFutureGet("deadlines-late", "ms late, maximum", Cost::maxLateMillis)));
@@ -57,7 +55,6 @@ final class Deadlines {
     Section scaling() {
         String fewer = "%s, %,d calls".formatted(Braid.NAME, calls);
         return new Section(
-                "deadlines-parts",
                 "Scalability of expiring deadlines",
                 "Each call uses `FanOut.parts` with a required and an optional part, neither of which responds. The figure is the time"
                         + " until all calls have returned, including the 2 s timeout.",

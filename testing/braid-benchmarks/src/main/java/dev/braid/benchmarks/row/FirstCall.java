@@ -21,7 +21,6 @@ final class FirstCall {
     static Section section(Size size) {
         var turns = new Turns(0, size.of(11));
         return new Section(
-                "first-call",
                 "First call in a new JVM",
                 "The time to create a policy or an executor and run 10 trivial tasks, including class loading but not JVM startup. Each"
                         + " sample uses a new JVM with default flags. `invokeAll` is the same plain call in all tables.",

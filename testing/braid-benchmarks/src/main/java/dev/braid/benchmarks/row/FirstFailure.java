@@ -24,7 +24,6 @@ final class FirstFailure {
     static Section section(Size size) {
         int siblings = size.of(10_000);
         return new Section(
-                "failure",
                 "First failure",
                 "The time from a task's failure until the call returns. All other tasks are asleep, and must be cancelled and joined."
                         + " `mapConcurrent` is omitted because it does not notice the failure while it waits for the first task. Java"

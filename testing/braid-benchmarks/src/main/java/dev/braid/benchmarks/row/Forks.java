@@ -21,7 +21,6 @@ final class Forks {
 
     static Section section(Size size) {
         return new Section(
-                "forks",
                 "Forks",
                 "A block forks tasks one at a time and joins them. Each fork adds one to a number. `FanOut.scope` reuses its threads,"
                         + " while the alternatives start one per fork.",

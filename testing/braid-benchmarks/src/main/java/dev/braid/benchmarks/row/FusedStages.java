@@ -14,7 +14,6 @@ final class FusedStages {
     static Section section(Size size) {
         int elements = size.of(1_000_000);
         return new Section(
-                "fused",
                 "Sequential stages",
                 "Five stages map a number to a number, all in one thread. The plain loop has neither stages nor boxed numbers.",
                 List.of(new Row(

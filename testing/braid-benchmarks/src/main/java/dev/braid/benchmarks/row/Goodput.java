@@ -51,7 +51,6 @@ final class Goodput {
 
     Section section() {
         return new Section(
-                "goodput",
                 "Goodput under overload",
                 """
                 Goodput is the rate of requests that are answered before their deadlines; **higher is better**. A pool has %d permits \
@@ -66,7 +65,7 @@ final class Goodput {
                         .formatted(
                                 PERMITS, CALL.toMillis(), CAPACITY_PER_SECOND, TIMEOUT.toMillis(), measured.toMillis(), rampUp.toMillis()),
                 LOAD_PERCENTS.stream().map(this::row).toList(),
-                new Section.Lines("offered load, % of capacity", LOAD_PERCENTS));
+                new Section.Lines("goodput", "offered load, % of capacity", LOAD_PERCENTS));
     }
 
     private Row row(int load) {

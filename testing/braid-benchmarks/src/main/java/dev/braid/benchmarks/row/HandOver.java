@@ -34,7 +34,6 @@ final class HandOver {
     static Section section(Size size) {
         List<Long> numbers = LongStream.range(0, size.of(300_000)).boxed().toList();
         return new Section(
-                "hand-over",
                 "Result handoff",
                 ("Tasks square numbers, and the caller or a collector sums the squares. The handwritten version has two threads and an"
                         + " `ArrayBlockingQueue` of %,d elements. Braid's window is the same size, except for `collect` and the variants"

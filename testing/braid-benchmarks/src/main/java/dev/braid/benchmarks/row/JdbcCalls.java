@@ -35,7 +35,6 @@ final class JdbcCalls {
 
     static Section statements(Size size) {
         return new Section(
-                "jdbc-statement",
                 "Cost per statement",
                 "A HikariCP pool with and without `CancellableJdbc.wrap`. Each statement borrows a connection, prepares a primary key"
                         + " lookup, reads three columns and closes everything. In-memory H2 is the worst case, because it does no I/O."
@@ -45,7 +44,6 @@ final class JdbcCalls {
 
     static Section rows(Size size) {
         return new Section(
-                "jdbc-row",
                 "Cost per row",
                 "The same with 1,000 rows per query. A row is one call of `next` and three getters.",
                 compare(new Queries("row", size.of(5_000), TABLE_ROWS), new Queries("row", size.of(500), TABLE_ROWS)));

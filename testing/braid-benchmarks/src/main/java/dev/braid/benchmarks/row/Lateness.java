@@ -28,7 +28,6 @@ final class Lateness {
     static Section section(Size size) {
         int tasks = size.of(1_000_000);
         return new Section(
-                "lateness",
                 "Delay of other threads' timers",
                 "A virtual thread outside the run has a timer every %d ms, while unlimited tasks of 1 µs keep all cores busy."
                         .formatted(PERIOD_MILLIS),

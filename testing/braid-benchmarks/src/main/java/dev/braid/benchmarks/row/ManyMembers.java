@@ -45,7 +45,6 @@ final class ManyMembers {
         List<Setup> setups =
                 Stream.concat(SIZES.stream(), Stream.of(new Setup("1,000 members, with a secret", 1_000, ClusterLoad.SECRET))).toList();
         return new Section(
-                "members-cpu",
                 "CPU time by cluster size",
                 "This is a model: one caller and real `TaskServer`s with 8 slots each share one JVM, without sockets or Hazelcast. The"
                         + " figures are the CPU time of the caller and all members together, excluding garbage collection and JIT"
@@ -58,12 +57,12 @@ final class ManyMembers {
                                 () -> candidates(setups, PLAIN, cluster -> cpuMicros(cluster, calls, 3) / calls),
                                 List.of(new Target.VariantRatio(LARGE.name, SMALL.name, 2))),
                         new Row("members-polling", "polling one busy member for a second", "µs", Turns.ONE,
-                                () -> candidates(setups, PLAIN, this::pollingMicros), List.of())));
+                                () -> candidates(setups, PLAIN, this::pollingMicros), List.of())),
+                new Section.Bars("members-cpu"));
     }
 
     Section latency() {
         return new Section(
-                "members-latency",
                 "Latency by cluster size",
                 "In the same model, one task fails while all slots are in use; the time runs until the call has thrown. The unrelated call"
                         + " has one trivial task, and shares its engine with the workload of the next section. Its figure is the mean of "
@@ -77,7 +76,6 @@ final class ManyMembers {
 
     Section resources() {
         return new Section(
-                "members-resource",
                 "Resource utilization by cluster size",
                 "In the same model, each member has 64 slots and one GPU. A call has 100,000 tasks that each hold a GPU for one second"
                         + " (`withResource`), and is observed for " + GPU_ROUNDS + " seconds in a single round. Higher is better.",

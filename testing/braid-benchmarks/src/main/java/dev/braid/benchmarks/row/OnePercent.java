@@ -38,7 +38,6 @@ final class OnePercent {
                 .map(Target::ahead)
                 .toList();
         return new Section(
-                "one-percent",
                 "One task in a hundred blocks",
                 "Every hundredth task blocks for 1 ms and the others do almost nothing, like a cache in front of a slow service."
                         + " `mapConcurrent` has a concurrency limit of 1,000, and Reactor and RxJava have 256.",

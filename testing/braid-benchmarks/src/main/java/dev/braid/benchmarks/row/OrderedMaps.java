@@ -43,7 +43,6 @@ final class OrderedMaps {
     static Section trivial(Size size) {
         int tasks = size.of(100_000);
         return new Section(
-                "ordered-trivial",
                 "Ordered parallel stage: trivial work",
                 ("A parallel stage maps a list in order, with a concurrency limit of %d. In Go, one goroutine per element writes its"
                         + " result into a slice.")
@@ -64,7 +63,6 @@ final class OrderedMaps {
     static Section computing(Size size) {
         int tasks = size.of(100_000);
         return new Section(
-                "ordered-1us",
                 "Ordered parallel stage: CPU-bound work",
                 "The same with work that computes for 1 µs.",
                 List.of(row(
@@ -84,7 +82,6 @@ final class OrderedMaps {
     static Section blocking(Size size) {
         int tasks = size.of(10_000);
         return new Section(
-                "ordered-1ms",
                 "Ordered parallel stage: blocking work",
                 "The same with work that blocks for 1 ms.",
                 List.of(row(
@@ -105,7 +102,6 @@ final class OrderedMaps {
         int millis = size.of(200);
         FanOut wholeList = POLICY.withWindow(tasks);
         return new Section(
-                "ordered-slow-head",
                 "Ordered parallel stage: a slow first element",
                 ("The first element takes %d ms, and the others are trivial. Streaming candidates stall once their bounded buffers are"
                         + " full. Candidates that buffer all results keep working: Go, parallel-collectors, `FanOut.map`, and the"

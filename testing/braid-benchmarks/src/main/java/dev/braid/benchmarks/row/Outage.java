@@ -26,7 +26,6 @@ final class Outage {
     static Section section(Size size) {
         Duration backoff = Duration.ofMillis(size.of(500));
         return new Section(
-                "outage",
                 "Retries during an outage",
                 "Every attempt fails immediately, and each task is retried twice after a 500 ms backoff. Braid runs with and without a"
                         + " 5 s task timeout. If the cost is linear, the CPU time per task is the same in both tables.",

@@ -47,7 +47,6 @@ final class RealMembers {
 
     Section cpu() {
         return new Section(
-                "hazelcast-cpu",
                 "The model compared with Hazelcast",
                 "Three Hazelcast members and a client are processes on this machine; a tag restricts the calls to one, two or three"
                         + " members. All clusters here have a secret. The model's CPU time covers the caller and the members; with"
@@ -65,7 +64,6 @@ final class RealMembers {
 
     Section threads() {
         return new Section(
-                "hazelcast-threads",
                 "Threads that callers hold at a Hazelcast member",
                 "Each caller is an engine that waits for eight tasks at one member. The figure is the mean number of platform threads"
                         + " that are serving requests in the member's executor `dev.braid`.",

@@ -2,30 +2,41 @@ package dev.braid.benchmarks.row;
 
 import dev.braid.benchmarks.measure.Row;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Rows that belong together and share a plot.
+ * Rows that belong together on a results page.
  *
- * @param id the name of its plot's file
  * @param title the heading on the page
  * @param text explains the rows to the reader
+ * @param chart present only if the manual shows a chart of the rows
  */
-public record Section(String id, String title, String text, List<Row> rows, Chart chart) {
+public record Section(String title, String text, List<Row> rows, Optional<Chart> chart) {
 
     /** How the rows are plotted. */
-    public sealed interface Chart {}
+    public sealed interface Chart {
+
+        String id();
+
+        default String file() {
+            return id() + ".svg";
+        }
+    }
 
     /** A bar for each candidate in each row. */
-    public record Bars() implements Chart {}
+    public record Bars(String id) implements Chart {}
 
     /** A line for each candidate, over an x-axis that has one of the {@code values} for each row. */
-    public record Lines(String axis, List<Integer> values) implements Chart {}
+    public record Lines(String id, String axis, List<Integer> values) implements Chart {}
 
     /** Like {@link Lines}, but with a logarithmic x-axis, and each value divided by the {@code baseline} candidate's. */
-    public record Ratios(String axis, List<Integer> values, String baseline) implements Chart {}
+    public record Ratios(String id, String axis, List<Integer> values, String baseline) implements Chart {}
 
-    /** Creates a section that is plotted as bars. */
-    public Section(String id, String title, String text, List<Row> rows) {
-        this(id, title, text, rows, new Bars());
+    public Section(String title, String text, List<Row> rows) {
+        this(title, text, rows, Optional.empty());
+    }
+
+    public Section(String title, String text, List<Row> rows, Chart chart) {
+        this(title, text, rows, Optional.of(chart));
     }
 }

@@ -39,7 +39,6 @@ final class ShopPages {
         int pages = size.of(1_000);
         int uncounted = size.of(5_000);
         return new Section(
-                "shop",
                 "Product page",
                 ("The [shop](../../../examples/braid-examples-service) runs in Spring Boot, with security, tracing and metrics. Each"
                         + " section of the page is an HTTP call that takes %d ms, with a timeout and a retry. Braid also records a span"

@@ -29,7 +29,6 @@ final class ShortBlocks {
         // Long turns, and medians of single calls: the machine or the compiler delays one call in a hundred by milliseconds.
         var turns = new Turns(size.of(500), size.of(500));
         return new Section(
-                "blocks",
                 "Short waits",
                 "Each task blocks for 1 ms, like a call to a nearby service. The figure is the median call time minus that 1 ms.",
                 IntStream.of(2, 10, 100).mapToObj(tasks -> row(tasks, turns)).toList());

@@ -36,7 +36,6 @@ final class Sleepers {
     static Section time(Size size) {
         int tasks = size.of(100_000);
         return new Section(
-                "sleepers",
                 "Many sleeping tasks",
                 "All tasks sleep for a second at the same time. Kotlin's coroutines use `delay`, which needs no thread.",
                 List.of(new Row(
@@ -67,7 +66,6 @@ final class Sleepers {
     static Section memory(Size size) {
         int tasks = size.of(100_000);
         return new Section(
-                "memory",
                 "Memory per blocked task",
                 "The growth of the live heap per task while all tasks sleep, after a full collection.",
                 List.of(new Row(

@@ -28,7 +28,6 @@ final class SlowHead {
 
     static Section section() {
         return new Section(
-                "slow-head",
                 "A slow first task",
                 "The first task takes 1,000 ms, and 40 others take 100 ms each. Four run at a time. The ideal is 1,300 ms: while the"
                         + " first task runs, three threads finish ten tasks each, and the last ten take another 300 ms. Reactor's"

@@ -32,7 +32,6 @@ final class SlowingService {
         int before = size.of(8_000);
         int after = size.of(2_000);
         return new Section(
-                "slowing-service",
                 "A service that slows down",
                 """
                 A service handles %d concurrent calls of %d ms each, and queues the rest. After %,d calls, its capacity drops to %d for \

@@ -37,7 +37,6 @@ final class SmallCalls {
                 .flatMap(virtual -> Arrays.stream(TASKS).mapToObj(tasks -> row(tasks, calls, virtual)))
                 .toList();
         return new Section(
-                "calls",
                 "Small calls",
                 "The total time of a call whose tasks do nothing, made from a platform thread and from a virtual thread. A parallel"
                         + " stream can run the tasks on the calling thread.",

@@ -28,7 +28,6 @@ final class SquaresInParallel {
     static Section section(Size size) {
         int elements = size.of(1_000_000);
         return new Section(
-                "squares",
                 "gen → 2 × square → merge",
                 ("The first pipeline in the Go blog's \"Pipelines and cancellation\": two concurrent tasks square numbers, and the"
                         + " squares are merged and summed. Go and Jox use four channels with a buffer of %d each. Braid uses its default"

@@ -43,13 +43,12 @@ record TaskSizes(String id, String name, FanOut policy, int window, double targe
 
     Section section(Size size) {
         return new Section(
-                id,
                 "Task size with " + name,
                 "CPU-bound tasks from a list, whose results are summed. Braid uses its default window, and the caller is a platform thread"
                         + " unless noted. Reactor and the parallel stream use all cores, and have no reader thread to hand results to."
                         + (window == 0 ? "" : " \"Window by hand\" has two workers, a platform reader, the same window and nothing else."),
                 MICROS.stream().map(micros -> row(size, micros)).toList(),
-                new Section.Ratios("task size in µs", MICROS, BASELINE));
+                new Section.Ratios(id, "task size in µs", MICROS, BASELINE));
     }
 
     private Row row(Size size, int micros) {

@@ -43,7 +43,6 @@ final class Telemetry {
     static Section section(Size size) {
         int tasks = size.of(100_000);
         return new Section(
-                "telemetry",
                 "Cost of observers",
                 "Each task adds one to a number. Spans pass through the SDK's batch processor, whose queue holds all of them, to an"
                         + " exporter that discards them. The handwritten version always creates a span per task, so only the last table"

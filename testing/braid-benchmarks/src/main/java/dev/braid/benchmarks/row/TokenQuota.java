@@ -58,7 +58,6 @@ final class TokenQuota {
     Section section() {
         double idealSeconds = 60.0 * (prompts.stream().mapToInt(Prompt::used).sum() - TOKENS_PER_MINUTE) / TOKENS_PER_MINUTE;
         return new Section(
-                "token-quota",
                 "A batch against a token quota",
                 """
                 %d workers send %d prompts, limited to %d requests and %,d tokens per minute. The simulated provider reserves a prompt's \

@@ -26,7 +26,6 @@ final class TreeDigests {
     static Section section(Size size) {
         int files = size.of(2_000);
         return new Section(
-                "md5",
                 "MD5 of a directory tree",
                 ("The bounded MD5All program from the Go blog's \"Pipelines and cancellation\". All candidates read at most %d files"
                         + " concurrently, from the page cache. `xargs` also has to start an `md5sum` process for every 50 files.")

@@ -35,7 +35,6 @@ final class TrivialTasks {
     static Section section(Size size) {
         int tasks = size.of(1_000_000);
         return new Section(
-                "trivial",
                 "Trivial tasks",
                 "Each task adds one to a number, so this measures the fan-out itself. Braid and parallel streams run short tasks in"
                         + " batches on a few threads. Reactor's and RxJava's `flatMap` are only measured with the limit, because"

@@ -33,7 +33,6 @@ final class WatchedRuns {
     static Section section(Size size) {
         int tasks = size.of(20_000);
         return new Section(
-                "watched",
                 "Cost of visualization",
                 "Each task sleeps for 1 ms. The [views](../../../docs/observability/visualizing.md) record each of them.",
                 List.of(new Row(

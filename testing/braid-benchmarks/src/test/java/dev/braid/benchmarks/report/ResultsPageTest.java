@@ -59,7 +59,7 @@ class ResultsPageTest {
 
     private Result write(double braid, double peer) throws IOException {
         Result result = result(row(Target.ahead("peer")), samples("peer", peer), samples(Braid.NAME, braid));
-        Section section = new Section("section", "A section", "What it is.", List.of(result.row()));
+        Section section = new Section("A section", "What it is.", List.of(result.row()), new Section.Bars("section"));
         page.write("some", MACHINE, 15, List.of(new ResultsPage.Part(section, List.of(result))));
         return result;
     }

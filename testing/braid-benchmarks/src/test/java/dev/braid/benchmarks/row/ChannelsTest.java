@@ -15,19 +15,9 @@ class ChannelsTest {
     @ParameterizedTest
     @EnumSource
     void no_two_sections_and_no_two_rows_have_the_same_id_or_title(Size size) {
-        assertThat(sections(size)).extracting(Section::id).doesNotHaveDuplicates();
         assertThat(sections(size)).extracting(Section::title).doesNotHaveDuplicates();
         assertThat(sections(size)).flatExtracting(Section::rows).extracting(Row::id).doesNotHaveDuplicates();
         assertThat(sections(size)).flatExtracting(Section::rows).extracting(Row::title).doesNotHaveDuplicates();
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void rows_that_share_a_plot_have_the_same_unit_and_a_colour_each(Size size) {
-        assertThat(sections(size)).allSatisfy(section -> {
-            assertThat(section.rows()).hasSizeBetween(1, 6);
-            assertThat(section.rows().stream().map(Row::unit).distinct()).hasSize(1);
-        });
     }
 
     @ParameterizedTest

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that the page of pipelines can be measured, and that each candidate does the work. */
@@ -33,17 +32,9 @@ class PipelinesTest {
                 .flatMap(page -> page.sections(Size.FULL).stream())
                 .toList();
 
-        assertThat(sections).extracting(Section::id).doesNotHaveDuplicates();
         assertThat(sections).extracting(Section::title).doesNotHaveDuplicates();
         assertThat(sections).flatExtracting(Section::rows).extracting(Row::id).doesNotHaveDuplicates();
         assertThat(sections).flatExtracting(Section::rows).extracting(Row::title).doesNotHaveDuplicates();
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void rows_that_share_a_plot_have_the_same_unit(Size size) {
-        assertThat(Page.PIPELINES.sections(size)).allSatisfy(section -> assertThat(section.rows().stream().map(Row::unit).distinct())
-                .hasSize(1));
     }
 
     @ParameterizedTest

@@ -1,0 +1,46 @@
+package dev.braid.benchmarks.row;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.braid.benchmarks.measure.Row;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ChartsTest {
+
+    private static final Pattern CHART_LINK = Pattern.compile("results/([\\w-]+\\.svg)");
+
+    @ParameterizedTest
+    @EnumSource
+    void only_the_charts_that_the_manual_shows_are_generated_and_stored(Size size) throws IOException {
+        String manual = Files.readString(Path.of("../../docs/benchmarks.md"));
+        List<String> shown = CHART_LINK.matcher(manual).results().map(link -> link.group(1)).toList();
+
+        assertThat(sectionsWithChart(size).map(section -> section.chart().orElseThrow().file())).containsExactlyInAnyOrderElementsOf(shown);
+        try (Stream<Path> stored = Files.list(Path.of("results"))) {
+            assertThat(stored.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(".svg")))
+                    .containsExactlyInAnyOrderElementsOf(shown);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void the_rows_of_a_chart_have_the_same_unit_and_bars_have_distinct_colors(Size size) {
+        assertThat(sectionsWithChart(size)).isNotEmpty().allSatisfy(section -> {
+            assertThat(section.rows().stream().map(Row::unit).distinct()).hasSize(1);
+            if (section.chart().orElseThrow() instanceof Section.Bars) {
+                assertThat(section.rows()).hasSizeBetween(1, 6);
+            }
+        });
+    }
+
+    private static Stream<Section> sectionsWithChart(Size size) {
+        return Stream.of(Page.values()).flatMap(page -> page.sections(size).stream()).filter(section -> section.chart().isPresent());
+    }
+}
