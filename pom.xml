@@ -10,7 +10,7 @@
   <packaging>pom</packaging>
   <name>Braid</name>
   <description>Structured concurrency for Java: fan-out/fan-in on virtual threads, with ordered results and fail-fast cancellation</description>
-  <!-- A reserved name: the project has no public address yet. The first release sets it here and in scm; the profile release insists on it. -->
+  <!-- A placeholder, because the project has no public URL yet. The release profile fails until it is replaced, here and in scm. -->
   <url>https://braid.example</url>
   <licenses>
     <license>
@@ -99,12 +99,12 @@
     <javadoc.site.skip>true</javadoc.site.skip>
     <javadoc.sources>${project.basedir}/src/main/java</javadoc.sources>
 
-    <!-- What a bundle shows, and what it uses in a way of its own. -->
+    <!-- The packages that an OSGi bundle exports, the imports that need special directives, and all other imports. -->
     <osgi.exports>!*.internal.*, *;-noimport:=true</osgi.exports>
     <osgi.imports>org.jspecify.*;resolution:=optional</osgi.imports>
     <osgi.other-imports>*</osgi.other-imports>
 
-    <!-- Each of these skips also what the next ones do; the last one the integration tests and their preparation. -->
+    <!-- Each of these properties implies the ones below it. skipITs skips the integration tests and their setup. -->
     <maven.test.skip>false</maven.test.skip>
     <skipTests>${maven.test.skip}</skipTests>
     <skipITs>${skipTests}</skipITs>
@@ -112,7 +112,7 @@
     <!-- The tests to run, as a JUnit tag expression. -Dslow selects the other tier. -->
     <test.tags>!slow</test.tags>
     <all.tags>any() | none()</all.tags>
-    <!-- All random tests derive their seeds from this one, so a commit always gets the same verdict. testing/explore tries others. -->
+    <!-- All random tests derive their seeds from this one, so the results are reproducible. testing/explore tries other seeds. -->
     <braid.seed.base>1</braid.seed.base>
     <!-- A timeout only guards against a hang, so it leaves ample room for a slow or busy machine. -->
     <junit.parameters>
@@ -120,18 +120,19 @@
       junit.jupiter.execution.timeout.threaddump.enabled = true
     </junit.parameters>
 
-    <!-- For a module that has generated sources. -->
+    <!-- Additional Error Prone flags, which a module uses to exclude its generated sources. -->
     <errorprone.more/>
-    <!-- The highest JIT tier in test JVMs. Most of them exit before tier 4 has paid off, and it more than doubles Lincheck's CPU time. -->
+    <!-- The highest JIT tier in test JVMs. Most of them exit before tier 4 pays off, and tier 4 more than doubles Lincheck's CPU time. -->
     <jit.tier>1</jit.tier>
     <!-- The number of CPUs that test JVMs report, or -1 for the real number. testing/explore varies it. -->
     <test.cpus>-1</test.cpus>
-    <!-- Each further test JVM must load and compile the same classes again, so modules are built in parallel instead. -->
+    <!-- Each additional test JVM would have to load and compile the same classes again, so modules are built in parallel instead. -->
     <test.forks>1</test.forks>
-    <!-- Whether the log has only failures and totals. What tests print, expected warnings included, then goes to the reports. -->
+    <!-- If true, the log shows only failures and totals, and test output (including expected warnings) goes to the report files. -->
     <test.quiet>true</test.quiet>
 
-    <!-- Virtual time needs java.lang opened, to run virtual threads on its own scheduler. The flags after that silence warnings about libraries. -->
+    <!-- Virtual time needs java.lang opened, to run virtual threads on its own scheduler. The flags that follow add-opens silence
+         warnings caused by third-party libraries. -->
     <test.jvm.flags>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${jit.tier} -XX:ActiveProcessorCount=${test.cpus} --add-opens java.base/java.lang=ALL-UNNAMED -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dslf4j.internal.verbosity=ERROR</test.jvm.flags>
 
     <!-- With -Pcoverage, JaCoCo sets this during the build, so Surefire must read it late, as @{jacoco.agent}. -->
@@ -306,7 +307,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- Annotations for the compiler; nothing needs them at run time. -->
+    <!-- Nullness annotations, which are not needed at runtime. -->
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
@@ -354,7 +355,7 @@
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
-          <!-- *IT: tests of the command's launcher in real processes. -->
+          <!-- Runs the *IT classes, which test the command's launcher in real processes. -->
           <executions>
             <execution>
               <goals>
@@ -365,7 +366,7 @@
                 <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                 <useModulePath>false</useModulePath>
                 <argLine>${test.jvm.flags}</argLine>
-                <!-- With it the command prints progress, which tests that compare its messages do not expect. -->
+                <!-- If CI is set, the command prints progress lines, which would break the tests that compare its output. -->
                 <excludedEnvironmentVariables>CI</excludedEnvironmentVariables>
                 <groups>${test.tags}</groups>
                 <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
@@ -400,21 +401,21 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
-            <!-- Without "missing", which demands a tag for each parameter, result and exception, also where the first sentence has it all. -->
+            <!-- The "missing" check is off because it demands @param, @return and @throws even if they would repeat the summary. -->
             <doclint>all,-missing</doclint>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
-            <!-- The tool itself links to the JDK's pages, without a network. -->
+            <!-- The javadoc tool already links to the JDK documentation, and needs no network access to do so. -->
             <detectJavaApiLink>false</detectJavaApiLink>
-            <!-- Would start a Maven of its own for each module that this one depends on. -->
+            <!-- Detecting these links would start a separate Maven process for each module that this one depends on. -->
             <detectOfflineLinks>false</detectOfflineLinks>
             <doctitle>${project.name} ${project.version}</doctitle>
             <windowtitle>${project.name} ${project.version}</windowtitle>
             <bottom>Apache License, Version 2.0</bottom>
-            <!-- Makes each command differ from the one before. The plugin skips an equal one, although sources may have changed. -->
+            <!-- The plugin skips Javadoc if its command line is unchanged, even if the sources changed. The timestamp prevents that. -->
             <additionalJOption>-J-Dstarted=${maven.build.timestamp}</additionalJOption>
             <additionalJOptions>-J-XX:TieredStopAtLevel=1</additionalJOptions>
-            <!-- These options name the sources: those of all modules, so that none has to be compiled, and the modules that get pages. -->
+            <!-- Selects the modules to document, and passes the sources of all modules so that nothing has to be compiled first. -->
             <additionalOptions>
               <additionalOption>--module=${javadoc.modules}</additionalOption>
               <additionalOption>--module-source-path=dev.braid=${checkout.directory}/braid-core/src/main/java</additionalOption>
@@ -426,7 +427,8 @@
               <additionalOption>--module-source-path=dev.braid.view=${checkout.directory}/braid-view/src/main/java</additionalOption>
               <additionalOption>--module-source-path=dev.braid.spring=${checkout.directory}/braid-spring-boot-starter/src/main/java:${checkout.directory}/braid-spring-boot-starter/src/main/javadoc</additionalOption>
             </additionalOptions>
-            <!-- The plugin wants sources too. It gets few, without descriptors: on JDK 17 it cannot read those of 25. -->
+            <!-- The plugin requires some source files too. They must exclude module-info.java, because the plugin cannot read Java 25
+                 module descriptors when it runs on JDK 17. -->
             <sourcepath>${javadoc.sources}</sourcepath>
             <sourceFileIncludes>
               <sourceFileInclude>dev/braid/*/package-info.java</sourceFileInclude>
@@ -435,7 +437,7 @@
           </configuration>
           <executions>
             <execution>
-              <!-- mvn javadoc:javadoc: braid-javadoc alone makes pages, for all modules. -->
+              <!-- With mvn javadoc:javadoc, only braid-javadoc runs the tool. It generates one site for all modules. -->
               <id>default-cli</id>
               <configuration>
                 <skip>${javadoc.site.skip}</skip>
@@ -477,7 +479,7 @@
     </pluginManagement>
 
     <plugins>
-      <!-- Maven itself may run on JDK 17; everything is compiled and run by a JDK 25 that this finds. -->
+      <!-- Maven itself may run on JDK 17. This plugin finds a JDK 25, which compiles and runs all code. -->
       <plugin>
         <!-- .mvn/maven.config builds modules in parallel, and Maven warns that this plugin is not marked as thread-safe. It only writes its
              cache of JDKs, and does so while the parent is built alone, so .mvn/jvm.config turns that warning off. -->
@@ -490,7 +492,7 @@
             </goals>
             <configuration>
               <version>[25,)</version>
-              <!-- Always names a toolchain, also if Maven runs on such a JDK: other plugins take their tools from it, not from the PATH. -->
+              <!-- Selects a toolchain even if Maven already runs on JDK 25. Otherwise other plugins would use the tools on the PATH. -->
               <useJdk>Never</useJdk>
             </configuration>
           </execution>
@@ -502,14 +504,14 @@
         <version>3.16.0</version>
         <configuration>
           <fork>true</fork>
-          <!-- javac exits before the optimizing compiler has paid off. -->
+          <!-- Turns off the optimizing JIT compiler, because javac exits before it would pay off. -->
           <compilerArgs>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
           </compilerArgs>
         </configuration>
       </plugin>
 
-      <!-- The POMs that are installed and deployed have no parent, no tests and no versions by property. -->
+      <!-- Removes the parent and the test dependencies from the published POMs, and resolves their version properties. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
@@ -529,7 +531,7 @@
         </executions>
       </plugin>
 
-      <!-- The headers for OSGi. -->
+      <!-- Generates the OSGi manifest headers. -->
       <plugin>
         <groupId>biz.aQute.bnd</groupId>
         <artifactId>bnd-maven-plugin</artifactId>
@@ -553,11 +555,11 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
         </executions>
       </plugin>
 
-      <!-- The archiver calls the jar tool of Maven's own JDK on a module descriptor, and that of 17 cannot read one of 25.
-           So the descriptor is added by the tool of the selected JDK. -->
+      <!-- This plugin would process module-info.class with the jar tool of Maven's own JDK, which fails on JDK 17. The file is therefore
+           excluded here, and the module-descriptor execution adds it with the toolchain's jar tool. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <!-- Later versions write the JDK of Maven itself into the manifest, so that two builds differ. -->
+        <!-- Later versions write the version of Maven's own JDK into the manifest, which breaks reproducible builds. -->
         <version>3.3.0</version>
         <configuration>
           <outputDirectory>${jar.directory}</outputDirectory>
@@ -626,7 +628,7 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
       </dependencyManagement>
     </profile>
     <profile>
-      <!-- What only tests and checks need, down to their downloads. Any -Donly=… leaves it out. -->
+      <!-- Everything that only tests and checks need. -Donly=… deactivates this profile, which also saves the downloads. -->
       <id>checks</id>
       <activation>
         <property>
@@ -676,8 +678,8 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
             <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
               <execution>
-                <!-- For mvn javadoc:javadoc, which reads sources and compiles nothing. Without this, Maven looks in repositories for the
-                     modules that others depend on; with it, Maven takes their target/classes, even if that does not exist yet. -->
+                <!-- Marks each module as compiled, because mvn javadoc:javadoc compiles nothing. Maven then resolves dependencies between
+                     modules to target/classes, even if that directory does not exist, instead of searching the repositories. -->
                 <id>modules-without-classes</id>
                 <goals>
                   <goal>bsh-property</goal>
@@ -697,7 +699,7 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
                 <arg>-Xlint:all,-exports,-processing,-requires-automatic,-requires-transitive-automatic</arg>
                 <arg>-Werror</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
-                <!-- Huge pages save a tenth of the time. Where the system has none, the JVM ignores the option without a warning. -->
+                <!-- Huge pages cut compile time by about 10%. The JVM silently ignores the flag on systems that lack them. -->
                 <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
                 <arg>-J-XX:+UseTransparentHugePages</arg>
                 <arg>-J-Xlog:pagesize=off</arg>
@@ -718,7 +720,7 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <!-- On the class path, so that tests reach what a module hides. -->
+              <!-- Tests run on the class path, so that they can access packages that a module does not export. -->
               <useModulePath>false</useModulePath>
               <forkCount>${test.forks}</forkCount>
               <argLine>@{jacoco.agent} ${test.jvm.flags}</argLine>
@@ -744,7 +746,7 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
             <version>3.11.0</version>
             <configuration>
               <java>
-                <!-- No formatter that parses with the JDK of Maven itself: 17 does not know the syntax of 25. -->
+                <!-- There is no formatter, because it would run on Maven's own JDK, and JDK 17 cannot parse Java 25. -->
                 <importOrder>
                   <wildcardsLast>false</wildcardsLast>
                   <order>\#,</order>
@@ -885,7 +887,7 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
       </build>
     </profile>
     <profile>
-      <!-- A test that -Dtest names runs whatever its tier, and shows its output and stack traces. -->
+      <!-- A test selected with -Dtest runs regardless of its tier, and prints its output and stack traces. -->
       <id>named-test</id>
       <activation>
         <property>
@@ -931,7 +933,7 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
       </build>
     </profile>
     <profile>
-      <!-- Left out by -Donly=library. -->
+      <!-- Builds the braid command on Linux, except with -Donly=library. -->
       <id>command</id>
       <activation>
         <os>
@@ -949,7 +951,7 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
       </modules>
     </profile>
     <profile>
-      <!-- The first job of README.md; the pom.xml of braid-examples runs it. -->
+      <!-- Builds the example in README's quick start. The POM of braid-examples runs it. -->
       <id>example</id>
       <activation>
         <property>
@@ -1024,7 +1026,8 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
       </build>
     </profile>
     <profile>
-      <!-- What Maven Central asks for beside the jars, and a bill of materials: mvn -B deploy -Donly=library -Prelease. -->
+      <!-- Adds an SBOM, and the sources, Javadoc and signatures that Maven Central requires:
+           mvn -B deploy -Donly=library -Prelease. -->
       <id>release</id>
       <build>
         <plugins>
@@ -1102,7 +1105,8 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
       </build>
     </profile>
     <profile>
-      <!-- The packages of the command, without tests. -Donly=dist leaves out all that they do not need; -Pdist builds the library too. -->
+      <!-- Builds the command's distribution packages, without tests. -Donly=dist builds only what they need; -Pdist also builds the
+           rest of the library. -->
       <id>dist</id>
       <activation>
         <property>
@@ -1118,7 +1122,7 @@ Import-Package: ${osgi.imports}, ${osgi.other-imports}
       </modules>
     </profile>
     <profile>
-      <!-- Measures which lines the tests run; they take longer then. -->
+      <!-- Measures test coverage. It is off by default because it slows down the tests. -->
       <id>coverage</id>
       <build>
         <plugins>
