@@ -31,6 +31,10 @@ import org.apache.commons.cli.help.HelpFormatter;
 /** The command that runs Braid and its peers side by side, prints medians and ratios, and writes them to files. */
 public final class SideBySide {
 
+    // spotless:off, because existing command lines use this spelling
+    private static final String WARMUPS_OPTION = "warm-ups";
+    // spotless:on
+
     private static final RowProcess.Plan FULL = new RowProcess.Plan(Size.FULL, 1, 1, 3);
     private static final RowProcess.Plan QUICK = new RowProcess.Plan(Size.QUICK, 1, 0, 1);
 
@@ -38,7 +42,7 @@ public final class SideBySide {
             .addOption(null, "quick", false, "little work and one round, as a test; checks no targets, writes no files")
             .addOption(number("processes", "how many processes measure each row, one after the other"))
             .addOption(number("rounds", "measured rounds in each process"))
-            .addOption(number("warm-ups", "rounds in each process before the measured ones"))
+            .addOption(number(WARMUPS_OPTION, "rounds in each process before the measured ones"))
             .addOption(Option.builder()
                     .longOpt("page")
                     .hasArg()
@@ -88,7 +92,7 @@ public final class SideBySide {
         var plan = new RowProcess.Plan(
                 defaults.size(),
                 atLeast(1, line, "processes", defaults.processes()),
-                atLeast(0, line, "warm-ups", defaults.warmUps()),
+                atLeast(0, line, WARMUPS_OPTION, defaults.warmUps()),
                 atLeast(1, line, "rounds", defaults.rounds()));
         List<Page> pages = pages(line);
         List<String> ids = checkIds(line.getArgList(), rows(pages, plan.size()).map(Row::id).toList());
