@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Packages depend only on the layers below them. */
+/** Checks that each package depends only on the layers below it. */
 class CliArchitectureTest {
 
     private static final JavaClasses CLI =
@@ -51,7 +51,7 @@ class CliArchitectureTest {
     }
 
     @Test
-    void output_and_the_layers_below_do_not_use_the_library() {
+    void the_output_package_and_lower_layers_do_not_use_the_core_library() {
         noClasses()
                 .that().resideInAnyPackage(PACKAGES.stream().skip(PACKAGES.indexOf("output")).map(name -> "dev.braid.cli." + name).toArray(String[]::new))
                 .should().dependOnClassesThat().resideInAPackage("dev.braid")
@@ -59,7 +59,7 @@ class CliArchitectureTest {
     }
 
     @Test
-    void only_os_and_process_call_native_functions() {
+    void only_the_os_and_process_packages_call_native_functions() {
         noClasses()
                 .that().resideOutsideOfPackages("dev.braid.cli.os", "dev.braid.cli.process")
                 .should().dependOnClassesThat().resideInAPackage("java.lang.foreign")
@@ -67,7 +67,7 @@ class CliArchitectureTest {
     }
 
     @Test
-    void no_process_is_started_through_the_JDK() {
+    void no_class_uses_ProcessBuilder() {
         noClasses().should().dependOnClassesThat().haveFullyQualifiedName("java.lang.ProcessBuilder").check(CLI);
     }
 }

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The tarball, unpacked and then moved to another folder, on a machine without a JDK. */
+/** Tests the tarball and the Debian package. The tarball is unpacked and then moved, and must work without an installed JDK. */
 class PackageIT {
 
     private static final Path MODULE = Path.of("").toAbsolutePath();
 
     @TempDir
-    private static Path folder = Path.of("");
+    private static Path directory = Path.of("");
 
     @BeforeAll
     static void unpack() throws IOException, InterruptedException {
@@ -33,16 +33,17 @@ class PackageIT {
     }
 
     @Test
-    void it_needs_no_JDK_and_no_variables() throws Exception {
+    void the_command_needs_no_JDK_or_environment_variables() throws Exception {
         String tools = "mkdir tools; ln -s $(type -P bash) $(type -P stat) tools; ";
 
         assertThat(run(tools + "env -i PATH=$PWD/tools braid/bin/braid run /bin/echo ::: a")).isEqualTo(new Result(0, "a\n", ""));
-        assertThat(run("env -i PATH=$PWD/bin:/usr/bin:/bin braid run echo ::: a")).as("by a link").isEqualTo(new Result(0, "a\n", ""));
+        assertThat(run("env -i PATH=$PWD/bin:/usr/bin:/bin braid run echo ::: a")).as("through a symbolic link")
+                .isEqualTo(new Result(0, "a\n", ""));
         assertThat(run("cd bin && ./braid --version").out()).matches("braid \\d+\\.\\d+\\S* \\((commit [0-9a-f]{8,}(, changed)?, )?JDK \\d+\\S*\\)\n");
     }
 
     @Test
-    void the_locale_matters_neither_to_it_nor_to_its_processes() throws Exception {
+    void the_command_works_in_any_locale_and_passes_the_locale_on_to_its_jobs() throws Exception {
         String show = "braid run sh -c 'echo ${LC_ALL-none} $1; env | grep BRAID_KEPT' _ ::: ä";
 
         assertThat(run("env -i PATH=$PWD/bin:/usr/bin:/bin " + show).out()).isEqualTo("none ä\n");
@@ -50,7 +51,7 @@ class PackageIT {
     }
 
     @Test
-    void it_runs_processes_at_members() throws Exception {
+    void the_command_runs_jobs_on_a_cluster() throws Exception {
         String start = "braid/bin/braid secret >/dev/null; "
                 + "braid/bin/braid member --bind " + FreeAddresses.find(1).getFirst() + " 2>member & m=$!; "
                 + "while kill -0 $m && ! grep -qs ready member; do sleep 0.1; done; ";
@@ -60,7 +61,7 @@ class PackageIT {
     }
 
     @Test
-    void an_inaccessible_secret_is_an_error_but_the_HOME_of_another_user_is_not() throws Exception {
+    void an_inaccessible_secret_is_an_error_unless_HOME_belongs_to_another_user() throws Exception {
         assumeTrue(run("id -u").out().equals("0\n"), "only root can switch users");
         String dryRun = " setpriv --reuid=65534 --regid=65534 --clear-groups braid/bin/braid run --dry-run --cluster a:1 echo ::: a";
         run("mkdir -m 700 locked");
@@ -70,7 +71,7 @@ class PackageIT {
     }
 
     @Test
-    void the_start_up_cache_is_still_valid_in_another_folder() throws Exception {
+    void the_startup_cache_stays_valid_after_the_installation_is_moved() throws Exception {
         String options = "-XX:+UseSerialGC -Xmx128m --enable-native-access=dev.braid.cli -XX:AOTCache=braid/lib/braid/start-up.aot -XX:AOTMode=on";
 
         assertThat(run("braid/lib/braid/runtime/bin/java " + options + " -m dev.braid.cli/dev.braid.cli.Main run echo ::: a")).isEqualTo(new Result(0, "a\n", ""));
@@ -78,7 +79,7 @@ class PackageIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"cat", "head -c 1000000", "head -c 0", "{ cat; echo more; }"})
-    void another_user_runs_it_read_only_and_sees_nothing_of_a_damaged_cache(String damage) throws Exception {
+    void a_read_only_installation_works_for_another_user_even_with_a_damaged_cache(String damage) throws Exception {
         String copy = "rm -rf copy; cp -r braid/. copy; " + damage + " <braid/lib/braid/start-up.aot >copy/lib/braid/start-up.aot; chmod -R a-w copy; ";
         String user = "user=; [ $(id -u) != 0 ] || user='setpriv --reuid=65534 --regid=65534 --clear-groups'; ";
 
@@ -86,14 +87,14 @@ class PackageIT {
     }
 
     @Test
-    void a_damaged_cache_is_made_anew_in_silence() throws Exception {
+    void a_damaged_cache_is_silently_rebuilt() throws Exception {
         String damage = "cp -r braid/. mended; head -c 1000000 braid/lib/braid/start-up.aot >mended/lib/braid/start-up.aot; ";
 
         assertThat(run(damage + "mended/bin/braid run echo ::: a; [ $(stat -c %s mended/lib/braid/start-up.aot) -gt 10000000 ]")).isEqualTo(new Result(0, "a\n", ""));
     }
 
     @Test
-    void a_damaged_cache_that_cannot_be_made_anew_is_not_used() throws Exception {
+    void a_damaged_cache_that_cannot_be_rebuilt_is_not_used() throws Exception {
         String damage = "cp -r braid/. stuck; rm stuck/lib/braid/start-up.aot.made; mkdir stuck/lib/braid/start-up.aot.made; ";
         String count = "/bin/braid run sh -c 'tr \"\\0\" \"\\n\" </proc/$PPID/cmdline | grep -c ^-XX:AOTCache || :' ::: a; ";
 
@@ -101,10 +102,10 @@ class PackageIT {
     }
 
     @Test
-    void the_cache_for_clusters_is_used_in_another_folder_and_the_ordinary_one_where_the_jars_have_other_times() throws Exception {
+    void a_moved_installation_uses_the_cluster_cache_unless_the_jar_timestamps_have_changed() throws Exception {
         String copy = "cp -r braid/. touched; chmod -R a-w touched; ";
         String user = "user=; [ $(id -u) != 0 ] || user='setpriv --reuid=65534 --regid=65534 --clear-groups'; ";
-        // The launcher takes the option for its own, but it is the program's, so no member is needed.
+        // Passing --cluster to the job's program makes the launcher select the cluster cache, without the need for a member.
         String show = "/bin/braid run sh -c 'grep -om1 \"start-up.*aot\" /proc/$PPID/maps' _ --cluster localhost:5701 ::: a; ";
 
         assertThat(run(copy + user + "$user braid" + show + "$user touched" + show + "chmod -R u+w touched"))
@@ -112,7 +113,7 @@ class PackageIT {
     }
 
     @Test
-    void it_sends_traces() throws Exception {
+    void the_command_exports_traces() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             assertThat(run(Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", receiver.endpoint()), "seq 10 | braid/bin/braid run true")).isEqualTo(new Result(0, "", ""));
 
@@ -122,29 +123,29 @@ class PackageIT {
     }
 
     @Test
-    void it_prints_the_same_sums_as_md5sum() throws Exception {
+    void the_command_prints_the_same_checksums_as_sequential_md5sum() throws Exception {
         String files = "cd '" + MODULE + "/../..' && find . -path '*/src/*' -name '*.java' | sort | ";
 
-        Result sums = run(files + "'" + folder + "'/braid/bin/braid run -j 4 md5sum {}");
+        Result sums = run(files + "'" + directory + "'/braid/bin/braid run -j 4 md5sum {}");
 
         assertThat(sums).isEqualTo(run(files + "xargs md5sum"));
         assertThat(sums.out().lines()).hasSizeGreaterThan(100);
     }
 
     @Test
-    void it_has_a_manual_page_completions_and_licences() throws Exception {
+    void the_tarball_includes_the_man_page_and_shell_completions_and_licenses() throws Exception {
         assertThat(run("cd braid/share && cat man/man1/braid.1 man/man1/braid-run.1 bash-completion/completions/braid zsh/site-functions/_braid | grep -c jobs"
                 + " && ls doc/braid/LICENSE doc/braid/jackson-core*/NOTICE ../lib/braid/runtime/legal/java.base/LICENSE | wc -l").out()).matches("[1-9]\\d*\n3\n");
     }
 
     @Test
-    void it_includes_the_pages_about_the_command() {
+    void the_tarball_includes_the_documentation_for_the_command() {
         assertThat(List.of("command.md", "command-scripts.md", "migrating/xargs-and-gnu-parallel.md", "observability/command-tracing.md"))
-                .allSatisfy(page -> assertThat(folder.resolve("braid/share/doc/braid").resolve(page)).isRegularFile());
+                .allSatisfy(page -> assertThat(directory.resolve("braid/share/doc/braid").resolve(page)).isRegularFile());
     }
 
     @Test
-    void unpacked_into_a_folder_with_others_it_leaves_their_modes() throws Exception {
+    void unpacking_the_tarball_preserves_the_permissions_of_existing_directories() throws Exception {
         String unpack = "tar xf '" + MODULE + "'/target/braid-*-linux-*.tar.gz -C home --strip-components=1";
 
         assertThat(run("mkdir -p home/share && chmod 700 home/share && " + unpack + " && stat -c %a home/share && home/bin/braid run echo ::: a"))
@@ -152,7 +153,7 @@ class PackageIT {
     }
 
     @Test
-    void the_Debian_package_has_the_same_files() throws Exception {
+    void the_Debian_package_has_the_same_libraries_as_the_tarball() throws Exception {
         assumeTrue(run("type -P dpkg-deb").status() == 0, "dpkg-deb is not installed");
 
         assertThat(run("dpkg-deb -x '" + MODULE + "'/target/braid_*.deb debian && diff -r braid/lib debian/usr/lib && debian/usr/bin/braid run echo ::: a"))
@@ -163,7 +164,7 @@ class PackageIT {
     void lintian_finds_no_errors_in_the_Debian_package() throws Exception {
         assumeTrue(run("type -P lintian").status() == 0, "lintian is not installed");
 
-        // lib/braid takes lintian the longest, and has no errors but those of the JVM.
+        // Remove lib/braid first. It takes lintian the longest to check, and its only errors come from the bundled JVM.
         String smaller = "dpkg-deb -R '" + MODULE + "'/target/braid_*.deb smaller && rm -r smaller/usr/lib/braid && dpkg-deb --root-owner-group -b smaller >built && ";
 
         assertThat(run(smaller + "lintian --allow-root --display-level '>=error' smaller.deb")).isEqualTo(new Result(0, "", ""));
@@ -174,6 +175,6 @@ class PackageIT {
     }
 
     private static Result run(Map<String, String> variables, String script) throws IOException, InterruptedException {
-        return new Shell(folder).run(variables, script);
+        return new Shell(directory).run(variables, script);
     }
 }

@@ -1,4 +1,4 @@
-/** Tests of the packages of the command. */
+/** Tests for the command's tarball and Debian package. */
 @NullMarked
 package dev.braid.dist;
 

@@ -49,7 +49,7 @@ class EnvelopeFilterTest {
         "java.util.HashMap", "java.net.URL", "javax.management.BadAttributeValueExpException", "com.hazelcast.config.Config",
         "com.hazelcast.MissingException"
     })
-    void other_classes_are_rejected_and_reported(String name) {
+    void classes_outside_the_allowlist_are_rejected_and_reported(String name) {
         assertThat(filter.isListed(name)).isFalse();
         assertThat(rejected).containsExactly(name);
     }

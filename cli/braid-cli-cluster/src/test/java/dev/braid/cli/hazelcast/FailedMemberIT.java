@@ -15,11 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Hazelcast may shut a member down by itself. The process of {@code braid member} must not stay then, without a port. */
+/** Tests that the {@code braid member} process exits when Hazelcast shuts the member down, instead of lingering with its port closed. */
 @Tag("slow")
 class FailedMemberIT {
 
-    /** Does at the member what Hazelcast's own threads do. */
+    /** A task that simulates a fatal error by making the same calls as Hazelcast's own threads. */
     enum Failure implements Runnable {
         OUT_OF_MEMORY,
         FAILED_JOIN;
@@ -27,7 +27,7 @@ class FailedMemberIT {
         @Override
         public void run() {
             switch (this) {
-                // The heap has room again, as after a task that filled it has failed.
+                // Report the error without filling the heap, as if the task that ran out of memory had already released it.
                 case OUT_OF_MEMORY -> OutOfMemoryErrorDispatcher.onOutOfMemory(new OutOfMemoryError("Java heap space"));
                 case FAILED_JOIN -> Hazelcast.getAllHazelcastInstances()
                         .forEach(member -> ((HazelcastInstanceProxy) member).getOriginal().node.shutdown(true));
@@ -37,15 +37,16 @@ class FailedMemberIT {
 
     @ParameterizedTest
     @CsvSource({"OUT_OF_MEMORY, out of memory", "FAILED_JOIN, Hazelcast has shut this member down"})
-    void a_member_that_fails_says_so_and_exits_with_1(Failure failure, String message, @TempDir Path folder) throws Exception {
+    void a_failed_member_prints_the_reason_and_exits_with_status_1(Failure failure, String message, @TempDir Path directory)
+            throws Exception {
         List<String> addresses = FreeAddresses.find(1);
-        MemberProcess member = MemberProcess.start(folder, addresses.getFirst(), addresses, "--classpath", MemberProcess.testClasses());
+        MemberProcess member = MemberProcess.start(directory, addresses.getFirst(), addresses, "--classpath", MemberProcess.testClasses());
         try {
             member.awaitPrinted("ready at");
             try (HazelcastEngine cluster = HazelcastEngine.connect(member.address())) {
                 cluster.hazelcast().getExecutorService("test").execute(failure);
 
-                assertThat(member.process().waitFor(5, TimeUnit.MINUTES)).as("the process has ended").isTrue();
+                assertThat(member.process().waitFor(5, TimeUnit.MINUTES)).as("the process has exited").isTrue();
             }
 
             assertThat(member.process().exitValue()).isEqualTo(1);

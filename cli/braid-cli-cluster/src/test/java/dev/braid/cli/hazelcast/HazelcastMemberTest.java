@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-/** The configuration of a member, with its times as Hazelcast reads them; it ignores a misspelt property. */
+/** Tests a member's configuration. Timing properties are read back through Hazelcast, because it silently ignores misspelled names. */
 class HazelcastMemberTest {
 
     private static final SecretSetting ABSENT = new SecretSetting.Absent("test");
@@ -44,23 +44,23 @@ class HazelcastMemberTest {
         assertThat(config(ABSENT).getClusterName()).isEqualTo("dev");
     }
 
-    @Test void a_member_on_a_network_warns_even_with_a_secret() {
+    @Test void binding_to_a_network_address_causes_a_warning_even_with_a_secret() {
         InetAddress address = InetAddress.ofLiteral("192.0.2.1");
 
         assertThat(HazelcastMember.warning(address, ABSENT).orElseThrow()).contains("anyone who can reach 192.0.2.1", "braid secret");
         assertThat(HazelcastMember.warning(address, PRESENT).orElseThrow()).contains("not encrypted").doesNotContain("anyone");
     }
 
-    @Test void a_silent_member_is_not_expelled_before_callers_give_it_up() {
+    @Test void an_unresponsive_member_is_not_expelled_before_its_callers_time_out() {
         assertThat(properties.getSeconds(MAX_NO_HEARTBEAT_SECONDS)).isGreaterThan(12);
     }
 
-    @Test void an_expelled_member_looks_for_its_cluster_within_seconds() {
+    @Test void an_expelled_member_tries_to_rejoin_within_seconds() {
         assertThat(properties.getSeconds(MERGE_FIRST_RUN_DELAY_SECONDS)).isLessThanOrEqualTo(15);
         assertThat(properties.getSeconds(MERGE_NEXT_RUN_DELAY_SECONDS)).isLessThanOrEqualTo(10);
     }
 
-    @Test void heartbeats_find_a_killed_member_soon() {
+    @Test void heartbeats_are_sent_every_second() {
         assertThat(properties.getSeconds(HEARTBEAT_INTERVAL_SECONDS)).isEqualTo(1);
     }
 }

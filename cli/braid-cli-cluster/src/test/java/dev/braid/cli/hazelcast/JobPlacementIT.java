@@ -17,22 +17,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where the jobs of {@code braid run --cluster} run when a member is busy, broken or new. */
+/** Tests where {@code braid run --cluster} runs jobs when a member is busy, is broken or has just joined. */
 @Tag("slow")
 class JobPlacementIT {
 
     @TempDir
-    private static Path folder = Path.of("");
+    private static Path directory = Path.of("");
 
     private static final List<String> ADDRESSES = new ArrayList<>();
     private static final List<MemberProcess> MEMBERS = new ArrayList<>();
 
-    /** Starts two members of one slot. Only the first has the file {@code data} in its directory. */
+    /** Starts two members with one slot each. Only the first has the file {@code data} in its working directory. */
     @BeforeAll static void startMembers() throws Exception {
         ADDRESSES.addAll(FreeAddresses.find(3));
-        Files.createFile(folder.resolve("data"));
-        startMember(folder, "--tags", "pair,first,growing");
-        startMember(Files.createDirectory(folder.resolve("empty")), "--tags", "pair,broken");
+        Files.createFile(directory.resolve("data"));
+        startMember(directory, "--tags", "pair,first,growing");
+        startMember(Files.createDirectory(directory.resolve("empty")), "--tags", "pair,broken");
     }
 
     private static void startMember(Path directory, String... options) throws IOException {
@@ -46,9 +46,9 @@ class JobPlacementIT {
         }
     }
 
-    /** Runs a script in which {@code $at TAG} stands for a run on the members with that tag. */
+    /** Runs a script in which {@code $at TAG} expands to a {@code braid run} command for the members with that tag. */
     private static Result run(String script) throws IOException, InterruptedException {
-        return new Shell(folder).run(Map.of("at", at()), script);
+        return new Shell(directory).run(Map.of("at", at()), script);
     }
 
     private static String at() {
@@ -72,37 +72,37 @@ class JobPlacementIT {
         assertThat(result).isEqualTo(new Result(0, "b\n", ""));
     }
 
-    @Test void the_slots_of_a_member_that_joins_are_used() throws Exception {
-        Process jobs = new Shell(folder).start("seq 4 | " + at()
+    @Test void a_run_in_progress_uses_the_slots_of_a_new_member() throws Exception {
+        Process jobs = new Shell(directory).start("seq 4 | " + at()
                 + " growing sh -c 'echo $1 >>slots; until [ $(wc -l <slots) = 4 ]; do sleep 0.05; done; echo $0' {} {%}");
         run("until [ -e slots ]; do sleep 0.05; done");
 
-        startMember(folder, "--tags", "growing", "--slots", "3");
+        startMember(directory, "--tags", "growing", "--slots", "3");
 
         assertThat(jobs.inputReader().lines()).containsExactly("1", "2", "3", "4");
         assertThat(jobs.waitFor()).isZero();
-        assertThat(Files.readAllLines(folder.resolve("slots"))).containsExactlyInAnyOrder("1", "2", "3", "4");
+        assertThat(Files.readAllLines(directory.resolve("slots"))).containsExactlyInAnyOrder("1", "2", "3", "4");
     }
 
-    @Test void an_explicit_number_of_jobs_is_the_ceiling() throws Exception {
+    @Test void the_jobs_option_limits_concurrency_across_all_members() throws Exception {
         assertThat(run("seq 20 | $at pair -j 1 --unordered echo {%}")).isEqualTo(new Result(0, "1\n".repeat(20), ""));
     }
 
-    @Test void with_retries_a_broken_member_fails_no_job() throws Exception {
+    @Test void with_retries_all_jobs_succeed_despite_a_broken_member() throws Exception {
         Result result = run("seq 60 | $at pair --retries 2 sh -c 'cat data && sleep 0.01 && echo $0'");
 
         assertThat(result.status()).as(result.err()).isZero();
         assertThat(result.out().lines()).hasSize(60);
     }
 
-    @Test void without_retries_a_broken_member_fails_at_most_its_share_and_is_reported_once() throws Exception {
+    @Test void a_broken_member_is_reported_once_and_fails_at_most_its_share_of_the_jobs() throws Exception {
         Result result = run("seq 100 | $at pair -k sh -c '[ -e data ] && sleep 0.02 && echo $0'");
 
         assertThat(result.out().lines()).hasSizeGreaterThanOrEqualTo(50);
         assertThat(result.err().lines().filter(line -> line.contains("the member " + broken()))).hasSize(1);
     }
 
-    @Test void a_failure_names_its_member_in_all_outputs() throws Exception {
+    @Test void every_output_format_shows_on_which_member_a_job_failed() throws Exception {
         Result result = run("$at broken -k --jsonl --joblog log --report live.html {} ::: false no-such-program | tee run.jsonl");
 
         assertThat(result.err())
@@ -112,11 +112,11 @@ class JobPlacementIT {
         String field = "\"member\":\"" + broken() + "\"";
         assertThat(result.out().lines()).hasSize(2).allMatch(line -> line.contains(field));
         assertThat(run("cut -f 2 log").out().lines()).containsExactly("Host", broken(), broken());
-        assertThat(Files.readString(folder.resolve("live.html"))).containsSubsequence(field, field);
+        assertThat(Files.readString(directory.resolve("live.html"))).containsSubsequence(field, field);
         assertThat(run("braid report run.jsonl && cat run.html").out()).containsSubsequence(field, field);
     }
 
-    @Test void a_timeout_names_its_member() throws Exception {
+    @Test void a_timeout_message_identifies_the_member() throws Exception {
         assertThat(run("$at broken --task-timeout 1ms sleep ::: 600").err())
                 .containsPattern("timed out after .* at " + broken() + ": sleep 600\n")
                 .endsWith("; failures by member: 1 at " + broken() + "\n");

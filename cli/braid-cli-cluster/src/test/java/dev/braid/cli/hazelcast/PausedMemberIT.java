@@ -13,19 +13,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A {@code braid member} stands still until its cluster has expelled it. */
+/** Suspends a {@code braid member} process until the cluster expels it, and then resumes it. */
 @Tag("slow")
 class PausedMemberIT {
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Test
-    void an_expelled_member_returns_by_itself_and_runs_lines() throws Exception {
-        MemberProcess.createSecret(folder);
+    void an_expelled_member_rejoins_automatically_and_runs_jobs() throws Exception {
+        MemberProcess.createSecret(directory);
         List<String> addresses = FreeAddresses.find(2);
-        MemberProcess awake = MemberProcess.start(folder, addresses.get(0), addresses);
-        MemberProcess paused = MemberProcess.start(folder, addresses.get(1), addresses, "--tags", "paused");
+        MemberProcess awake = MemberProcess.start(directory, addresses.get(0), addresses);
+        MemberProcess paused = MemberProcess.start(directory, addresses.get(1), addresses, "--tags", "paused");
         try {
             awake.awaitPrinted("ready at");
             paused.awaitPrinted("ready at");
@@ -38,7 +38,8 @@ class PausedMemberIT {
 
             assertThat(run("braid run --cluster " + awake.address() + " --member-tag paused sh -c 'echo $PPID' ::: a"))
                     .isEqualTo(paused.process().pid() + "\n");
-            assertThat(awake.killAndReadLog() + paused.killAndReadLog()).as("the filter passes a merge").doesNotContain("rejected");
+            assertThat(awake.killAndReadLog() + paused.killAndReadLog()).as("the class filter accepts the merge messages")
+                    .doesNotContain("rejected");
         } finally {
             awake.kill();
             paused.kill();
@@ -52,6 +53,6 @@ class PausedMemberIT {
     }
 
     private String run(String script) throws IOException, InterruptedException {
-        return new Shell(folder).run(Map.of(), script).out();
+        return new Shell(directory).run(Map.of(), script).out();
     }
 }

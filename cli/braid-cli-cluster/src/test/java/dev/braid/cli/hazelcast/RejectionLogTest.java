@@ -10,7 +10,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.junit.jupiter.api.Test;
 
-/** {@link SecretIT} checks that Hazelcast's real messages are recognized. */
+/** Tests the log with simulated Hazelcast messages. {@link SecretIT} checks that the real messages are recognized. */
 class RejectionLogTest {
 
     private final List<String> printed = new ArrayList<>();
@@ -33,7 +33,7 @@ class RejectionLogTest {
         assertThat(printed).singleElement().asString().doesNotContain("ready");
     }
 
-    @Test void other_Hazelcast_messages_are_not_printed() {
+    @Test void unrelated_Hazelcast_messages_are_not_printed() {
         publish("Cluster name: braid-0123");
 
         assertThat(printed).isEmpty();

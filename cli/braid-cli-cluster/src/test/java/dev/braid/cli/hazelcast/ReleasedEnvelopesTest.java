@@ -11,7 +11,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A rolling upgrade needs the serialized forms of the first release, which wrote the stored bytes. Never regenerate them. */
+/**
+ * Checks that the serialized forms still match the first release, as rolling upgrades require. That release wrote the bytes below, so never
+ * regenerate them.
+ */
 class ReleasedEnvelopesTest {
 
     private static final byte[] MEMBER_CALL = Base64.getMimeDecoder().decode("""
@@ -34,7 +37,7 @@ class ReleasedEnvelopesTest {
 
     @ParameterizedTest(name = "{index}")
     @MethodSource("envelopes")
-    void a_released_envelope_is_read_and_written_unchanged(byte[] released) throws Exception {
+    void an_envelope_from_the_first_release_survives_a_round_trip_unchanged(byte[] released) throws Exception {
         var written = new ByteArrayOutputStream();
 
         try (var in = new ObjectInputStream(new ByteArrayInputStream(released)); var out = new ObjectOutputStream(written)) {

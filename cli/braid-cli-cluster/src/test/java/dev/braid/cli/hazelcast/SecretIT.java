@@ -30,22 +30,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real member with a secret, and peers without it. {@link ClusterIT} covers ordinary work with a secret. */
+/** Tests how a real member with a secret treats peers that lack the secret. {@link ClusterIT} covers peers that share it. */
 @Tag("slow")
 class SecretIT {
 
     @TempDir
-    private static Path folder = Path.of("");
+    private static Path directory = Path.of("");
 
     private static Path file;
     private static String clusterName;
     private static MemberProcess member;
 
     @BeforeAll static void startMember() throws Exception {
-        file = MemberProcess.createSecret(folder);
+        file = MemberProcess.createSecret(directory);
         clusterName = HazelcastEngine.clusterName(ClusterSecret.read(file));
         List<String> addresses = FreeAddresses.find(1);
-        member = MemberProcess.start(folder, addresses.getFirst(), addresses, "--classpath", MemberProcess.testClasses());
+        member = MemberProcess.start(directory, addresses.getFirst(), addresses, "--classpath", MemberProcess.testClasses());
         member.awaitPrinted("using the cluster secret in " + file);
         member.awaitPrinted("ready at");
     }
@@ -55,10 +55,10 @@ class SecretIT {
     }
 
     private static Result run(String script) throws IOException, InterruptedException {
-        return new Shell(folder).run(Map.of("member", member.address()), script);
+        return new Shell(directory).run(Map.of("member", member.address()), script);
     }
 
-    @Test void a_caller_with_a_wrong_or_missing_secret_runs_nothing_and_both_sides_say_why() throws Exception {
+    @Test void a_caller_with_a_wrong_or_missing_secret_is_rejected_and_both_sides_print_the_reason() throws Exception {
         Result result = run("""
                 braid secret --secret-file other >/dev/null
                 XDG_CONFIG_HOME=$PWD/empty braid run --cluster $member touch ::: ran &
@@ -69,13 +69,13 @@ class SecretIT {
         assertThat(result.out()).isEqualTo("1\n1\n");
         assertThat(result.err())
                 .contains("which uses the cluster secret in other", "/empty/braid/cluster-secret does not exist", "--secret-file")
-                .doesNotContain(HazelcastEngine.clusterName(ClusterSecret.read(folder.resolve("other"))));
-        assertThat(folder.resolve("ran")).doesNotExist();
+                .doesNotContain(HazelcastEngine.clusterName(ClusterSecret.read(directory.resolve("other"))));
+        assertThat(directory.resolve("ran")).doesNotExist();
         assertThat(member.awaitPrinted("rejected a caller")).contains("at 127.0.0.1:", file.toString());
     }
 
     @Test void a_member_without_a_secret_warns_and_cannot_join_but_serves_its_own_callers() throws Exception {
-        MemberProcess open = MemberProcess.start(folder, FreeAddresses.find(1).getFirst(), List.of(member.address()), "--no-secret");
+        MemberProcess open = MemberProcess.start(directory, FreeAddresses.find(1).getFirst(), List.of(member.address()), "--no-secret");
         try {
             assertThat(open.awaitPrinted("warning")).contains("every user of this machine can run commands here", "braid secret");
             open.awaitPrinted("cannot join the member at " + member.address());
@@ -89,7 +89,7 @@ class SecretIT {
         }
     }
 
-    /** Each subtype uses another of Hazelcast's serializers. */
+    /** A harmless task. Each implementation uses a different Hazelcast serializer. */
     interface Greeting extends Callable<String> {
 
         @Override
@@ -111,7 +111,7 @@ class SecretIT {
         public void readData(ObjectDataInput in) {}
     }
 
-    @Test void the_cluster_name_alone_does_not_give_access_to_tasks_outputs_or_the_class_path() throws Exception {
+    @Test void a_client_that_knows_only_the_cluster_name_cannot_run_code_or_access_outputs() throws Exception {
         try (HazelcastEngine stranger = HazelcastEngine.connectToCluster(clusterName, member.address())) {
             assertThatThrownBy(() -> FanOut.unlimited().on(stranger).map(List.of(new JavaGreeting()), JavaGreeting::call))
                     .hasMessageContaining("requires a cluster secret");
@@ -132,7 +132,7 @@ class SecretIT {
         }
     }
 
-    @Test void a_default_file_with_a_non_ASCII_path_is_found_in_any_locale() throws Exception {
+    @Test void a_default_secret_file_with_a_non_ASCII_path_is_found_in_the_C_locale() throws Exception {
         Result result = run("""
                 export LC_ALL=C XDG_CONFIG_HOME=$PWD/$'j\\303\\266rg'
                 braid secret >/dev/null && chmod 644 "$XDG_CONFIG_HOME/braid/cluster-secret"

@@ -40,7 +40,7 @@ class SignedOutputTest {
         assertThat(handled).isEqualTo(requests);
     }
 
-    @Test void an_error_at_the_member_keeps_its_message() {
+    @Test void the_caller_receives_the_message_of_an_error_on_the_member() {
         server = new SignedOutput.Server(SECRET, _ -> {
             throw new IOException("it was deleted");
         });
@@ -48,7 +48,7 @@ class SignedOutputTest {
         assertThatIOException().isThrownBy(() -> client.send("a", READ)).withMessage("it was deleted");
     }
 
-    @Test void a_caller_with_another_secret_is_told_which_file_was_rejected() {
+    @Test void a_caller_with_the_wrong_secret_is_told_which_file_was_rejected() {
         var stranger = new SignedOutput.Client(ClusterSecret.of(new byte[32], "other-file"), (_, message) -> server.answer(message));
 
         assertThatIOException().isThrownBy(() -> stranger.send("a", READ))
@@ -56,7 +56,7 @@ class SignedOutputTest {
         assertThat(handled).isEmpty();
     }
 
-    @Test void a_replay_has_no_effect_at_another_member_or_after_a_restart() throws IOException {
+    @Test void a_replayed_request_has_no_effect_on_a_different_or_restarted_member() throws IOException {
         client.send("a", new OutputRequest.Delete(1));
         handled.clear();
         server = newServer();
@@ -67,7 +67,7 @@ class SignedOutputTest {
         assertThat(handled).containsExactly(READ);
     }
 
-    @Test void an_unsigned_response_or_one_to_another_request_is_rejected() throws IOException {
+    @Test void a_response_is_rejected_if_it_is_unsigned_or_belongs_to_another_request() throws IOException {
         client.send("a", READ);
 
         for (byte[] response : List.of(new byte[0], new byte[] {0, 1, 2}, server.answer(sent.getLast()))) {

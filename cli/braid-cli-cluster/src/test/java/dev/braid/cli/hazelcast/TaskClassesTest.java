@@ -14,11 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TaskClassesTest {
 
-    @Test void members_accept_the_classes_of_folders_and_jars(@TempDir Path folder) throws Exception {
-        Path classes = Files.createDirectories(folder.resolve("classes"));
+    @Test void members_accept_classes_from_the_given_directories_and_jars(@TempDir Path directory) throws Exception {
+        Path classes = Files.createDirectories(directory.resolve("classes"));
         Files.createFile(classes.resolve("Crawl.class"));
         Files.createFile(Files.createDirectories(classes.resolve("com/example")).resolve("Page.class"));
-        Path jar = folder.resolve("tasks.jar");
+        Path jar = directory.resolve("tasks.jar");
         try (OutputStream file = Files.newOutputStream(jar); var out = new JarOutputStream(file)) {
             out.putNextEntry(new JarEntry("org/example/Site.class"));
         }

@@ -15,13 +15,13 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Messages about data that was not delivered. */
+/** Tests the message that reports undelivered spans. */
 class DeliveryCounterTest {
 
     private final DeliveryCounter spans = new DeliveryCounter("spans", 5);
 
     @Test
-    void there_is_no_message_if_all_was_delivered() {
+    void there_is_no_message_if_all_spans_were_delivered() {
         spans.countCreated();
         spans.countExport(1, CompletableResultCode.ofSuccess());
 
@@ -30,7 +30,7 @@ class DeliveryCounterTest {
 
     @ParameterizedTest
     @CsvSource({"COMPLETE, the queue was full", "TIMED_OUT, timed out after 5 s", "INTERRUPTED, interrupted"})
-    void without_a_failure_the_flush_result_is_the_reason(FlushResult flush, String why) {
+    void the_message_gives_the_flush_result_if_no_export_failed(FlushResult flush, String why) {
         createTwoAndExportOne(CompletableResultCode.ofSuccess());
 
         assertThat(spans.describeLoss(flush)).contains("1 of 2 spans were not delivered to http://x/v1/traces: " + why);
@@ -46,7 +46,7 @@ class DeliveryCounterTest {
 
     @ParameterizedTest
     @MethodSource("failures")
-    void a_failure_is_the_reason(Throwable failure, String why) {
+    void the_message_explains_why_an_export_failed(Throwable failure, String why) {
         createTwoAndExportOne(CompletableResultCode.ofExceptionalFailure(failure));
 
         assertThat(spans.describeLoss(FlushResult.COMPLETE)).contains("2 of 2 spans were not delivered to http://x/v1/traces: " + why);

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Trace contexts read from the environment and written to a child's environment. */
+/** Tests reading a trace context from environment variables and passing it on to a child process. */
 class EnvironmentCarrierTest {
 
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";
     private static final String CALLER = "b7ad6b7169203331";
-    private static final String LINE = "00f067aa0ba902b7";
+    private static final String JOB = "00f067aa0ba902b7";
     private static final String PARENT = "00-" + TRACE + "-" + CALLER + "-01";
 
     @Test
@@ -35,32 +35,32 @@ class EnvironmentCarrierTest {
         assertThat(carrier.write(context)).isEqualTo(Map.of("TRACEPARENT", PARENT, "TRACESTATE", ""));
     }
 
-    /** T, C and L stand for the ids of the trace, of the caller's span and of the line's span. */
+    /** In the table, T is the trace ID, C is the caller's span ID, and J is the job's span ID. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "tracecontext     | TRACEPARENT=00-T-C-01                               | TRACEPARENT=00-T-L-01",
-        "b3               | B3=T-C-1                                            | B3=T-L-1",
-        "b3               | X_B3_TRACEID=T X_B3_SPANID=C X_B3_SAMPLED=1         | B3=T-L-1",
-        "b3multi          | X_B3_TRACEID=T X_B3_SPANID=C X_B3_SAMPLED=1         | X_B3_TRACEID=T X_B3_SPANID=L X_B3_SAMPLED=1",
-        "b3multi          | B3=T-C-1                                            | X_B3_TRACEID=T X_B3_SPANID=L X_B3_SAMPLED=1",
-        "jaeger,baggage   | UBER_TRACE_ID=T:C:0:1 BAGGAGE=tenant=acme           | UBER_TRACE_ID=T:L:0:1",
-        "b3,tracecontext  | TRACEPARENT=00-T-C-01                               | TRACEPARENT=00-T-L-01 B3=T-L-1",
+        "tracecontext     | TRACEPARENT=00-T-C-01                               | TRACEPARENT=00-T-J-01",
+        "b3               | B3=T-C-1                                            | B3=T-J-1",
+        "b3               | X_B3_TRACEID=T X_B3_SPANID=C X_B3_SAMPLED=1         | B3=T-J-1",
+        "b3multi          | X_B3_TRACEID=T X_B3_SPANID=C X_B3_SAMPLED=1         | X_B3_TRACEID=T X_B3_SPANID=J X_B3_SAMPLED=1",
+        "b3multi          | B3=T-C-1                                            | X_B3_TRACEID=T X_B3_SPANID=J X_B3_SAMPLED=1",
+        "jaeger,baggage   | UBER_TRACE_ID=T:C:0:1 BAGGAGE=tenant=acme           | UBER_TRACE_ID=T:J:0:1",
+        "b3,tracecontext  | TRACEPARENT=00-T-C-01                               | TRACEPARENT=00-T-J-01 B3=T-J-1",
     })
-    void P11_a_child_receives_its_lines_span_in_the_format_of_the_caller(String propagators, String before, String after) {
+    void P11_a_child_process_receives_the_job_span_in_the_configured_format(String propagators, String before, String after) {
         EnvironmentCarrier carrier = carrier(propagators);
         Map<String, String> variables = variables(before, CALLER);
 
         Context context = carrier.read(name -> variables.getOrDefault(name, ""));
         SpanContext caller = Span.fromContext(context).getSpanContext();
-        SpanContext line = SpanContext.create(TRACE, LINE, TraceFlags.getSampled(), TraceState.getDefault());
-        Map<String, String> ofChild = new HashMap<>(variables);
-        ofChild.putAll(carrier.write(context.with(Span.wrap(line))));
-        ofChild.values().removeIf(String::isEmpty);
+        SpanContext job = SpanContext.create(TRACE, JOB, TraceFlags.getSampled(), TraceState.getDefault());
+        Map<String, String> childEnv = new HashMap<>(variables);
+        childEnv.putAll(carrier.write(context.with(Span.wrap(job))));
+        childEnv.values().removeIf(String::isEmpty);
 
         assertThat(caller.getTraceId() + "-" + caller.getSpanId()).isEqualTo(TRACE + "-" + CALLER);
-        assertThat(ofChild).containsAllEntriesOf(variables(after, LINE));
-        assertThat(Span.fromContext(carrier.read(name -> ofChild.getOrDefault(name, ""))).getSpanContext().getSpanId()).isEqualTo(LINE);
-        assertThat(ofChild).doesNotContainKey("UBERCTX_TENANT");
+        assertThat(childEnv).containsAllEntriesOf(variables(after, JOB));
+        assertThat(Span.fromContext(carrier.read(name -> childEnv.getOrDefault(name, ""))).getSpanContext().getSpanId()).isEqualTo(JOB);
+        assertThat(childEnv).doesNotContainKey("UBERCTX_TENANT");
     }
 
     private static EnvironmentCarrier carrier(String propagators) {
@@ -76,7 +76,7 @@ class EnvironmentCarrierTest {
         Map<String, String> variables = new HashMap<>();
         for (String variable : text.split(" ")) {
             String[] parts = variable.split("=", 2);
-            String value = Pattern.compile("\\b[TCL]\\b").matcher(parts[1]).replaceAll(id -> id.group().equals("T") ? TRACE : span);
+            String value = Pattern.compile("\\b[TCJ]\\b").matcher(parts[1]).replaceAll(id -> id.group().equals("T") ? TRACE : span);
             variables.put(parts[0], value);
         }
         return variables;

@@ -45,7 +45,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Spans report the command's view of its lines and its run, even where the library's view of its tasks differs. */
+/**
+ * Tests that spans record the outcomes that the command reports, even when the library reports different outcomes for the underlying tasks.
+ */
 class RunObserverTest {
 
     private static final Run RUN = new Run(1, "braid run", OptionalInt.of(2), OptionalLong.empty());
@@ -78,19 +80,19 @@ class RunObserverTest {
         "FAILURE,   unstarted, failure,   ERROR", "FAILURE,   failure,   failure,   ERROR", "CANCELLED, cancelled, cancelled, UNSET",
         "CANCELLED, failure,   cancelled, UNSET", "CANCELLED, success,   cancelled, UNSET",
     })
-    void P6_a_line_has_the_outcome_of_its_process(Result result, String taskOutcome, String tracedOutcome, StatusCode code) {
+    void P6_a_job_span_records_the_outcome_of_the_process(Result result, String taskOutcome, String tracedOutcome, StatusCode code) {
         OfRun run = observer.observe(RUN);
 
         end(run.taskStarted(new Task(RUN, 0)), result, outcome(taskOutcome));
 
-        SpanData line = only(spans.getFinishedSpanItems());
-        assertThat(line.getStatus().getStatusCode()).isEqualTo(code);
-        assertThat(line.getAttributes().get(AttributeKey.stringKey("braid.task.outcome"))).isEqualTo(tracedOutcome);
-        assertThat(line.getAttributes().get(AttributeNames.ERROR_TYPE)).isEqualTo(result == Result.FAILURE ? "3" : null);
+        SpanData job = only(spans.getFinishedSpanItems());
+        assertThat(job.getStatus().getStatusCode()).isEqualTo(code);
+        assertThat(job.getAttributes().get(AttributeKey.stringKey("braid.task.outcome"))).isEqualTo(tracedOutcome);
+        assertThat(job.getAttributes().get(AttributeNames.ERROR_TYPE)).isEqualTo(result == Result.FAILURE ? "3" : null);
     }
 
     @Test
-    void a_line_without_a_process_has_the_outcome_of_its_task() {
+    void a_job_span_records_the_task_outcome_if_no_process_was_started() {
         OfRun run = observer.observe(RUN);
 
         run.taskStarted(new Task(RUN, 0)).ended(outcome("unstarted"), Duration.ZERO);
@@ -108,7 +110,8 @@ class RunObserverTest {
         "130 | CANCELLED         | stopped    | UNSET | ''            | -",
         "141 | CANCELLED         | no reader  | UNSET | ''            | -",
     })
-    void the_status_of_the_run_follows_the_exit_status(int status, End end, String reason, StatusCode code, String description, String type) {
+    void the_exit_status_determines_the_status_of_the_run_span(
+            int status, End end, String reason, StatusCode code, String description, String type) {
         observer.observe(RUN).ended(summary(End.FAILED, Optional.of(stopped)));
 
         end(new EndedRun(status, end, reason == null ? "" : reason, 3, 2, 1, OptionalLong.of(7), Optional.empty()));
@@ -125,7 +128,7 @@ class RunObserverTest {
 
     @ParameterizedTest
     @EnumSource(value = End.class, names = {"FAILED", "CANCELLED"})
-    void P2_the_run_fails_with_the_failure_of_the_line_that_stopped_it(End libraryEnd) {
+    void P2_the_run_span_records_the_job_failure_that_stopped_the_run(End libraryEnd) {
         OfRun run = observer.observe(RUN);
         end(run.taskStarted(new Task(RUN, 0)), Result.FAILURE, outcome("success"));
         run.ended(summary(libraryEnd, Optional.of(stopped)));
@@ -142,7 +145,7 @@ class RunObserverTest {
     }
 
     @Test
-    void of_several_attempts_the_last_counts() throws Exception {
+    void the_last_attempt_determines_the_outcome_of_a_retried_job() throws Exception {
         var results = new ArrayDeque<>(List.of(Result.FAILURE, Result.FAILURE, Result.SUCCESS));
 
         FanOut.limit(1).withRetry(Retry.times(3)).withObserver(observer).forEach(List.of(1), _ -> {
@@ -153,15 +156,15 @@ class RunObserverTest {
             }
         });
 
-        SpanData line = only(spans.getFinishedSpanItems());
-        assertThat(line.getStatus().getStatusCode()).isEqualTo(StatusCode.UNSET);
-        assertThat(line.getAttributes().get(AttributeKey.stringKey("braid.task.outcome"))).isEqualTo("success");
-        assertThat(line.getAttributes().get(AttributeKey.longKey("braid.task.attempts"))).isEqualTo(3);
+        SpanData job = only(spans.getFinishedSpanItems());
+        assertThat(job.getStatus().getStatusCode()).isEqualTo(StatusCode.UNSET);
+        assertThat(job.getAttributes().get(AttributeKey.stringKey("braid.task.outcome"))).isEqualTo("success");
+        assertThat(job.getAttributes().get(AttributeKey.longKey("braid.task.attempts"))).isEqualTo(3);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"failure", "cancelled", "unstarted"})
-    void the_reason_of_a_cancelled_line_quotes_no_other_line(String taskOutcome) {
+    void the_cancellation_reason_does_not_leak_the_input_of_another_job(String taskOutcome) {
         OfRun run = observer.observe(RUN);
 
         end(run.taskStarted(new Task(RUN, 0)), Result.CANCELLED, outcome(taskOutcome));

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How the command treats variables that are meant for the agent of a service. */
+/** Tests how the command handles {@code OTEL_} variables that were set for another program, such as a service's Java agent. */
 class SdkSettingsTest {
 
     private final List<String> messages = new ArrayList<>();
@@ -49,7 +49,7 @@ class SdkSettingsTest {
                 + " OTEL_EXPORTER_OTLP_LOGS_PROTOCOL=http/protobuf, and use the HTTP port in the endpoint, usually 4318;"
                 + " until then, failures are sent as span events instead of log records",
     })
-    void unsupported_settings_are_replaced_with_a_message(String variable, String setting, String value, String message) {
+    void an_unsupported_setting_causes_a_warning_and_a_fallback(String variable, String setting, String value, String message) {
         assertThat(changes(variable)).containsEntry(setting, value);
         assertThat(messages).containsExactly(variable + ": " + message);
     }
@@ -65,7 +65,7 @@ class SdkSettingsTest {
     }
 
     @Test
-    void spans_for_an_unsupported_exporter_are_an_error() {
+    void an_unsupported_trace_exporter_is_an_error() {
         assertThatThrownBy(() -> changes("OTEL_TRACES_EXPORTER=zipkin"))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessage("OTEL_TRACES_EXPORTER=zipkin: only the otlp exporter is supported; set OTEL_TRACES_EXPORTER=otlp");

@@ -8,12 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Accepts connections and never answers. Scripts can wait for the first connection. */
+/** A server that accepts connections but never responds. Scripts can wait for its first connection. */
 final class SilentReceiver implements AutoCloseable {
 
     private final ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-    private final Path folder = Files.createTempDirectory("braid-test-");
-    private final Path called = folder.resolve("called");
+    private final Path directory = Files.createTempDirectory("braid-test-");
+    private final Path called = directory.resolve("called");
 
     SilentReceiver() throws IOException {
         Thread.ofVirtual().start(this::accept);
@@ -22,9 +22,10 @@ final class SilentReceiver implements AutoCloseable {
     private void accept() {
         try (Socket _ = server.accept()) {
             Files.createFile(called);
-            server.accept(); // no further connection, or one for logs; blocks until the socket is closed
+            // Keep the first connection open until the server is closed or a log exporter connects.
+            server.accept();
         } catch (IOException e) {
-            // closed
+            // The test has closed the server.
         }
     }
 
@@ -32,13 +33,13 @@ final class SilentReceiver implements AutoCloseable {
         return "http://127.0.0.1:" + server.getLocalPort();
     }
 
-    /** Returns variables that send only spans to this receiver, and only at the end of a run. */
+    /** Returns environment variables that make the command export only spans to this receiver, and only when the run finishes. */
     Map<String, String> variables() {
         return Map.of(
                 "OTEL_EXPORTER_OTLP_ENDPOINT", endpoint(), "OTEL_LOGS_EXPORTER", "none", "OTEL_BSP_SCHEDULE_DELAY", "3600000");
     }
 
-    /** Returns a shell command that ends after the first connection, or when the process {@code $p} has ended. */
+    /** Returns a shell command that waits until the first connection arrives or the process {@code $p} exits. */
     String untilCalled() {
         return "while [ ! -e " + called + " ] && kill -0 $p; do sleep 0.05; done";
     }
@@ -47,6 +48,6 @@ final class SilentReceiver implements AutoCloseable {
     public void close() throws IOException {
         server.close();
         Files.deleteIfExists(called);
-        Files.delete(folder);
+        Files.delete(directory);
     }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The traced launcher: the data that a receiver of OTLP gets, and the environment of children. */
+/** Runs the command with tracing enabled, and checks the exported OTLP data and the environment of the jobs. */
 @Tag("slow")
 class TracedCommandIT {
 
@@ -41,7 +41,7 @@ class TracedCommandIT {
     private static final Shell SHELL = new Shell(Path.of("."));
 
     @Test
-    void P11_each_of_two_thousand_lines_has_a_span_and_its_child_sees_the_id_of_it() throws Exception {
+    void P11_each_of_2000_jobs_receives_its_own_span_ID_in_TRACEPARENT() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             Result result = SHELL.run(
                     environment(receiver), "seq 2000 | braid run -j 8 -- sh -c 'echo \"$TRACEPARENT $TRACESTATE $BAGGAGE\"'");
@@ -61,16 +61,17 @@ class TracedCommandIT {
                     .containsEntry("process.executable.name", "braid")
                     .containsEntry("process.exit.code", 0L)
                     .doesNotContainKeys("code.function.name", "error.type");
-            Lines lines = Lines.of(receiver);
-            assertThat(lines.all().keySet()).containsExactlyInAnyOrderElementsOf(IntStream.rangeClosed(1, 2_000).mapToObj(Long::valueOf).toList());
-            assertThat(lines.all().values())
-                    .allMatch(line -> line.getParentSpanId().equals(run.getSpanId()) && line.getTraceId().equals(run.getTraceId()))
-                    .allMatch(line -> line.getKind() == SpanKind.SPAN_KIND_CLIENT);
+            JobSpans jobs = JobSpans.of(receiver);
+            assertThat(jobs.all().keySet())
+                    .containsExactlyInAnyOrderElementsOf(IntStream.rangeClosed(1, 2_000).mapToObj(Long::valueOf).toList());
+            assertThat(jobs.all().values())
+                    .allMatch(job -> job.getParentSpanId().equals(run.getSpanId()) && job.getTraceId().equals(run.getTraceId()))
+                    .allMatch(job -> job.getKind() == SpanKind.SPAN_KIND_CLIENT);
             List<String> seen = result.out().lines().toList();
             assertThat(seen).hasSize(2_000);
             assertThat(IntStream.range(0, 2_000)).allMatch(i ->
-                    seen.get(i).equals("00-" + TRACE + "-" + hex(lines.of(i + 1L).getSpanId()) + "-01 vendor=opaque tenant=acme"));
-            assertThat(attributes(lines.of(7L)))
+                    seen.get(i).equals("00-" + TRACE + "-" + hex(jobs.of(i + 1L).getSpanId()) + "-01 vendor=opaque tenant=acme"));
+            assertThat(attributes(jobs.of(7L)))
                     .containsEntry("process.executable.name", "sh")
                     .containsEntry("process.exit.code", 0L)
                     .containsKeys("process.pid", "process.executable.path")
@@ -79,8 +80,8 @@ class TracedCommandIT {
     }
 
     /**
-     * The lines are arguments; programs; one that is stopped because another fails; and one that is already printed when it turns out to
-     * end the run.
+     * Checks four ways in which a secret could leak: as an argument, as a program name, as the input of a job whose failure cancels
+     * another job, and as the input of a failed job that halts the run only after its output has been printed.
      */
     @ParameterizedTest
     @ValueSource(strings = {
@@ -112,29 +113,29 @@ class TracedCommandIT {
     }
 
     @Test
-    void a_failed_line_is_an_error_with_its_status_and_last_output_even_if_the_run_continues() throws Exception {
+    void the_span_of_a_failed_job_records_its_exit_status_and_last_output_even_if_the_run_continues() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             Result result = SHELL.run(environment(receiver), "seq 20 | braid run -k -j 2 -- sh -c '"
                     + "case $1 in 7) echo no such host >&2; exit 3;; 9) echo printed; kill -KILL $$;; esac' _ {}");
 
             assertThat(result.status()).isEqualTo(1);
-            Lines lines = Lines.of(receiver);
-            assertThat(lines.all()).hasSize(20);
-            assertThat(lines.all().values().stream().filter(line -> line.getStatus().getCode() == StatusCode.STATUS_CODE_ERROR))
-                    .containsExactlyInAnyOrder(lines.of(7L), lines.of(9L));
-            assertThat(attributes(lines.of(7L)))
+            JobSpans jobs = JobSpans.of(receiver);
+            assertThat(jobs.all()).hasSize(20);
+            assertThat(jobs.all().values().stream().filter(job -> job.getStatus().getCode() == StatusCode.STATUS_CODE_ERROR))
+                    .containsExactlyInAnyOrder(jobs.of(7L), jobs.of(9L));
+            assertThat(attributes(jobs.of(7L)))
                     .containsEntry("error.type", "3")
                     .containsEntry("process.exit.code", 3L)
                     .containsEntry("braid.task.outcome", "failure");
-            assertThat(attributes(lines.of(9L)))
+            assertThat(attributes(jobs.of(9L)))
                     .containsEntry("error.type", "SIGKILL")
                     .containsEntry("braid.process.signal", "SIGKILL")
                     .doesNotContainKey("process.exit.code");
-            assertThat(receiver.logs(lines.of(7L))).singleElement().satisfies(log -> {
+            assertThat(receiver.logs(jobs.of(7L))).singleElement().satisfies(log -> {
                 assertThat(log.getEventName()).isEqualTo("braid.task.exception");
                 assertThat(Values.of(log.getAttributesList())).containsEntry("exception.message", "line 7: exit status 3\nno such host");
             });
-            assertThat(receiver.logs(lines.of(9L))).singleElement().satisfies(log -> assertThat(Values.of(log.getAttributesList()))
+            assertThat(receiver.logs(jobs.of(9L))).singleElement().satisfies(log -> assertThat(Values.of(log.getAttributesList()))
                     .containsEntry("exception.message", "line 9: killed by SIGKILL\nprinted"));
             Span run = run(receiver);
             assertThat(run.getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_ERROR);
@@ -147,32 +148,32 @@ class TracedCommandIT {
     }
 
     @Test
-    void all_attempts_at_a_line_are_in_its_one_span() throws Exception {
+    void all_attempts_of_a_job_share_one_span() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             Result result = SHELL.run(environment(receiver), "braid run -k --retries 3 sh -c 'echo $TRACEPARENT; exit 4' ::: a");
 
             assertThat(receiver.spans()).hasSize(2);
-            Span line = Lines.of(receiver).of(1L);
-            assertThat(result.out()).isEqualTo("00-" + TRACE + "-" + hex(line.getSpanId()) + "-01\n");
-            assertThat(attributes(line)).containsEntry("braid.task.attempts", 3L).containsEntry("error.type", "4");
+            Span job = JobSpans.of(receiver).of(1L);
+            assertThat(result.out()).isEqualTo("00-" + TRACE + "-" + hex(job.getSpanId()) + "-01\n");
+            assertThat(attributes(job)).containsEntry("braid.task.attempts", 3L).containsEntry("error.type", "4");
         }
     }
 
     @Test
-    void P6_lines_that_the_first_failure_stops_are_no_errors() throws Exception {
+    void P6_jobs_cancelled_by_the_first_failure_are_not_marked_as_errors() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             Result result = SHELL.run(environment(receiver), "export FIFO=$(mktemp -u); mkfifo $FIFO; seq 4 | braid run -j 3 -- sh -c '"
                     + "exec 3<>$FIFO; if [ $1 = 3 ]; then read a <&3; read b <&3; exit 5; else echo >&3; exec sleep 86400; fi' _ {};"
                     + " status=$?; rm $FIFO; exit $status");
 
             assertThat(result.status()).isEqualTo(1);
-            Lines lines = Lines.of(receiver);
-            assertThat(lines.all().keySet()).containsExactlyInAnyOrder(1L, 2L, 3L);
-            assertThat(lines.of(3L).getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_ERROR);
-            assertThat(attributes(lines.of(3L))).containsEntry("error.type", "5");
+            JobSpans jobs = JobSpans.of(receiver);
+            assertThat(jobs.all().keySet()).containsExactlyInAnyOrder(1L, 2L, 3L);
+            assertThat(jobs.of(3L).getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_ERROR);
+            assertThat(attributes(jobs.of(3L))).containsEntry("error.type", "5");
             for (long cancelled : new long[] {1, 2}) {
-                assertThat(lines.of(cancelled).getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_UNSET);
-                assertThat(attributes(lines.of(cancelled)))
+                assertThat(jobs.of(cancelled).getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_UNSET);
+                assertThat(attributes(jobs.of(cancelled)))
                         .containsEntry("braid.task.outcome", "cancelled")
                         .containsEntry("braid.process.signal", "SIGTERM")
                         .doesNotContainKey("error.type");
@@ -185,12 +186,12 @@ class TracedCommandIT {
                     .containsEntry("braid.run.end", "failed")
                     .containsEntry("error.type", "5");
             assertThat(run.getStatus().getMessage()).isEqualTo("line 3: exit status 5");
-            assertThat(receiver.logs(run)).isEmpty(); // because the span of line 3 has the exception
+            assertThat(receiver.logs(run)).isEmpty(); // the exception is logged on the span of job 3 instead
         }
     }
 
     @Test
-    void an_interrupted_run_is_sent_and_is_no_error() throws Exception {
+    void an_interrupted_run_is_exported_and_is_not_marked_as_an_error() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             Result result = SHELL.run(environment(receiver), "set -m;"
                     + " coproc braid run --line-buffer sh -c 'echo ready; exec sleep 86400' ::: a;"
@@ -203,7 +204,7 @@ class TracedCommandIT {
     }
 
     @Test
-    void program_names_outside_the_locale_are_traced() throws Exception {
+    void a_non_ASCII_program_path_is_traced_in_the_C_locale() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             Result result = SHELL.run(environment(receiver), "cd $(mktemp -d); d=$'d\\xc3\\xa9'; mkdir $d;"
                     + " printf '#!/bin/sh\\nexit 1\\n' >$d/false;"
@@ -211,23 +212,24 @@ class TracedCommandIT {
 
             assertThat(result.status()).isEqualTo(1);
             assertThat(result.err()).doesNotContain("trace", "tracing");
-            assertThat(Lines.of(receiver).all().values()).hasSize(2).allSatisfy(line -> {
-                assertThat(line.getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_ERROR);
-                assertThat(attributes(line)).containsEntry("error.type", "1");
-                assertThat((String) attributes(line).get("process.executable.path")).startsWith("/").endsWith("/d\u00e9/false").doesNotContain("/./");
+            assertThat(JobSpans.of(receiver).all().values()).hasSize(2).allSatisfy(job -> {
+                assertThat(job.getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_ERROR);
+                assertThat(attributes(job)).containsEntry("error.type", "1");
+                assertThat((String) attributes(job).get("process.executable.path")).startsWith("/").endsWith("/d\u00e9/false")
+                        .doesNotContain("/./");
             });
         }
     }
 
     @Test
-    void P9_a_timed_out_run_is_an_error_and_its_cancelled_lines_are_not() throws Exception {
-        // The timeout takes real time, and may pass before the first job has started. So it grows until the job gets that far.
+    void P9_a_timeout_marks_the_run_as_an_error_but_not_the_cancelled_jobs() throws Exception {
+        // The timeout uses the real clock and may expire before the first job starts, so double it until the job does start.
         for (int seconds = 1; !checkTimedOutRun(seconds); seconds *= 2) {
             assertThat(seconds).isLessThan(32);
         }
     }
 
-    /** Returns whether the first job had started. */
+    /** Checks the trace of a run with the given timeout. Returns false if the run timed out before its first job started. */
     private static boolean checkTimedOutRun(int seconds) throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             Result result = SHELL.run(environment(receiver), "braid run -j 1 --timeout " + seconds + "s sleep ::: 86400 2 3");
@@ -246,9 +248,9 @@ class TracedCommandIT {
                     .containsEntry("process.exit.code", 124L)
                     .containsEntry("braid.run.tasks.cancelled", 1L)
                     .containsEntry("braid.run.tasks.not_started", 2L);
-            Span line = Lines.of(receiver).of(1L);
-            assertThat(line.getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_UNSET);
-            assertThat(receiver.logs(line)).singleElement().satisfies(log ->
+            Span job = JobSpans.of(receiver).of(1L);
+            assertThat(job.getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_UNSET);
+            assertThat(receiver.logs(job)).singleElement().satisfies(log ->
                     assertThat(Values.of(log.getAttributesList())).containsEntry("braid.cause.message", why));
             return true;
         }
@@ -256,7 +258,7 @@ class TracedCommandIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "--unordered", "--line-buffer"})
-    void a_run_whose_reader_closed_the_output_is_no_error(String options) throws Exception {
+    void a_broken_output_pipe_does_not_mark_the_run_as_an_error(String options) throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             Result result = SHELL.run(environment(receiver), "yes | braid run " + options + " echo | head -n 1; exit ${PIPESTATUS[1]}");
 
@@ -271,12 +273,12 @@ class TracedCommandIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "--unordered", "--line-buffer"})
-    void a_run_whose_output_cannot_be_written_has_failed_and_its_lines_have_not(String options) throws Exception {
+    void a_write_failure_marks_the_run_as_an_error_but_not_its_jobs(String options) throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             Result result = SHELL.run(environment(receiver), "braid run " + options + " echo ::: a >/dev/full");
 
             assertThat(result.status()).isEqualTo(1);
-            assertThat(Lines.of(receiver).of(1L).getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_UNSET);
+            assertThat(JobSpans.of(receiver).of(1L).getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_UNSET);
             Span run = run(receiver);
             assertThat(run.getStatus().getCode()).isEqualTo(StatusCode.STATUS_CODE_ERROR);
             assertThat(run.getStatus().getMessage()).startsWith("the output could not be written: ");
@@ -288,7 +290,7 @@ class TracedCommandIT {
     }
 
     @Test
-    void after_a_failure_that_lets_the_others_end_the_run_is_an_error_and_says_how_many_were_not_started() throws Exception {
+    void a_gracefully_halted_run_is_marked_as_an_error_and_counts_its_unstarted_jobs() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             assertThat(SHELL.run(environment(receiver), "braid run -j 1 --halt soon false ::: 1 2 3 4 5").status()).isEqualTo(1);
 
@@ -303,7 +305,7 @@ class TracedCommandIT {
 
     @ParameterizedTest
     @CsvSource({"INT, 130", "TERM, 143"})
-    void a_signal_ends_the_wait_for_a_receiver_that_does_not_answer(String signal, int status) throws Exception {
+    void a_signal_interrupts_the_wait_for_an_unresponsive_receiver(String signal, int status) throws Exception {
         try (SilentReceiver receiver = new SilentReceiver()) {
             Result result = SHELL.run(
                     receiver.variables(),
@@ -316,7 +318,7 @@ class TracedCommandIT {
     }
 
     @Test
-    void the_wait_for_a_receiver_that_does_not_answer_ends_after_the_flush_timeout() throws Exception {
+    void the_flush_timeout_limits_the_wait_for_an_unresponsive_receiver() throws Exception {
         try (SilentReceiver receiver = new SilentReceiver()) {
             assertThat(SHELL.run(receiver.variables(), "BRAID_TRACE_FLUSH_TIMEOUT=1 braid run true ::: a")).isEqualTo(new Result(0, "",
                     "braid run: 2 of 2 spans were not delivered to " + receiver.endpoint() + "/v1/traces: timed out after 1 s\n"));
@@ -324,7 +326,7 @@ class TracedCommandIT {
     }
 
     @Test
-    void a_flush_timeout_that_is_not_a_number_is_named_and_replaced_by_the_default() throws Exception {
+    void a_non_numeric_flush_timeout_is_reported_and_replaced_by_the_default() throws Exception {
         try (SilentReceiver receiver = new SilentReceiver()) {
             assertThat(SHELL.run(receiver.variables(), "BRAID_TRACE_FLUSH_TIMEOUT=soon braid run true ::: a").err())
                     .startsWith("braid run: BRAID_TRACE_FLUSH_TIMEOUT=soon: not a whole number of seconds from 1 to 999999; 5 is used instead\n")
@@ -333,7 +335,7 @@ class TracedCommandIT {
     }
 
     @Test
-    void a_second_signal_ends_the_wait_after_a_run_that_the_first_has_ended() throws Exception {
+    void a_second_signal_interrupts_the_flush_of_a_cancelled_run() throws Exception {
         try (SilentReceiver receiver = new SilentReceiver()) {
             Result result = SHELL.run(
                     receiver.variables(),
@@ -346,7 +348,7 @@ class TracedCommandIT {
     }
 
     @Test
-    void much_baggage_reaches_the_child_byte_for_byte() throws Exception {
+    void a_large_baggage_value_reaches_the_job_unchanged() throws Exception {
         String baggage = IntStream.range(0, 100).mapToObj(i -> "k" + i + "=" + "v".repeat(90) + " ; p").collect(joining(" ,"));
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             var variables = environment(receiver);
@@ -358,7 +360,7 @@ class TracedCommandIT {
     }
 
     @Test
-    void blank_variables_count_as_not_set() throws Exception {
+    void blank_variables_are_treated_as_unset() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             var variables = new HashMap<>(Map.of("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", receiver.endpoint() + "/v1/traces"));
             for (String name : List.of(
@@ -373,12 +375,12 @@ class TracedCommandIT {
 
             assertThat(receiver.spans()).hasSize(2);
             assertThat(receiver.logs()).isEmpty();
-            assertThat(Lines.of(receiver).of(1L).getEventsList()).hasSize(1);
+            assertThat(JobSpans.of(receiver).of(1L).getEventsList()).hasSize(1);
         }
     }
 
     @Test
-    void variables_for_a_services_agent_do_not_prevent_the_trace() throws Exception {
+    void settings_meant_for_a_Java_agent_do_not_disable_tracing() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             var variables = new HashMap<>(Map.of(
                     "OTEL_EXPORTER_OTLP_ENDPOINT", receiver.endpoint(),
@@ -393,20 +395,20 @@ class TracedCommandIT {
 
             Result result = SHELL.run(variables, "braid run -k sh -c 'echo $B3; exit 3' ::: a");
 
-            Span line = Lines.of(receiver).of(1L);
-            assertThat(result.out()).isEqualTo(TRACE + "-" + hex(line.getSpanId()) + "-1\n");
+            Span job = JobSpans.of(receiver).of(1L);
+            assertThat(result.out()).isEqualTo(TRACE + "-" + hex(job.getSpanId()) + "-1\n");
             assertThat(result.err()).startsWith("""
                     braid run: OTEL_CONFIG_FILE is ignored, because configuration files are not supported; set the other OTEL_ variables instead
                     braid run: OTEL_TRACES_SAMPLER=parentbased_jaeger_remote: not supported; parentbased_always_on is used instead
                     """).doesNotContain("tracing is disabled", "delivered");
             assertThat(hex(run(receiver).getParentSpanId())).isEqualTo(CALLER);
-            assertThat(line.getEventsList()).hasSize(1);
+            assertThat(job.getEventsList()).hasSize(1);
         }
     }
 
     @ParameterizedTest
     @CsvSource({"'', 2, ''", "true, 1, '2 of 2 spans were not delivered'"})
-    void exports_are_retried_unless_disabled(String isDisabled, int requests, String message) throws Exception {
+    void a_failed_export_is_retried_unless_retries_are_disabled(String isDisabled, int requests, String message) throws Exception {
         AtomicInteger received = new AtomicInteger();
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/v1/traces", exchange -> {
@@ -431,7 +433,7 @@ class TracedCommandIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"OTEL_EXPORTER_OTLP_PROTOCOL", "OTEL_EXPORTER_OTLP_TRACES_PROTOCOL"})
-    void gRPC_is_refused_by_name(String variable) throws Exception {
+    void selecting_gRPC_disables_tracing_and_reports_which_variable_to_change(String variable) throws Exception {
         Result result = SHELL.run(
                 Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:4317", variable, "grpc"), "braid run echo ::: a");
 
@@ -441,7 +443,7 @@ class TracedCommandIT {
     }
 
     @Test
-    void a_missing_receiver_is_reported_in_one_line_and_changes_nothing_else() throws Exception {
+    void an_unreachable_receiver_causes_one_warning_and_does_not_affect_the_run() throws Exception {
         String endpoint = "http://" + FreeAddresses.find(1).getFirst();
 
         Result result = SHELL.run(Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", endpoint), "seq 10 | braid run echo");
@@ -453,9 +455,9 @@ class TracedCommandIT {
     }
 
     @Test
-    void a_refusing_receiver_is_reported() throws Exception {
+    void an_HTTP_error_from_the_receiver_is_reported() throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.start(); // without handlers, so every request gets status 404
+        server.start(); // the server has no handlers, so every request gets status 404
         try {
             String endpoint = "http://127.0.0.1:" + server.getAddress().getPort();
 
@@ -493,12 +495,12 @@ class TracedCommandIT {
     }
 
     @Test
-    void other_variables_reach_the_child_unchanged() throws Exception {
+    void variables_unrelated_to_tracing_reach_the_job_unchanged() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             String od = "braid run sh -c 'printf %s \"$ODD\" | od -An -tx1; env | grep -c ^TRACE' ::: a";
 
             assertThat(SHELL.run(Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", receiver.endpoint(), "TRACESTATE", "x=y"), "export ODD=$'\\xff\\nb'; " + od))
-                    .isEqualTo(new Result(0, " ff 0a 62\n1\n", "")); // there is no trace state without a parent
+                    .isEqualTo(new Result(0, " ff 0a 62\n1\n", "")); // TRACESTATE is dropped because the caller set no TRACEPARENT
         }
     }
 
@@ -514,16 +516,16 @@ class TracedCommandIT {
         return runs.getFirst();
     }
 
-    /** The spans of lines by line number. */
-    private record Lines(Map<Long, Span> all) {
+    /** The job spans, keyed by job number. */
+    private record JobSpans(Map<Long, Span> all) {
 
-        static Lines of(OtlpReceiver receiver) {
-            return new Lines(receiver.spans("braid run task").stream()
+        static JobSpans of(OtlpReceiver receiver) {
+            return new JobSpans(receiver.spans("braid run task").stream()
                     .collect(toMap(span -> (Long) Objects.requireNonNull(attributes(span).get("braid.line.number")), span -> span)));
         }
 
         Span of(long number) {
-            return Objects.requireNonNull(all.get(number), () -> "line " + number);
+            return Objects.requireNonNull(all.get(number), () -> "job " + number);
         }
     }
 

@@ -8,22 +8,22 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Commands and outputs are shortened in traces, so that thousands of spans fit into memory. */
+/** Tests that traces truncate commands and outputs, so that thousands of spans fit in memory. */
 class TruncationTest {
 
     @Test
-    void the_failure_of_a_batch_names_its_lines() {
+    void the_failure_message_of_a_batch_includes_its_line_range() {
         assertThat(CommandFailure.ofLine(2, new Failure("3", "exit status 3", "", List.of(), Optional.of("lines 3-4"))))
                 .hasMessage("lines 3-4: exit status 3");
     }
 
     @Test
-    void a_short_command_is_recorded_whole() {
+    void a_short_command_is_recorded_in_full() {
         assertThat(OtlpTrace.truncate(List.of("sh", "-c", "", "x".repeat(900)))).isEqualTo(List.of("sh", "-c", "", "x".repeat(900)));
     }
 
     @Test
-    void a_long_command_keeps_its_beginning() {
+    void only_the_start_of_a_long_command_is_kept() {
         assertThat(OtlpTrace.truncate(List.of("sh", "x".repeat(2_000), "y"))).isEqualTo(List.of("sh", "x".repeat(998) + "…"));
         assertThat(OtlpTrace.truncate(Collections.nCopies(5_000, ""))).hasSize(1_001).last().isEqualTo("…");
     }
@@ -38,7 +38,7 @@ class TruncationTest {
     }
 
     @Test
-    void long_output_keeps_its_end() {
+    void only_the_end_of_a_long_output_is_kept() {
         CommandFailure failure = CommandFailure.ofLine(4, new Failure("3", "exit status 3", "", List.of("x".repeat(3_000), "no such host")));
 
         assertThat(failure).hasMessageStartingWith("line 4: exit status 3\n…xxx").hasMessageEndingWith("\nno such host").hasNoSuppressedExceptions();

@@ -24,7 +24,7 @@ class JobSlotsTest {
         assertThat(slots.tryAcquire(NO_RESERVATION, ZERO)).isFalse();
     }
 
-    @Test void an_expired_reservation_frees_its_slot_and_its_job_does_not_wait_for_another() throws InterruptedException {
+    @Test void an_expired_reservation_frees_its_slot_and_the_late_job_is_declined_without_waiting() throws InterruptedException {
         var slots = new JobSlots(1, expiries::add);
         assertThat(slots.tryReserve(7, ZERO)).isTrue();
 
@@ -34,7 +34,7 @@ class JobSlotsTest {
         assertThat(slots.tryAcquire(7, Duration.ofDays(1))).isFalse();
     }
 
-    @Test void a_repeated_reservation_holds_one_slot() throws InterruptedException {
+    @Test void reserving_twice_for_the_same_job_takes_only_one_slot() throws InterruptedException {
         var slots = new JobSlots(2, expiries::add);
 
         assertThat(slots.tryReserve(7, ZERO)).isTrue();

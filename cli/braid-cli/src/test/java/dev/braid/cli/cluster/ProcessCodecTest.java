@@ -34,11 +34,11 @@ class ProcessCodecTest {
 
     @ParameterizedTest(name = "{index}")
     @MethodSource("requests")
-    void a_request_arrives_unchanged(ProcessRequest request) {
+    void a_request_survives_a_round_trip(ProcessRequest request) {
         assertThat(ProcessCodec.readRequest(ProcessCodec.write(request))).isEqualTo(request);
     }
 
-    @Test void a_request_only_extends_that_of_older_builds() {
+    @Test void the_request_format_only_appends_fields_to_the_older_format() {
         byte[] older = HexFormat.of().parseHex("00000001" + "000000026c73" + "00000001" + "0000000141" + "0000000162"
                 + "0000000000000005" + "00000000");
 
@@ -50,7 +50,7 @@ class ProcessCodecTest {
         assertThat(ProcessCodec.write(request)).startsWith(older);
     }
 
-    @Test void a_failed_start_at_an_older_member_is_not_a_shortage() {
+    @Test void a_start_failure_from_an_older_member_is_not_read_as_a_resource_shortage() {
         byte[] older = {0, 0, 0, 2, 0, 0, 0, 126, 0, 0, 0, 1, 'x'};
 
         assertThat(ProcessCodec.readReply(older)).isEqualTo(new ProcessReply.NotStarted(126, "x", false));
@@ -71,7 +71,7 @@ class ProcessCodecTest {
 
     @ParameterizedTest(name = "{index}")
     @MethodSource("replies")
-    void a_reply_arrives_unchanged(ProcessReply reply) {
+    void a_reply_survives_a_round_trip(ProcessReply reply) {
         assertThat(ProcessCodec.readReply(ProcessCodec.write(reply))).isEqualTo(reply);
     }
 }

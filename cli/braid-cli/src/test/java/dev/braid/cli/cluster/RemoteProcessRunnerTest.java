@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs real processes at a member in this JVM, which has one slot and cannot store large outputs. */
+/** Runs real processes on a member inside this JVM. The member has one slot and cannot store large outputs. */
 class RemoteProcessRunnerTest {
 
     private static final String MEMBER = "host:1";
@@ -63,7 +63,7 @@ class RemoteProcessRunnerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"false", "no-such-program", "seq 1000000"})
-    void a_failed_job_is_an_exception_except_for_older_callers(String command) throws Exception {
+    void a_job_failure_is_thrown_to_current_callers_but_returned_to_older_callers(String command) throws Exception {
         List<Bytes> words = words(command.split(" "));
         byte[] older = ProcessCodec.write(new ProcessRequest(words, Map.of(), GRACE, Optional.empty(), Failures.RETURNED, Duration.ZERO));
         byte[] current = ProcessCodec.write(new ProcessRequest(words, Map.of(), GRACE, Optional.empty(), Failures.THROWN, Duration.ZERO));
@@ -74,7 +74,7 @@ class RemoteProcessRunnerTest {
                 .isInstanceOfSatisfying(JobFailedException.class, thrown -> assertThat(thrown.reply()).hasSameClassAs(returned));
     }
 
-    @Test void a_full_member_declines_a_job_with_a_cancellation() throws Exception {
+    @Test void a_full_member_declines_a_job_with_CancellationException() throws Exception {
         Job holder = holdSlot();
         byte[] request =
                 ProcessCodec.write(new ProcessRequest(words("true"), Map.of(), GRACE, Optional.empty(), Failures.THROWN, Duration.ZERO));
@@ -85,14 +85,14 @@ class RemoteProcessRunnerTest {
         holder.end.get();
     }
 
-    @Test void a_program_that_cannot_start_has_a_member() {
+    @Test void the_member_is_reported_when_a_program_cannot_start() {
         Job job = new Job(Optional.empty(), "no-such-program").start();
 
         assertThatThrownBy(job.end::get).cause().isInstanceOf(SpawnException.class).hasMessageEndingWith("command not found");
         assertThat(job.member).isEqualTo(MEMBER);
     }
 
-    @Test void a_shortage_at_a_member_is_a_shortage_for_the_caller() {
+    @Test void a_resource_shortage_on_a_member_propagates_to_the_caller() {
         Job job = new Job(Optional.empty(), "true");
         cluster.failure = Optional.of(new JobFailedException("no room", new ProcessReply.NotStarted(126, "no room", true)));
 
@@ -100,7 +100,7 @@ class RemoteProcessRunnerTest {
                 .isInstanceOfSatisfying(SpawnException.class, thrown -> assertThat(thrown.isShortage()).isTrue());
     }
 
-    @Test void a_job_whose_output_cannot_be_stored_has_a_member() {
+    @Test void the_member_is_reported_when_output_cannot_be_stored() {
         Job job = new Job(Optional.empty(), "seq", "1000000").start();
 
         assertThatThrownBy(job.end::get).cause().isInstanceOf(IOException.class).hasMessageNotContaining(MEMBER);
@@ -140,7 +140,7 @@ class RemoteProcessRunnerTest {
         assertThatThrownBy(job.start().end::get).cause().isInstanceOf(IOException.class).hasMessage(expected);
     }
 
-    @Test void the_timeout_does_not_run_while_a_job_waits_for_a_slot() throws Exception {
+    @Test void waiting_for_a_slot_does_not_count_toward_the_timeout() throws Exception {
         Job holder = holdSlot();
         Job waiter = new Job(Optional.of(Duration.ofMillis(1)), "sleep", "600").start();
 
@@ -153,7 +153,7 @@ class RemoteProcessRunnerTest {
         holder.end.get();
     }
 
-    @Test void a_cancelled_job_keeps_its_output_and_has_not_timed_out() throws Exception {
+    @Test void a_cancelled_job_keeps_its_output_and_is_not_reported_as_timed_out() throws Exception {
         Job job = holdSlot();
 
         job.cancel();
@@ -176,7 +176,7 @@ class RemoteProcessRunnerTest {
         assertThat(job.out.toString(StandardCharsets.UTF_8)).isEqualTo("why\n");
     }
 
-    @Test void jobs_that_have_waited_for_another_run_keep_their_rate() throws Exception {
+    @Test void jobs_still_obey_the_rate_limit_after_waiting_for_a_busy_member() throws Exception {
         Job holder = holdSlot();
         var clock = new SkippingClock();
         List<Job> jobs = startDailyJobsOnFullMember(4, clock);
@@ -191,7 +191,7 @@ class RemoteProcessRunnerTest {
         holder.end.get();
     }
 
-    @Test void a_full_member_costs_no_token_and_the_wait_for_a_token_can_be_interrupted() throws Exception {
+    @Test void a_declined_job_uses_no_rate_limit_token_and_waiting_for_a_token_is_interruptible() throws Exception {
         Job holder = holdSlot();
         Job first = startDailyJobsOnFullMember(1, new StartPacer.Clock() {}).getFirst();
 
@@ -209,7 +209,7 @@ class RemoteProcessRunnerTest {
         holder.end.get();
     }
 
-    /** Starts jobs under a rate of one per day, and returns when the member has declined each of them. */
+    /** Starts jobs with a rate limit of one per day, and returns when the member has declined each of them. */
     private List<Job> startDailyJobsOnFullMember(int count, StartPacer.Clock clock) throws InterruptedException {
         pacer = Optional.of(new StartPacer(Rate.of(1, Duration.ofDays(1)), Duration.ofDays(1), clock));
         List<Job> jobs = Stream.generate(() -> new Job(Optional.empty(), "true")).limit(count).toList();
@@ -284,15 +284,15 @@ class RemoteProcessRunnerTest {
 
     private static final class OneMember implements Cluster {
 
-        /** Set by the test; sees each response before the caller does. */
+        /** A hook that the test sets to see each response before the caller does. */
         volatile Consumer<byte[]> onResponse = _ -> {};
 
-        /** A test may set it before it starts a job, to make the job's call fail. */
+        /** A test can set this exception before starting a job, to make the remote call fail. */
         Optional<RuntimeException> failure = Optional.empty();
 
         private final TaskServer server = new TaskServer(1, OneMember.class.getClassLoader(), null);
 
-        /** A test may replace it before it starts a job. */
+        /** A test can replace this engine before starting a job. */
         Engine engine = new Engine() {
             @Override
             protected List<String> members() {

@@ -3,7 +3,7 @@ package dev.braid.cli.cluster;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A clock that skips to the end of each timed wait. */
+/** A fake clock whose timed waits advance the time instead of blocking. */
 final class SkippingClock implements StartPacer.Clock {
 
     /** The time since the clock was created; advanced by the test and by waiting threads. */

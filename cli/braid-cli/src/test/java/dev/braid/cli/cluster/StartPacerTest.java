@@ -19,14 +19,14 @@ class StartPacerTest {
         assertThat(List.of(nextStart(), nextStart(), nextStart())).containsExactly(60_000L, 60_980L, 61_980L);
     }
 
-    @Test void a_job_that_is_early_by_less_than_the_jitter_does_not_wait() throws Exception {
+    @Test void a_job_that_is_only_slightly_early_does_not_wait() throws Exception {
         pacer.awaitToken();
         clock.advance(ofMillis(990));
 
         assertThat(nextStart()).isEqualTo(990);
     }
 
-    @Test void the_latest_token_can_be_reused_at_once() throws Exception {
+    @Test void the_latest_token_can_be_returned_and_reused_immediately() throws Exception {
         pacer.returnToken(pacer.awaitToken());
 
         assertThat(nextStart()).isZero();
@@ -41,7 +41,7 @@ class StartPacerTest {
         assertThat(nextStart() - latestStart).isEqualTo(980);
     }
 
-    /** Takes a token, and returns the time in milliseconds. */
+    /** Waits for a token, and returns the clock's time in milliseconds. */
     private long nextStart() throws InterruptedException {
         pacer.awaitToken();
         return clock.elapsed().toMillis();

@@ -20,18 +20,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The help, the manual page and the completions. */
+/** Tests the help text, the man page and the bash completion. */
 class DocumentsTest {
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @BeforeEach
     void writeFiles() throws IOException {
-        Files.writeString(folder.resolve("braid.1"), ManualPage.text("1.0", "2026-01-31"));
-        Files.writeString(folder.resolve("completion"), BashCompletion.text());
-        Files.createDirectory(folder.resolve("inputs"));
-        Files.writeString(folder.resolve("in put.txt"), "");
+        Files.writeString(directory.resolve("braid.1"), ManualPage.text("1.0", "2026-01-31"));
+        Files.writeString(directory.resolve("completion"), BashCompletion.text());
+        Files.createDirectory(directory.resolve("inputs"));
+        Files.writeString(directory.resolve("in put.txt"), "");
     }
 
     @ParameterizedTest
@@ -62,7 +62,7 @@ class DocumentsTest {
     }
 
     @Test
-    void the_manual_page_has_no_mistakes() throws Exception {
+    void groff_renders_the_manual_page_without_warnings() throws Exception {
         assumeTrue(!bash("type -P groff").isEmpty(), "groff is not installed");
 
         assertThat(bash("groff -man -Tascii -ww braid.1 2>&1 >/dev/null")).isEmpty();
@@ -71,7 +71,7 @@ class DocumentsTest {
     }
 
     @Test
-    void characters_that_are_commands_of_the_manual_stay_text() {
+    void roff_special_characters_are_escaped() {
         assertThat(ManualPage.escape(".so 'a\\b' -xé…")).isEqualTo("\\&.so \\(aqa\\eb\\(aq \\-x\\[u00E9]...");
     }
 
@@ -106,22 +106,23 @@ class DocumentsTest {
             braid run -k md5sum --re          | ''
             braid run md5sum ''               | ''
             """)
-    void bash_completes_options_their_values_and_the_command(String words, String completed) throws Exception {
+    void bash_completes_options_and_their_values_as_well_as_commands(String words, String completed) throws Exception {
         assertThat(bash("my_command() { :; }; . ./completion; COMP_WORDS=(" + words + "); COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); _braid; echo ${COMPREPLY[*]}"))
                 .isEqualTo(completed + "\n");
     }
 
     @Test
-    void bash_completes_names_of_files_after_the_command_and_options_that_take_one() throws Exception {
+    void bash_completes_file_names_for_file_options_and_command_arguments() throws Exception {
         for (String line : List.of("braid run -a in\\\\ ", "braid run md5sum in\\\\ ")) {
-            // Typed into an interactive shell: bash itself completes files, and quotes their names.
+            // Use an interactive shell, because bash itself completes and quotes the file names.
             assertThat(bash("printf '. ./completion\\nbraid() { printf \"<%%s>\" \"$@\"; }\\n" + line
                     + "\\t\\nexit\\n' | TERM=dumb HISTFILE= bash --norc --noprofile -i 2>/dev/null")).contains("<in put.txt>");
         }
     }
 
     private String bash(String script) throws IOException, InterruptedException {
-        Process bash = new ProcessBuilder("bash", "-c", script).directory(folder.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        Process bash = new ProcessBuilder("bash", "-c", script).directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         String out = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         bash.waitFor();
         return out;

@@ -30,7 +30,7 @@ class ZshCompletionTest {
             zpty -d shell
             """;
 
-    /** The text before | is typed, and zsh adds the rest. */
+    /** The test types the text before the |, and expects zsh to complete the rest. */
     private static final List<String> LINES = List.of(
             "ru|n",
             "run --tags|tring",
@@ -50,7 +50,7 @@ class ZshCompletionTest {
             "members --n|o-secret");
 
     @Test
-    void zsh_completes_options_their_values_and_the_command(@TempDir Path directory) throws Exception {
+    void zsh_completes_options_and_their_values_as_well_as_commands(@TempDir Path directory) throws Exception {
         assumeTrue(new ProcessBuilder("sh", "-c", "command -v zsh").start().waitFor() == 0, "zsh is not installed");
         Files.writeString(directory.resolve("_braid"), ZshCompletion.text());
         Files.write(directory.resolve("typed"), LINES.stream().map(line -> line.substring(0, line.indexOf('|'))).toList());

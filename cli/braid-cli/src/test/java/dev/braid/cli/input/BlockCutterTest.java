@@ -18,7 +18,7 @@ class BlockCutterTest {
             new RecordBoundary("\n\n", ""), new RecordBoundary("", ">>"), new RecordBoundary("a\n", "a"), new RecordBoundary("", ""));
 
     @Test
-    void the_cuts_do_not_depend_on_how_the_input_arrives() throws IOException {
+    void block_boundaries_do_not_depend_on_read_sizes() throws IOException {
         var random = new Random(1);
         for (int round = 0; round < 20_000; round++) {
             var text = new StringBuilder();

@@ -18,21 +18,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tables as spreadsheets write them. */
+/** Tests reading CSV in the formats that spreadsheets export. */
 class CsvTest {
 
     private static final String EXCEL = "\"Name\";\"Preis\"\r\n\"Müller; Söhne\";\"1,5\"\r\n\"Sagt \"\"ja\"\"\";\"2\"\r\n";
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "from an old Mac", "UTF-16", "with a mark", "with a separator line", "without a last line end",
+    @ValueSource(strings = {"UTF-8", "from an old Mac", "UTF-16", "with a BOM", "with a separator line", "without a final newline",
         "with empty rows", "with blanks after separators"})
-    void a_table_reads_the_same_however_it_was_saved(String form) {
+    void every_export_format_yields_the_same_table(String form) {
         byte[] file = switch (form) {
             case "from an old Mac" -> EXCEL.replace("\r\n", "\r").getBytes(StandardCharsets.UTF_8);
             case "UTF-16" -> EXCEL.getBytes(StandardCharsets.UTF_16);
-            case "with a mark" -> ("\ufeff" + EXCEL).getBytes(StandardCharsets.UTF_8);
+            case "with a BOM" -> ("\ufeff" + EXCEL).getBytes(StandardCharsets.UTF_8);
             case "with a separator line" -> ("sep=;\r\n" + EXCEL).getBytes(StandardCharsets.UTF_8);
-            case "without a last line end" -> EXCEL.stripTrailing().getBytes(StandardCharsets.UTF_8);
+            case "without a final newline" -> EXCEL.stripTrailing().getBytes(StandardCharsets.UTF_8);
             case "with empty rows" -> EXCEL.replace("\r\n", "\r\n;\r\n  \r\n\"\";\"\"\r\n").concat(";").getBytes(StandardCharsets.UTF_8);
             case "with blanks after separators" -> EXCEL.replace("\";\"", "\"; \"").getBytes(StandardCharsets.UTF_8);
             default -> EXCEL.getBytes(Charset.forName(form));
@@ -52,12 +52,12 @@ class CsvTest {
         "a,b          ~ ,", "a;b          ~ ;", "a|b          ~ |", "$1,5;x\n2,5;y,z\n$ ~ ;", "\"a;b\",c    ~ ,", "$a;b;c\n1,5;2;3\n$ ~ ;",
         "$a;b,c\n1;2\n$ ~ ;"
     })
-    void the_separator_is_found_out_where_it_is_clear(String text, char separator) {
+    void an_unambiguous_separator_is_detected(String text, char separator) {
         assertThat(CsvDetector.detect(text, Header.NONE)).contains(new CsvSyntax(separator));
     }
 
     @Test
-    void an_unclear_separator_is_an_error_before_any_line_runs() {
+    void an_ambiguous_separator_is_an_error_before_any_job_runs() {
         assertThat(CsvDetector.detect("Liste, Stand 2020\nname;price\nx;1,5\n", Header.NONE)).isEmpty();
         assertThatThrownBy(() -> read("1,5;2,5\n3,5;4,5\n".getBytes(StandardCharsets.UTF_8), Optional.empty()))
                 .isInstanceOf(InputException.class)
@@ -65,13 +65,13 @@ class CsvTest {
     }
 
     @Test
-    void a_quote_without_an_end_is_an_error_that_names_its_line() {
+    void an_unterminated_quote_is_reported_with_its_line_number() {
         assertThatThrownBy(() -> read("a,b\n\"c\n\",d\n\"e,f\ng,h\n".getBytes(StandardCharsets.UTF_8), Optional.empty()))
                 .isInstanceOf(InputException.class).hasMessageContaining("unterminated quote on line 4");
     }
 
     @Test
-    void every_table_is_read_as_it_was_written() {
+    void random_tables_survive_a_round_trip() {
         var random = new Random(53);
         for (int round = 0; round < 300; round++) {
             List<List<String>> table = new ArrayList<>();
@@ -97,11 +97,11 @@ class CsvTest {
         InputStream slow = new ByteArrayInputStream(file) {
             @Override
             public synchronized int read(byte[] bytes, int from, int length) {
-                return super.read(bytes, from, Math.min(length, 3)); // records are cut anywhere
+                return super.read(bytes, from, Math.min(length, 3)); // short reads split the records at arbitrary points
             }
         };
         new Input(new LineFormat.Table(syntax).read(slow, Header.NONE, _ -> {}))
-                .forEachRemaining(line -> records.add(line.arguments().stream().map(Bytes::text).toList()));
+                .forEachRemaining(job -> records.add(job.arguments().stream().map(Bytes::text).toList()));
         return records;
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Line ends and column separators are detected with little lookahead. */
+/** Tests that line endings and column separators are detected without reading far ahead. */
 class FormatDetectionTest {
 
     private static final LineFormat LIST = new LineFormat.Whole(Separator.NEWLINE_OR_CR);
@@ -37,14 +37,14 @@ class FormatDetectionTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void CR_is_detected_after_decoding(String charset) {
-        byte[] text = "\ufeff上\r\ufeff不\r".getBytes(Charset.forName(charset)); // in UTF-16, these contain LF and CR bytes
+        byte[] text = "\ufeff上\r\ufeff不\r".getBytes(Charset.forName(charset)); // in UTF-16, these characters contain LF and CR bytes
 
         assertThat(rows(LIST, new ByteArrayInputStream(text))).containsExactly("上", "不");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1_000, 65_536})
-    void CR_ends_lines_once_the_text_before_an_LF_is_too_long_to_run(int readSize) {
+    void CR_becomes_a_line_ending_if_the_first_2_MB_contain_no_LF(int readSize) {
         String longest = ("x".repeat(1_023) + "\r").repeat(2_048);
 
         assertThat(rows(LIST, stream(longest + "\n", readSize))).hasSize(1);
@@ -63,12 +63,12 @@ class FormatDetectionTest {
     }
 
     @Test
-    void errors_in_a_table_count_CR_line_ends() {
+    void line_numbers_in_CSV_errors_account_for_CR_line_endings() {
         assertThatThrownBy(() -> rows(TABLE, stream("a,b\rc,d\r\"e", 1))).hasMessageContaining("unterminated quote on line 3");
     }
 
     @Test
-    void a_delimiter_above_127_ends_lines() {
+    void a_non_ASCII_byte_can_be_the_delimiter() {
         var format = new LineFormat.Whole(new Separator((byte) 0xef, Separator.Mode.BINARY));
 
         assertThat(rows(format, stream("aïbï", 1))).containsExactly("a", "b");
@@ -86,7 +86,7 @@ class FormatDetectionTest {
     private static List<String> rows(LineFormat format, InputStream in) {
         List<String> rows = new ArrayList<>();
         try (var input = new Input(format.read(in, Header.NONE, _ -> {}))) {
-            input.forEachRemaining(line -> rows.add(line.arguments().stream().map(Bytes::text).collect(Collectors.joining(" "))));
+            input.forEachRemaining(job -> rows.add(job.arguments().stream().map(Bytes::text).collect(Collectors.joining(" "))));
         }
         return rows;
     }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Sources that combine, pair and split lines. */
+/** Tests the job sources that combine, pair and split input lines. */
 class JobSourcesTest {
 
     private final List<String> warnings = new ArrayList<>();
@@ -28,17 +28,20 @@ class JobSourcesTest {
     }
 
     @Test
-    void paired_lines_stay_together_to_the_end_of_the_shorter_list() {
+    void pairing_matches_lines_by_position_and_stops_at_the_end_of_the_shorter_list() {
         assertThat(shown(new PairedSource(text("a\n\nc\n\n"), text("1\n\n3\n4\n5\n")))).containsExactly("1 a 1", "3 c 3");
         assertThat(shown(new PairedSource(text("a\nb\n"), text("1\n\n\n")))).containsExactly("1 a 1");
     }
 
     @Test
-    void no_pair_is_lost_if_one_list_is_read_while_the_counts_are_compared() {
+    void no_pair_is_lost_if_a_list_finishes_loading_while_the_lengths_are_compared() {
         assertThat(shown(new PairedSource(new LateSource(true, "a"), new LateSource(false, "1")))).containsExactly("1 a 1");
     }
 
-    /** A list that is counted only when a line is taken, or optionally at the moment when it is asked whether its count is final. */
+    /**
+     * Simulates a list that is still loading. Its job count is 0 until the first call to {@code next}, or to {@code isCountFinal} if
+     * {@code finishesWhenAsked} is set.
+     */
     private static final class LateSource extends DerivedSource {
 
         private final boolean finishesWhenAsked;
@@ -68,7 +71,7 @@ class JobSourcesTest {
     }
 
     @Test
-    void an_empty_line_with_a_non_empty_partner_is_an_error() {
+    void pairing_an_empty_line_with_a_non_empty_line_is_an_error() {
         Input input = new Input(new PairedSource(text("a\n\nc\n"), text("1\n2\n3\n")));
 
         assertThat(input.next().content().latin1()).isEqualTo("a 1");
@@ -91,23 +94,23 @@ class JobSourcesTest {
     }
 
     @Test
-    void linked_lists_begin_again_until_the_longest_ends() {
+    void linked_inputs_wrap_around_until_the_longest_is_exhausted() {
         assertThat(shown(new LinkedSource(List.of(text("a\nb\n"), list("1", "2", "3", "4", "5"), list("x")))))
                 .containsExactly("1 a 1 x", "2 b 2 x", "3 a 3 x", "4 b 4 x", "5 a 5 x");
         assertThat(shown(new LinkedSource(List.of(text("a\nb\n"), list())))).isEmpty();
     }
 
     @Test
-    void the_first_line_can_have_the_names_of_the_columns() {
+    void a_header_line_provides_the_column_names() {
         var format = new LineFormat.Columns(Separator.NEWLINE, Pattern.compile(","));
-        List<Job> lines = all(new HeaderSource(format.read(stream("name,price\na,1\nb,2\n"), Header.NONE, warnings::add)));
+        List<Job> jobs = all(new HeaderSource(format.read(stream("name,price\na,1\nb,2\n"), Header.NONE, warnings::add)));
 
-        assertThat(lines).extracting(Job::number).containsExactly(1L, 2L);
-        assertThat(lines).extracting(Job::columnNames).containsOnly(List.of(Bytes.of("name"), Bytes.of("price")));
+        assertThat(jobs).extracting(Job::number).containsExactly(1L, 2L);
+        assertThat(jobs).extracting(Job::columnNames).containsOnly(List.of(Bytes.of("name"), Bytes.of("price")));
     }
 
     @Test
-    void the_number_of_lines_is_known_at_the_end() {
+    void the_job_count_is_final_once_the_input_is_exhausted() {
         for (JobSource source : List.of(
                 new CrossProductSource(text("a\nb\n"), text("1\n\n2\n3\n")), new PairedSource(text("a\n\nc\n"), list("1")))) {
             Input input = new Input(source);
@@ -120,11 +123,11 @@ class JobSourcesTest {
     }
 
     @Test
-    void lines_done_by_an_earlier_run_are_skipped() {
+    void jobs_completed_by_an_earlier_run_are_skipped() {
         BitSet done = new BitSet();
         done.set(1, 3);
         done.set(4);
-        Input input = new Input(list("a", "b", "c", "d", "e"), line -> done.get((int) line.number()));
+        Input input = new Input(list("a", "b", "c", "d", "e"), job -> done.get((int) job.number()));
 
         assertThat(input.next().number()).isEqualTo(3);
         assertThat(input.next().number()).isEqualTo(5);
@@ -147,16 +150,16 @@ class JobSourcesTest {
 
     private List<List<String>> columns(LineFormat format, String text) {
         return all(format.read(stream(text), Header.NONE, warnings::add)).stream()
-                .map(line -> line.arguments().stream().map(Bytes::latin1).toList()).toList();
+                .map(job -> job.arguments().stream().map(Bytes::latin1).toList()).toList();
     }
 
     private static List<Job> all(JobSource source) {
-        List<Job> lines = new ArrayList<>();
-        new Input(source).forEachRemaining(lines::add);
-        return lines;
+        List<Job> jobs = new ArrayList<>();
+        new Input(source).forEachRemaining(jobs::add);
+        return jobs;
     }
 
     private static List<String> shown(JobSource source) {
-        return all(source).stream().map(line -> line.number() + " " + line.content()).toList();
+        return all(source).stream().map(job -> job.number() + " " + job.content()).toList();
     }
 }

@@ -18,7 +18,7 @@ class PagePoolTest {
     private Path root = Path.of("");
 
     @Test
-    void blocks_take_a_third_of_what_the_container_has_left() throws IOException {
+    void blocks_use_a_third_of_the_spare_memory_in_a_container() throws IOException {
         MockContainer container = MockContainer.create(root, 160 << 20, "ext4");
         var pool = new PagePool(container.memoryLimits(), Bytes.of(root.toString()));
         int used = 0;

@@ -25,12 +25,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Reading lines from a stream: whole lines, early counts, and no wait after closing. */
+/** Tests how a stream is split into lines, counted in advance, and closed. */
 class StreamSourceTest {
 
     @ParameterizedTest
     @CsvSource({"'',''", "a,1a", "'a\n',1a", "'a\nb',1a 2b", "'a\nb\n',1a 2b", "'\n',''", "'\n\n',''", "'a\n\nb',1a 3b", "'a\n\n',1a", "'\n\na',3a"})
-    void empty_lines_are_skipped_and_not_numbered(String text, String expected) {
+    void empty_lines_are_skipped_without_renumbering_later_lines(String text, String expected) {
         try (Input input = of(text)) {
             List<Job> read = all(input);
 
@@ -43,7 +43,7 @@ class StreamSourceTest {
 
     @ParameterizedTest
     @CsvSource({"'',''", "a,1a", "'a\0',1a", "'a\0b',1a 2b", "'\0',1", "'a\0\0b\0',1a 2 3b", "'a\r\n\0',1a\\r\\n"})
-    void lines_ending_in_NUL_are_unchanged(String text, String expected) {
+    void NUL_terminated_lines_are_passed_on_unchanged(String text, String expected) {
         try (Input input = of(text, Separator.NUL)) {
             List<Job> read = all(input);
 
@@ -53,34 +53,34 @@ class StreamSourceTest {
         }
     }
 
-    /** An encoding with its line ends. */
+    /** A combination of charset, byte order mark and line ending. */
     enum Encoding {
         CLEAN,
-        WITH_MARK {
+        WITH_BOM {
             @Override
             byte[] bytes(String text) {
                 return super.bytes("\ufeff" + text);
             }
         },
-        WITH_A_MARK_IN_EACH_LINE {
+        WITH_BOM_ON_EACH_LINE {
             @Override
             byte[] bytes(String text) {
                 return super.bytes("\ufeff" + text.replace("\n", "\n\ufeff"));
             }
         },
-        BY_WINDOWS {
+        WINDOWS {
             @Override
             byte[] bytes(String text) {
                 return super.bytes(text.replace("\n", "\r\n"));
             }
         },
-        BY_NOTEPAD {
+        NOTEPAD {
             @Override
             byte[] bytes(String text) {
                 return ("\ufeff" + text.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_16LE);
             }
         },
-        IN_UTF_16_BE {
+        UTF_16_BE {
             @Override
             byte[] bytes(String text) {
                 return ("\ufeff" + text).getBytes(StandardCharsets.UTF_16BE);
@@ -94,13 +94,13 @@ class StreamSourceTest {
 
     @ParameterizedTest
     @EnumSource
-    void encodings_and_line_ends_do_not_change_the_lines(Encoding encoding) {
+    void all_encodings_and_line_endings_yield_the_same_lines(Encoding encoding) {
         List<String> lines = List.of("reports", "my photos", "b\u00fccher\rx", "\ud834\udd1e", "", "x".repeat(100_000) + "\u20ac", "last");
         for (String end : List.of("", "\n", "\n\n")) {
             byte[] bytes = encoding.bytes(String.join("\n", lines) + end);
             for (int seed = 0; seed < 5; seed++) {
                 try (Input input = new Input(new StreamSource(inPieces(bytes, new Random(seed)), Separator.NEWLINE))) {
-                    assertThat(all(input)).extracting(line -> line.content().text()).as("%s, seed %s", encoding, seed)
+                    assertThat(all(input)).extracting(job -> job.content().text()).as("%s, seed %s", encoding, seed)
                             .isEqualTo(lines.stream().filter(line -> !line.isEmpty()).toList());
                     assertThat(input.emptyLineCount()).isEqualTo(end.length() == 2 ? 2 : 1);
                 }
@@ -110,11 +110,11 @@ class StreamSourceTest {
 
     @Test
     void only_one_carriage_return_is_removed_from_the_end_of_a_line() {
-        assertThat(all(of("a\r\r\n\rb\r\nc\r"))).extracting(line -> line.content().latin1()).containsExactly("a\r", "\rb", "c");
+        assertThat(all(of("a\r\r\n\rb\r\nc\r"))).extracting(job -> job.content().latin1()).containsExactly("a\r", "\rb", "c");
     }
 
     @RepeatedTest(50)
-    void lines_are_whole_across_reads(RepetitionInfo repetition) {
+    void lines_that_span_several_reads_are_reassembled(RepetitionInfo repetition) {
         Random random = new Random(repetition.getCurrentRepetition());
         List<String> expected = new ArrayList<>();
         for (int i = random.nextInt(200); i >= 0; i--) {
@@ -123,7 +123,7 @@ class StreamSourceTest {
         byte[] bytes = (String.join("\n", expected) + "\n").getBytes(StandardCharsets.UTF_8);
 
         try (Input input = new Input(new StreamSource(inPieces(bytes, random), Separator.NEWLINE))) {
-            assertThat(all(input)).extracting(line -> line.content().text()).isEqualTo(expected);
+            assertThat(all(input)).extracting(job -> job.content().text()).isEqualTo(expected);
             assertThat(input.jobCount()).isEqualTo(expected.size());
         }
     }
@@ -162,13 +162,13 @@ class StreamSourceTest {
         input.close();
 
         List<String> left = new ArrayList<>();
-        input.drain(line -> left.add(line.content().text()));
+        input.drain(job -> left.add(job.content().text()));
         assertThat(left).containsExactly("b");
         never.countDown();
     }
 
     @Test
-    void a_line_announced_by_hasNext_is_returned_after_closing() {
+    void next_still_returns_a_job_if_the_input_is_closed_after_hasNext() {
         for (Input input : List.of(of("a\nb\n"), new Input(ListSource.of(List.of(Bytes.of("a"), Bytes.of("b")))))) {
             assertThat(input.hasNext()).isTrue();
             input.close();
@@ -178,16 +178,16 @@ class StreamSourceTest {
     }
 
     @Test
-    void the_number_of_lines_is_known_before_they_are_taken() throws InterruptedException {
+    void jobs_are_counted_before_they_are_consumed() throws InterruptedException {
         try (Input input = of("x\n".repeat(1_000_000))) {
-            awaitWhole(input);
+            awaitFinalCount(input);
 
             assertThat(input.jobCount()).isEqualTo(1_000_000);
         }
     }
 
     @Test
-    void P8_reading_ahead_is_limited_to_some_megabytes() throws Exception {
+    void P8_reading_ahead_is_limited_to_a_few_megabytes() throws Exception {
         CountDownLatch enough = new CountDownLatch(9 << 20);
         CompletableFuture<Thread> reader = new CompletableFuture<>();
         InputStream endless = new InputStream() {
@@ -221,8 +221,8 @@ class StreamSourceTest {
         try (var writer = new PipedOutputStream();
                 var never = new PipedInputStream(writer)) {
             Input input = new Input(new StreamSource(never, Separator.NEWLINE));
-            List<Boolean> answers = new ArrayList<>();
-            Thread taker = Thread.ofVirtual().start(() -> answers.add(input.hasNext()));
+            List<Boolean> results = new ArrayList<>();
+            Thread taker = Thread.ofVirtual().start(() -> results.add(input.hasNext()));
             while (taker.getState() != Thread.State.WAITING) {
                 Thread.onSpinWait();
             }
@@ -230,14 +230,14 @@ class StreamSourceTest {
             input.close();
 
             taker.join();
-            assertThat(answers).containsExactly(false);
+            assertThat(results).containsExactly(false);
         }
     }
 
     @Test
     void lines_already_read_are_available_after_closing() throws InterruptedException {
         Input input = of("a\nb\nc\nd");
-        awaitWhole(input);
+        awaitFinalCount(input);
         input.next();
         assertThat(input.hasNext()).isTrue();
 
@@ -245,12 +245,12 @@ class StreamSourceTest {
 
         assertThat(input.hasNext()).isFalse();
         List<String> left = new ArrayList<>();
-        input.drain(line -> left.add(line.number() + line.content().text()));
+        input.drain(job -> left.add(job.number() + job.content().text()));
         assertThat(left).containsExactly("2b", "3c", "4d");
     }
 
     @Test
-    void a_read_failure_names_the_last_line() {
+    void a_read_failure_reports_the_number_of_the_last_line_read() {
         InputStream failing = new InputStream() {
             private boolean begun;
 
@@ -278,24 +278,24 @@ class StreamSourceTest {
     }
 
     @Test
-    void UTF_16_without_a_mark_is_not_mistaken_for_lines_ending_in_NUL() {
+    void UTF_16_without_a_BOM_is_not_mistaken_for_NUL_terminated_lines() {
         assertThat(all(of("a\0b\0\n\0c\0d\0\n\0"))).extracting(Job::problem).first().asString()
                 .contains("convert it with iconv -f UTF-16LE").doesNotContain("use -0");
     }
 
     @Test
-    void P8_a_line_too_long_for_a_command_has_a_problem_and_keeps_only_its_beginning() {
+    void P8_a_line_too_long_for_a_command_is_truncated_and_marked_invalid() {
         try (Input input = of("a\n" + "x".repeat(5_000_000) + "\ny\0z\nb\n")) {
-            List<Job> lines = all(input);
+            List<Job> jobs = all(input);
 
-            assertThat(lines).extracting(Job::problem).satisfiesExactly(
+            assertThat(jobs).extracting(Job::problem).satisfiesExactly(
                     none -> assertThat(none).isEmpty(),
                     tooLong -> assertThat(tooLong)
                             .startsWith("the line is too long for a command line (5,000,000 bytes)").contains("use -0"),
                     nul -> assertThat(nul).startsWith("the line contains a NUL byte, which is not allowed in an argument"),
                     none -> assertThat(none).isEmpty());
-            assertThat(lines.get(1).content().latin1()).matches("x{1000}");
-            assertThat(lines.get(3).number()).isEqualTo(4);
+            assertThat(jobs.get(1).content().latin1()).matches("x{1000}");
+            assertThat(jobs.get(3).number()).isEqualTo(4);
         }
     }
 
@@ -307,17 +307,17 @@ class StreamSourceTest {
         return new Input(new StreamSource(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), separator));
     }
 
-    private static String shown(List<Job> lines) {
-        return String.join(" ", lines.stream().map(line -> line.number() + line.content().toString()).toList());
+    private static String shown(List<Job> jobs) {
+        return String.join(" ", jobs.stream().map(job -> job.number() + job.content().toString()).toList());
     }
 
     private static List<Job> all(Input input) {
-        List<Job> lines = new ArrayList<>();
-        input.forEachRemaining(lines::add);
-        return lines;
+        List<Job> jobs = new ArrayList<>();
+        input.forEachRemaining(jobs::add);
+        return jobs;
     }
 
-    private static void awaitWhole(Input input) throws InterruptedException {
+    private static void awaitFinalCount(Input input) throws InterruptedException {
         while (!input.isCountFinal()) {
             Thread.sleep(1);
         }
@@ -333,7 +333,7 @@ class StreamSourceTest {
     }
 
     @Test
-    void a_last_line_without_a_newline_is_ready_once_the_input_has_ended() {
+    void a_last_line_without_a_newline_becomes_ready_at_end_of_input() {
         var source = new StreamSource(new ByteArrayInputStream(Bytes.of("a\nb").toArray()), Separator.NEWLINE);
         assertThat(source.next()).isNotNull();
         for (int polls = 0; polls < 60_000 && !source.isCountFinal(); polls++) {

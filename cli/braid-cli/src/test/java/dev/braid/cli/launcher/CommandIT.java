@@ -24,42 +24,42 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The launcher in typical shell commands. */
+/** Tests the command end to end, by running the launcher from a shell. */
 @Tag("slow")
 class CommandIT {
 
-    /** Shell code that waits until the test's process has created the file {@code ready}. */
+    /** Shell code that waits until a job has created the file {@code ready}. */
     private static final String UNTIL_READY = until("[ -e ready ]");
 
-    /** Shell code that separates two signals, because simultaneous ones count as one. */
-    private static final String NOT_THE_SAME = " sleep 0.4;";
+    /** Shell code that pauses between two signals, because the command treats signals in quick succession as duplicates. */
+    private static final String SIGNAL_GAP = " sleep 0.4;";
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
-    private Shell shell = new Shell(folder);
+    private Shell shell = new Shell(directory);
 
-    /** A unique argument of {@code sleep}, to find processes that were left running. */
+    /** A unique {@code sleep} duration that identifies leaked processes. */
     private final String forever = "86400." + ThreadLocalRandom.current().nextInt(100_000, 1_000_000);
 
     @BeforeEach
     void setUp() {
-        shell = new Shell(folder);
+        shell = new Shell(directory);
     }
 
     @Test
-    void thousands_of_lines() throws Exception {
+    void a_run_of_2000_jobs_succeeds() throws Exception {
         assertThat(shell.run("seq 2000 | braid run -j 8 true")).isEqualTo(new Result(0, "", ""));
     }
 
     @Test
-    void P7_outputs_are_in_the_order_of_the_lines() throws Exception {
+    void P7_outputs_are_printed_in_input_order() throws Exception {
         assertThat(shell.run("seq 1 100 | braid run -j 8 -- bash -c 'sleep 0.0$(($1 * 7 % 9)); echo \"$1\"' _ {}"))
                 .isEqualTo(new Result(0, numbers(1, 100), ""));
     }
 
     @Test
-    void P2_a_failure_stops_the_rest_and_is_reported() throws Exception {
+    void P2_a_failure_cancels_the_other_jobs_and_is_reported() throws Exception {
         Result result = shell.run("seq 1 1000 | braid run -j 8 -- sh -c 'echo $1; [ $1 != 57 ] || { echo no such host >&2; exit 3; }' _ {}");
 
         assertThat(result.status()).isEqualTo(1);
@@ -69,7 +69,7 @@ class CommandIT {
         assertThat(printed).isSorted().contains(57).hasSize(Integer.parseInt(counts.group(1)) + 1);
         List<Integer> before = new ArrayList<>(IntStream.range(1, 57).boxed().toList());
         before.removeAll(printed);
-        assertThat(before).as("lines that were running or about to start in the other slots").hasSizeLessThan(8);
+        assertThat(before).as("jobs that were running or about to start in the other slots").hasSizeLessThan(8);
         assertThat(result.err())
                 .containsPattern("no such host\nbraid run: line 57 \\(\"57\"\\): exit status 3 after .*: sh -c ")
                 .containsPattern("stopped at the first failure, line 57 \\(\"57\"\\): \\d+ done, 1 failed(, \\d cancelled)?, \\d+ not started \\(.*\\)\n$");
@@ -77,7 +77,7 @@ class CommandIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"--timeout 0.5", "--task-timeout 0.5"})
-    void P1_time_outs_leave_no_process(String option) throws Exception {
+    void P1_no_process_survives_a_timeout(String option) throws Exception {
         Result result = shell.run("braid run " + option + " -j 4 -- sh -c 'sleep " + forever + " & sleep " + forever + "; :' ::: a b c d e f");
 
         assertThat(result.status()).isEqualTo(option.startsWith("--timeout") ? 124 : 1);
@@ -85,7 +85,7 @@ class CommandIT {
     }
 
     @Test
-    void a_closed_output_ends_the_run_quietly_even_if_processes_are_running() throws Exception {
+    void a_broken_pipe_stops_the_run_silently_even_while_jobs_are_running() throws Exception {
         Result result = shell.run("seq 100000 | braid run -j 4 -- sh -c 'echo $1; [ $1 = 1 ] || sleep " + forever + "' _ {} | head -1; echo ${PIPESTATUS[1]}");
 
         assertThat(result).isEqualTo(new Result(0, "1\n141\n", ""));
@@ -93,7 +93,7 @@ class CommandIT {
     }
 
     @Test
-    void empty_input_is_no_work() throws Exception {
+    void empty_input_runs_no_jobs() throws Exception {
         assertThat(shell.run("braid run false < /dev/null")).isEqualTo(new Result(0, "", ""));
     }
 
@@ -117,17 +117,17 @@ class CommandIT {
     }
 
     @Test
-    void a_working_directory_that_has_been_deleted_is_named() throws Exception {
+    void a_deleted_working_directory_is_reported() throws Exception {
         Result result = shell.run("mkdir gone; cd gone; rmdir ../gone; braid run echo ::: a");
 
         assertThat(result.status()).isEqualTo(125);
-        assertThat(result.err().lines().filter(line -> !line.startsWith("shell-init: "))).as("but for what bash itself says of it")
+        assertThat(result.err().lines().filter(line -> !line.startsWith("shell-init: "))).as("errors other than bash's own")
                 .singleElement().asString().matches("braid: the working directory has been deleted: .*/gone; "
                         + "change to an existing directory");
     }
 
     @Test
-    void a_function_that_bash_has_exported_is_called_unless_a_program_has_its_name() throws Exception {
+    void an_exported_bash_function_is_called_unless_a_program_has_the_same_name() throws Exception {
         String functions = "hello() { echo \"hello $2 $1\"; }; true() { echo not me; }; export -f hello true; ";
 
         assertThat(shell.run(functions + "braid run hello '{#}' {} ::: 'a  b' '$c'")).isEqualTo(new Result(0, "hello a  b 1\nhello $c 2\n", ""));
@@ -140,16 +140,16 @@ class CommandIT {
     }
 
     @Test
-    void open_input_does_not_delay_the_end() throws Exception {
+    void a_failed_run_exits_even_if_its_input_is_still_open() throws Exception {
         Result result = shell.run("mkfifo list; { echo a; exec sleep " + forever + "; } > list & braid run false < list; echo $?; kill $!");
 
         assertThat(result.out()).isEqualTo("1\n");
     }
 
     @Test
-    void names_of_any_kind_reach_the_command() throws Exception {
+    void file_names_with_special_characters_reach_the_job_unchanged() throws Exception {
         for (String name : new String[] {"a b", "it's", "\"q\"", "new\nline", "-n", "--help", "$(id)", "*", "ä€", "{}"}) {
-            Files.writeString(folder.resolve(name), name);
+            Files.writeString(directory.resolve(name), name);
         }
         String cat = "find . -type f -printf '%P\\0' | sort -z | ";
 
@@ -176,7 +176,7 @@ class CommandIT {
     }
 
     @Test
-    void the_limit_of_open_files_is_the_shells_and_no_higher_than_needed() throws Exception {
+    void the_open_file_limit_is_inherited_and_raised_only_when_needed() throws Exception {
         assertThat(shell.run("ulimit -Sn 1000; braid run -j 4 sh -c 'ulimit -Sn; ulimit -Hn' ::: x").out()).isEqualTo(shell.run("echo 1000; ulimit -Hn").out());
         assertThat(shell.run("ulimit -Sn 100; seq 200 | braid run -j 200 -- sh -c 'sleep 0.1; echo $1' _ {}")).isEqualTo(new Result(0, numbers(1, 200), ""));
         assertThat(shell.run("ulimit -n 100; seq 50 | braid run -j 50 echo")).isEqualTo(new Result(0, numbers(1, 50),
@@ -184,13 +184,14 @@ class CommandIT {
     }
 
     @Test
-    void little_address_space_is_enough() throws Exception {
+    void the_command_runs_in_600_MB_of_address_space() throws Exception {
         assertThat(shell.run("ulimit -v 600000; seq 200 | braid run -j 8 echo")).isEqualTo(new Result(0, numbers(1, 200), ""));
-        assertThat(shell.run("ulimit -v 600000; braid run sh -c 'echo ${MALLOC_ARENA_MAX-none}' ::: a").out()).as("what saves it is not for children").isEqualTo("none\n");
+        assertThat(shell.run("ulimit -v 600000; braid run sh -c 'echo ${MALLOC_ARENA_MAX-none}' ::: a").out())
+                .as("jobs do not inherit the launcher's malloc setting").isEqualTo("none\n");
     }
 
     @Test
-    void a_limit_that_is_too_low_for_the_JVM_is_named() throws Exception {
+    void a_ulimit_that_is_too_low_for_the_JVM_is_reported() throws Exception {
         assertThat(shell.run("ulimit -d 100000; braid run echo ::: a").err())
                 .isEqualTo("braid: ulimit -d 100000: the JVM needs more memory; raise the limit to at least 600000\n");
         assertThat(shell.run("ulimit -v 300000; braid run echo ::: a"))
@@ -199,12 +200,12 @@ class CommandIT {
         assertThat(shell.run("ulimit -n 20; braid run echo ::: a"))
                 .isEqualTo(new Result(125, "", "braid: the open file limit is too low for the JVM; "
                         + "raise it to at least 64 with ulimit -n\n"));
-        assertThat(folder).as("no log of a crash").isEmptyDirectory();
+        assertThat(directory).as("no crash log is written").isEmptyDirectory();
     }
 
     @Test
-    void a_crash_of_the_JVM_leaves_a_log_in_the_temporary_directory_and_names_it() throws Exception {
-        Path logs = Files.createDirectory(folder.resolve("my $(logs)"));
+    void a_JVM_crash_writes_a_log_to_the_temporary_directory_and_prints_its_path() throws Exception {
+        Path logs = Files.createDirectory(directory.resolve("my $(logs)"));
 
         Result result = shell.run("TMPDIR='" + logs + "' braid run sh -c 'kill -SEGV $PPID; exec sleep " + forever + "' ::: a; exit");
 
@@ -218,7 +219,7 @@ class CommandIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "--unordered", "--line-buffer", "--line-buffer --tag"})
-    void not_one_line_is_wrong_when_eight_write_at_once(String options) throws Exception {
+    void output_lines_stay_intact_when_eight_jobs_write_concurrently(String options) throws Exception {
         Result result = shell.run("braid run -j 8 " + options + " awk -v c={} 'BEGIN { for (i = 0; i < 20000; i++)"
                 + " { printf \"%s%s\", c c, c c; printf \"%s\\n\", c c c c; if (i % 100 == 0) fflush() } }' ::: a b c d e f g h"
                 + " | sort | uniq -c");
@@ -227,7 +228,7 @@ class CommandIT {
     }
 
     @Test
-    void the_parent_process_learns_of_the_signal() throws Exception {
+    void the_exit_status_identifies_the_signal_that_stopped_the_run() throws Exception {
         for (String[] signal : new String[][] {{"TERM", "143"}, {"INT", "130"}, {"HUP", "129"}}) {
             Result result = shell.run("set -m; braid run sh -c 'touch ready; sleep " + forever + "' ::: a & p=$!;" + UNTIL_READY
                     + " rm ready; kill -" + signal[0] + " $p; wait $p; echo $?");
@@ -239,7 +240,7 @@ class CommandIT {
     }
 
     @Test
-    void signals_that_were_ignored_stay_ignored() throws Exception {
+    void a_signal_that_was_ignored_at_startup_stays_ignored() throws Exception {
         Result result = shell.run("(trap '' HUP; exec braid run sh -c 'touch ready;" + until("[ -e go ]") + " echo done' ::: a) & p=$!;"
                 + UNTIL_READY + " kill -HUP $p; touch go; wait $p; echo $?");
 
@@ -247,20 +248,20 @@ class CommandIT {
     }
 
     @Test
-    void the_command_timeout_ends_it_gracefully() throws Exception {
+    void the_timeout_utility_shuts_braid_down_gracefully() throws Exception {
         Result result = shell.run("timeout 1h braid run --grace 1h sh -c 'trap \"echo peace > peace; exit\" TERM; { touch ready; exec sleep " + forever + "; } & wait' ::: a & p=$!;"
-                + UNTIL_READY + " kill -ALRM $p; wait $p"); // simulates its time-out with an alarm
+                + UNTIL_READY + " kill -ALRM $p; wait $p"); // SIGALRM makes timeout(1) expire immediately
 
         assertThat(result.status()).isEqualTo(124);
-        assertThat(folder.resolve("peace")).hasContent("peace");
+        assertThat(directory.resolve("peace")).hasContent("peace");
         assertThat(result.err()).contains("braid run: terminated: 0 done, 1 cancelled").doesNotContain("killed");
         assertThat(Shell.runs(forever)).isFalse();
     }
 
     @Test
-    void a_second_signal_kills_at_once_whatever_braid_is_waiting_for() throws Exception {
+    void a_second_signal_kills_the_jobs_even_while_braid_is_blocked_on_output() throws Exception {
         Result result = shell.run("mkfifo full; exec 8<>full; braid run -k sh -c 'trap \"touch asked\" TERM; touch ready; yes >&2 & while :; do sleep " + forever + " & wait $!; done' ::: a 2>full & p=$!;"
-                + UNTIL_READY + " kill $p;" + until("[ -e asked ]") + NOT_THE_SAME + " kill $p; wait $p; echo $?");
+                + UNTIL_READY + " kill $p;" + until("[ -e asked ]") + SIGNAL_GAP + " kill $p; wait $p; echo $?");
 
         assertThat(result).isEqualTo(new Result(0, "143\n", ""));
         assertThat(Shell.runs(forever)).isFalse();
@@ -270,7 +271,7 @@ class CommandIT {
     void a_second_signal_kills_background_processes_too() throws Exception {
         String afterItsShell = "trap \"\" TERM; until [ ! -e /proc/$$ ]; do :; done; touch ready; exec sleep " + forever;
         Result result = shell.run("braid run --grace 1h sh -c '(" + afterItsShell + ") & exit 0' ::: a 2> told & p=$!;"
-                + UNTIL_READY + " kill $p;" + until("grep -q stopping told") + NOT_THE_SAME + " kill $p; wait $p; echo $?; cat told >&2");
+                + UNTIL_READY + " kill $p;" + until("grep -q stopping told") + SIGNAL_GAP + " kill $p; wait $p; echo $?; cat told >&2");
 
         assertThat(result.out()).isEqualTo("143\n");
         assertThat(result.err()).contains("braid run: stopping: waiting for 1 job to exit");
@@ -279,7 +280,7 @@ class CommandIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"--timeout 1s --grace 1s", "--timeout 1s --grace 1s --line-buffer", "--timeout 1s --grace 1s --unordered"})
-    void P4_a_stalled_reader_does_not_delay_the_end(String options) throws Exception {
+    void P4_a_stalled_reader_does_not_keep_a_timed_out_run_from_exiting(String options) throws Exception {
         Result result = shell.run("{ braid run " + options + " -j 3 sh -c '[ $1 = 1 ] || yes; head -c 1000000 /dev/zero; sleep " + forever + "' _ ::: 1 2 3;"
                 + " echo $? >&2; touch ended; } | {" + until("[ -e ended ]") + " }");
 
@@ -288,7 +289,7 @@ class CommandIT {
     }
 
     @Test
-    void no_process_survives_the_reader_of_its_output() throws Exception {
+    void no_process_survives_a_broken_output_pipe() throws Exception {
         Result result = shell.run("braid run --line-buffer -j 8 -- sh -c 'trap \"\" PIPE; while :; do echo x; sleep 0.01; done 2>/dev/null; : " + forever
                 + "' ::: 1 2 3 4 5 6 7 8 | head -1");
 
@@ -297,35 +298,36 @@ class CommandIT {
     }
 
     @Test
-    void signals_do_not_print_a_thread_dump() throws Exception {
+    void SIGQUIT_does_not_print_a_thread_dump() throws Exception {
         Result result = shell.run("braid run sh -c 'touch ready;" + until("[ -e go ]") + " echo done' ::: a & p=$!;"
                 + UNTIL_READY + " kill -QUIT $p; sleep 0.2; touch go; wait $p; echo $?");
 
         assertThat(result).isEqualTo(new Result(0, "done\n0\n", ""));
-        assertThat(shell.run("braid run sh -c 'sh -c \"kill -QUIT \\$\\$\"; echo $?' ::: a").out()).as("in a child").isEqualTo("131\n");
+        assertThat(shell.run("braid run sh -c 'sh -c \"kill -QUIT \\$\\$\"; echo $?' ::: a").out()).as("SIGQUIT still works in a job")
+                .isEqualTo("131\n");
     }
 
     @Test
-    void non_blocking_input_is_waited_for() throws Exception {
-        Files.writeString(folder.resolve("nonblocking.pl"), "use Fcntl; fcntl(STDIN, F_SETFL, O_NONBLOCK); exec @ARGV");
+    void the_command_waits_for_data_on_non_blocking_standard_input() throws Exception {
+        Files.writeString(directory.resolve("nonblocking.pl"), "use Fcntl; fcntl(STDIN, F_SETFL, O_NONBLOCK); exec @ARGV");
 
         assertThat(shell.run("(sleep 1; echo a) | perl nonblocking.pl braid run echo")).isEqualTo(new Result(0, "a\n", ""));
     }
 
     @Test
-    void it_runs_in_an_empty_environment() throws Exception {
+    void the_command_runs_in_an_empty_environment() throws Exception {
         assertThat(shell.run("env -i PATH=/usr/bin:/bin \"$(type -P braid)\" run echo ::: a")).isEqualTo(new Result(0, "a\n", ""));
         assertThat(shell.run("TMPDIR= braid run head -c 100000 /dev/zero --verbose ::: /dev/zero | wc -c; ls").out()).matches("200\\d\\d\\d\n");
     }
 
     @Test
-    void JVM_options_in_the_environment_apply_only_to_children() throws Exception {
+    void JVM_options_in_the_environment_apply_only_to_the_jobs() throws Exception {
         assertThat(shell.run("export JAVA_TOOL_OPTIONS=-Dx=1 JDK_JAVA_OPTIONS=--no-such; braid run sh -c 'echo $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS; env | grep BRAID_KEPT || echo none' ::: a"))
                 .isEqualTo(new Result(0, "-Dx=1 --no-such\nnone\n", ""));
     }
 
     @Test
-    void a_wrong_command_line_is_explained_and_nothing_is_run() throws Exception {
+    void an_invalid_command_line_prints_an_error_and_runs_nothing() throws Exception {
         assertThat(shell.run("braid run --jbos 3 touch made ::: x")).satisfies(result -> {
             assertThat(result.status()).isEqualTo(2);
             assertThat(result.err()).startsWith("braid run: --jbos: unknown option; did you mean --jobs?");
@@ -336,19 +338,19 @@ class CommandIT {
         assertThat(shell.run("braid --version").out()).matches("braid \\d+\\.\\d+\\S* \\((commit [0-9a-f]{8,}(, changed)?, )?JDK \\d+\\S*\\)\n");
         assertThat(shell.run("braid run no-such-command ::: x").status()).isEqualTo(127);
         assertThat(shell.run("braid run /etc/passwd ::: x").status()).isEqualTo(126);
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
-    void the_build_has_made_a_start_up_cache() throws IOException {
+    void the_build_creates_a_startup_cache() throws IOException {
         try (Stream<Path> caches = Files.list(Shell.launcher().resolveSibling("cli/braid-cli/target/cache"))) {
             assertThat(caches.filter(cache -> cache.toString().endsWith(".aot"))).hasSize(1).allMatch(cache -> cache.toFile().length() > 1_000_000);
         }
     }
 
     @Test
-    void a_cut_off_start_up_cache_is_made_anew_in_silence_in_any_folder_and_locale() throws Exception {
-        // In a copy of the checkout, because other tests use the cache of this one.
+    void a_truncated_startup_cache_is_silently_rebuilt_even_under_a_non_ASCII_path() throws Exception {
+        // Work in a copy of the checkout, because other tests use the original cache.
         String copy = """
                 real=$(dirname "$(type -P braid)")
                 mkdir -p jörg/cli/braid-cli/target/cache && cp -a "$real"/{braid,pom.xml} jörg

@@ -33,13 +33,13 @@ class CompatibilityIT {
 
     private static final Path PAGE = Shell.launcher().resolveSibling("docs").resolve("migrating/xargs-and-gnu-parallel.md");
 
-    /** A line of an indented code block: a command line in which only the tool's name has to change. */
+    /** Matches a line in an indented code block. These commands work with Braid once the tool's name is replaced. */
     private static final Pattern DROP_IN = Pattern.compile("^ {4}(\\S.*)$", Pattern.MULTILINE);
 
-    /** A row with two command lines, each as code in its own cell. */
+    /** Matches a table row that contains an original command and its Braid equivalent. */
     private static final Pattern ROW = Pattern.compile("\\| `([^`]+)` \\| `([^`]+)` \\|");
 
-    /** The header above commands that Braid refuses in their original form. */
+    /** The header of the table of commands that Braid rejects in their original form. */
     private static final String REFUSED = "| Unsupported | Alternative |";
 
     private static final Pattern ORIGINAL = Pattern.compile("\\b(xargs|parallel)\\b");
@@ -71,7 +71,7 @@ class CompatibilityIT {
                     2\t:\t1797757041.080\t     0.034\t0\t0\t1\t0\tgzip 'old app.log'
                     """));
 
-    /** Stand-ins for programs that would write elsewhere; they only print how they were called. */
+    /** Stubs for programs with external side effects. They only output their arguments. */
     private static final Map<String, String> PROGRAMS = Map.of(
             "convert", "for last; do :; done; echo \"convert $*\" > \"$last\"",
             "curl", "echo \"curl $*\"",
@@ -80,7 +80,7 @@ class CompatibilityIT {
     /** A command line and its Braid equivalent. */
     record Row(String original, String braid, boolean isRefused) {
 
-        /** Returns whether the original prints outputs in the order of the lines. */
+        /** Returns whether the original command prints outputs in input order. */
         boolean isOrdered() {
             return original.contains("xargs") ? !original.contains("-P") && !original.contains("--max-procs") : original.contains("-k ");
         }
@@ -92,12 +92,12 @@ class CompatibilityIT {
     }
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @BeforeEach
     void setUp() throws IOException {
         for (var program : PROGRAMS.entrySet()) {
-            Path file = Files.createDirectories(folder.resolve("bin")).resolve(program.getKey());
+            Path file = Files.createDirectories(directory.resolve("bin")).resolve(program.getKey());
             Files.writeString(file, "#!/bin/sh\n" + program.getValue() + "\n");
             assertThat(file.toFile().setExecutable(true)).isTrue();
         }
@@ -117,7 +117,7 @@ class CompatibilityIT {
         return ORIGINAL.matcher(commandLine).replaceFirst("braid run");
     }
 
-    /** Removes the escapes before pipes in a cell. */
+    /** Unescapes the pipe characters in a Markdown table cell. */
     private static String code(String cell) {
         return cell.replace("\\|", "|");
     }
@@ -128,7 +128,7 @@ class CompatibilityIT {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void braid_does_the_same(Row row) throws Exception {
+    void braid_behaves_like_the_original_tool(Row row) throws Exception {
         requireOriginal(row.original());
         Path there = copy("there");
         Path here = copy("here");
@@ -143,15 +143,15 @@ class CompatibilityIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"< bash-commands.txt", "::: 'greet you' 'echo reads_{1,2}.fq' 'echo -e a' 'source ./commands.txt; true'"})
-    void lines_that_need_bash_run_without_choosing_a_shell(String input) throws Exception {
+    void commands_that_need_bash_run_without_a_shell_option(String input) throws Exception {
         String setup = "greet() { echo hi $1; }; export -f greet; ";
 
-        braid_does_the_same(new Row(setup + "parallel -k " + input, setup + "PARALLEL_SHELL= braid run " + input, false));
+        braid_behaves_like_the_original_tool(new Row(setup + "parallel -k " + input, setup + "PARALLEL_SHELL= braid run " + input, false));
     }
 
     @ParameterizedTest
     @MethodSource("refusedRows")
-    void braid_refuses_and_suggests_an_alternative(Row row) throws Exception {
+    void braid_rejects_an_unsupported_command_and_suggests_an_alternative(Row row) throws Exception {
         Path here = copy("here");
         Map<String, String> before = files(here);
 
@@ -196,38 +196,40 @@ class CompatibilityIT {
     private void requireOriginal(String commandLine) throws Exception {
         Matcher original = ORIGINAL.matcher(commandLine);
         assertThat(original.find()).as(commandLine).isTrue();
-        assumeTrue(run("type " + original.group(), folder).status() == 0, original.group() + " is not installed");
+        assumeTrue(run("type " + original.group(), directory).status() == 0, original.group() + " is not installed");
         boolean needsModule = commandLine.contains("parallel --csv");
-        assumeTrue(!needsModule || run("perl -MText::CSV -e 1", folder).status() == 0, "the Perl module Text::CSV is not installed");
+        assumeTrue(!needsModule || run("perl -MText::CSV -e 1", directory).status() == 0, "the Perl module Text::CSV is not installed");
     }
 
     private Path copy(String name) throws IOException {
-        Path copy = folder.resolve(name);
+        Path copy = directory.resolve(name);
         Files.createDirectories(copy.resolve("raw"));
         Files.createDirectory(copy.resolve("backup"));
         for (var file : FILES.entrySet()) {
             Path path = copy.resolve(file.getKey());
             Files.writeString(path, file.getValue());
-            Files.setLastModifiedTime(path, FileTime.fromMillis(1_000_000_000_000L)); // gzip stores the time
+            Files.setLastModifiedTime(path, FileTime.fromMillis(1_000_000_000_000L)); // gzip includes this time in its output
         }
         return copy;
     }
 
     private Result run(String commandLine, Path in) throws Exception {
-        return new Shell(in).run("export PATH=" + folder + "/bin:$PATH PARALLEL_HOME=" + folder + "/parallel PARALLEL_SHELL=/bin/bash; exec < /dev/null\n" + commandLine);
+        return new Shell(in)
+                .run("export PATH=" + directory + "/bin:$PATH PARALLEL_HOME=" + directory
+                + "/parallel PARALLEL_SHELL=/bin/bash; exec < /dev/null\n" + commandLine);
     }
 
     private static String lines(Result result, boolean isOrdered) {
         return isOrdered ? result.out() : result.out().lines().sorted().collect(Collectors.joining("\n"));
     }
 
-    /** Returns the contents by name, one character per byte, without the file {@code seq} that GNU parallel adds to each result. */
-    private static Map<String, String> files(Path folder) throws IOException {
+    /** Maps each file's relative path to its Latin-1 content. Omits the {@code seq} file that GNU parallel adds to each result. */
+    private static Map<String, String> files(Path directory) throws IOException {
         Map<String, String> files = new TreeMap<>();
-        try (Stream<Path> paths = Files.walk(folder)) {
+        try (Stream<Path> paths = Files.walk(directory)) {
             for (Path path : paths.filter(Files::isRegularFile).filter(path -> !path.endsWith("seq")).toList()) {
                 String content = new String(Files.readAllBytes(path), StandardCharsets.ISO_8859_1);
-                files.put(folder.relativize(path).toString(), path.endsWith("jobs.txt") ? withoutTimes(content) : content);
+                files.put(directory.relativize(path).toString(), path.endsWith("jobs.txt") ? withoutTimes(content) : content);
             }
         }
         return files;

@@ -1,6 +1,6 @@
 package dev.braid.cli.launcher;
 
-/** Why an example of GNU parallel's tutorial does something else with Braid, or cannot be compared. */
+/** The reason why an example from the GNU parallel tutorial behaves differently with Braid, or cannot be compared. */
 enum Difference {
 
     REFUSED(Check.REFUSED, "use an option or a placeholder that Braid rejects, suggesting an alternative"),
@@ -11,19 +11,19 @@ enum Difference {
     TERMINAL(Check.NEVER_RUN, "need a terminal or a window"),
     INCOMPARABLE(Check.NEVER_RUN, "are incomplete, written for `csh`, too slow, or dependent on chance or system load");
 
-    /** How to find out whether an example still differs. */
+    /** How the test verifies that an example still differs. */
     enum Check {
-        /** Braid must refuse its command line. */
+        /** Braid must reject the example's command line. */
         REFUSED,
-        /** Output, success or files must differ. */
+        /** The two tools must differ in their output, in the files they write, or in whether they succeed. */
         DIFFERENT,
-        /** There is no way in a test. */
+        /** The example cannot be run in a test. */
         NEVER_RUN
     }
 
     final Check check;
 
-    /** The end of a sentence about the examples, as in {@code docs/migrating/xargs-and-gnu-parallel.md}. */
+    /** The text that describes these examples in the table in {@code docs/migrating/xargs-and-gnu-parallel.md}. */
     final String description;
 
     Difference(Check check, String description) {

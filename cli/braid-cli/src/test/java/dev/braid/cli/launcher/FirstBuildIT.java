@@ -9,29 +9,30 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The launcher in a checkout in which the command has not been built, with a {@code mvn} that only says how it was called. */
+/** Tests the launcher in a checkout that has not been built yet. A stub replaces {@code mvn} and prints how it was called. */
 @Tag("slow")
 class FirstBuildIT {
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Test
-    void the_JDK_that_the_launcher_has_found_builds_the_command() throws Exception {
+    void the_launcher_builds_the_command_with_the_JDK_that_it_found() throws Exception {
         Path checkout = Shell.launcher().resolveSibling("");
         String copy = "cp '" + checkout + "/braid' . && mkdir -p cli/braid-cli/src && "
                 + "cp -r '" + checkout + "/cli/braid-cli/src/launcher' cli/braid-cli/src && ";
         String tools = "ln -s '" + System.getProperty("java.home") + "' 'jdk & co' && mkdir tools && "
                 + "printf '%s\\n' '#!/bin/sh' 'echo \"JAVA_HOME=$JAVA_HOME mvn $*\"; exit 1' >tools/mvn && chmod +x tools/mvn && ";
 
-        Result result = new Shell(folder).run(copy + tools + "PATH=$PWD/tools:$PATH BRAID_JAVA_HOME=\"$PWD/jdk & co\" ./braid --version");
+        Result result =
+                new Shell(directory).run(copy + tools + "PATH=$PWD/tools:$PATH BRAID_JAVA_HOME=\"$PWD/jdk & co\" ./braid --version");
 
         assertThat(result.status()).isEqualTo(125);
         assertThat(result.err()).containsPattern("JAVA_HOME=\\S+/jdk & co mvn .* --toolchains cli/braid-cli/src/launcher/toolchains.xml\n");
     }
 
     @Test
-    void missing_modules_are_built_whatever_the_arguments_are_unless_Maven_is_still_running() throws Exception {
+    void missing_modules_trigger_a_build_unless_Maven_is_still_running() throws Exception {
         String script = """
                 real=$(dirname "$(type -P braid)")
                 mkdir -p tools jdk/bin cli/braid-cli/{src,target}
@@ -43,6 +44,6 @@ class FirstBuildIT {
                 ./braid --version
                 """;
 
-        assertThat(new Shell(folder).run(script).out().lines()).containsExactly("java", "java", "finished", "mvn", "java");
+        assertThat(new Shell(directory).run(script).out().lines()).containsExactly("java", "java", "finished", "mvn", "java");
     }
 }

@@ -21,40 +21,40 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The processes of a run end even if braid is killed, as by {@code kill -9} or when the system is out of memory. */
+/** Tests that jobs are terminated even if Braid itself is killed, for example by {@code kill -9} or the OOM killer. */
 @Tag("slow")
 class KilledIT {
 
-    /** Shell code that waits until the test's process has created the file {@code ready}. */
+    /** Shell code that waits until a job has created the file {@code ready}. */
     private static final String UNTIL_READY = until("[ -e ready ]");
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
-    private Shell shell = new Shell(folder);
+    private Shell shell = new Shell(directory);
 
-    /** Unique arguments of {@code sleep}, to find processes that were left running. */
+    /** Unique {@code sleep} durations that identify surviving processes. */
     private final String forever = "86400." + ThreadLocalRandom.current().nextInt(100_000, 1_000_000);
 
     private final String freed = "86401." + ThreadLocalRandom.current().nextInt(100_000, 1_000_000);
 
     @BeforeEach
     void setUp() {
-        shell = new Shell(folder);
+        shell = new Shell(directory);
     }
 
     @AfterEach
-    void endSurvivors() throws Exception {
-        Path pid = folder.resolve("freed");
+    void killSurvivors() throws Exception {
+        Path pid = directory.resolve("freed");
         if (Files.exists(pid)) {
             ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).ifPresent(ProcessHandle::destroyForcibly);
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"'', KILL", "timeout --signal=KILL 1h, ALRM"}) // simulates its time-out with an alarm
-    void all_processes_end_except_those_started_with_setsid(String killer, String signal) throws Exception {
-        Files.writeString(folder.resolve(forever), """
+    @CsvSource({"'', KILL", "timeout --signal=KILL 1h, ALRM"}) // SIGALRM makes timeout(1) expire immediately
+    void all_processes_are_terminated_except_those_started_with_setsid(String killer, String signal) throws Exception {
+        Files.writeString(directory.resolve(forever), """
                 setsid sh -c 'echo $$ > freed; exec sleep %2$s' &
                 (sleep %1$s & sleep %1$s) &
                 sh -c 'kill -STOP $$; sleep %1$s' &
@@ -77,7 +77,7 @@ class KilledIT {
         shell.run("braid run --grace 1h sh -c 'exec 2>/dev/null; trap \"sleep 0.1; touch asked; exit\" TERM; touch ready; while :; do sleep 0.01; done' " + forever + " ::: a & p=$!;" + UNTIL_READY + " kill -KILL $p");
 
         awaitEndOf(forever);
-        assertThat(folder.resolve("asked")).exists();
+        assertThat(directory.resolve("asked")).exists();
     }
 
     @Test
@@ -88,77 +88,82 @@ class KilledIT {
     }
 
     @Test
-    void a_child_that_is_just_starting_ends_too() throws Exception {
+    void jobs_that_are_still_starting_are_terminated() throws Exception {
         shell.run("seq 300 | braid run -j 300 sh -c 'touch started$1; [ $1 -lt 50 ] || touch ready; exec sleep " + forever + "' _ & p=$!;" + UNTIL_READY + " kill -KILL $p");
 
         awaitEndOf(forever);
     }
 
     @Test
-    void background_processes_of_an_ended_child_end_too() throws Exception {
+    void background_processes_are_terminated_even_if_their_parent_has_exited() throws Exception {
         shell.run("braid run --grace 1h sh -c '(until [ ! -e /proc/$$ ]; do :; done; touch ready; exec sleep " + forever + ") &' ::: a & p=$!;" + UNTIL_READY + " kill -KILL $p");
 
         awaitEndOf(forever);
     }
 
     @Test
-    void a_report_has_what_ran_until_then() throws Exception {
+    void the_report_contains_the_jobs_that_started_before_braid_was_killed() throws Exception {
         shell.run("printf 'quick\\nstuck\\n' | braid run -j 1 --report run.html sh -c '[ $1 = quick ] || sleep " + forever + "' _ & p=$!;"
                 + until("grep -qs '\"running\":\\[' run.html") + " kill -KILL $p");
 
         awaitEndOf(forever);
-        String page = Files.readString(folder.resolve("run.html"));
+        String page = Files.readString(directory.resolve("run.html"));
         assertThat(page.substring(page.indexOf("{\"braid\":1"))).contains("\"quick\"", "\"stuck\"").doesNotContain("\"end\":");
     }
 
-    /** Kills the first run when some lines have ended, while the first line keeps most of their outputs waiting. */
+    /**
+     * Kills the first run after a random number of jobs. Job 1 is slow, so the outputs of later jobs may still be waiting to be printed.
+     */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
-    void no_finished_line_runs_again_and_no_output_is_lost(int round) throws Exception {
+    void resuming_repeats_no_finished_job_and_loses_no_output(int round) throws Exception {
         int ended = new Random(round).nextInt(1, 90);
-        int untilPrinted = 1 + new Random(round).nextInt(0, 60); // from there on, outputs are printed and not only stored
-        // Each run has its own file: a job that is inside exec at the kill has no command line yet, so awaitEndOf can miss it.
-        Files.writeString(folder.resolve(forever), "[ $1 != 1 ] ||" + untilRan(untilPrinted) + " echo $1 >> $RUNS; echo out $1\n");
+        // Job 1 holds back all output until this many other jobs have run.
+        int untilPrinted = 1 + new Random(round).nextInt(0, 60);
+        // Each run records its jobs in a separate file, because a job from the first run may still write later. A process has no command
+        // line in the middle of exec, so awaitEndOf can miss it.
+        Files.writeString(directory.resolve(forever), "[ $1 != 1 ] ||" + untilRan(untilPrinted) + " echo $1 >> $RUNS; echo out $1\n");
         String run = "seq 100 | braid run -j 4 --joblog jobs.log ";
 
         shell.run("export RUNS=first-runs; touch $RUNS; " + run + "sh " + forever + " > first & p=$!;" + untilRan(ended)
                 + " kill -KILL $p; wait $p");
         awaitEndOf(forever);
-        List<String> logged = Files.readAllLines(folder.resolve("jobs.log")).stream().skip(1).filter(line -> line.contains(forever)).map(line -> line.split("\t")[0]).toList();
+        List<String> logged = Files.readAllLines(directory.resolve("jobs.log")).stream().skip(1).filter(line -> line.contains(forever))
+                .map(line -> line.split("\t")[0]).toList();
         Result second = shell.run("export RUNS=runs; seq 1000 > $RUNS; " + run + "--resume sh " + forever + " > second");
 
         assertThat(second.status()).as(second.err()).isZero();
-        List<String> again = Files.readAllLines(folder.resolve("runs")).stream().skip(1000).toList();
+        List<String> again = Files.readAllLines(directory.resolve("runs")).stream().skip(1000).toList();
         assertThat(again).doesNotContainAnyElementsOf(logged).hasSize(100 - logged.size());
-        List<String> firstRuns = Files.readAllLines(folder.resolve("first-runs"));
-        assertThat(firstRuns).filteredOn(again::contains).as("running or being printed").hasSizeLessThanOrEqualTo(5);
-        List<String> printed = new ArrayList<>(Files.readAllLines(folder.resolve("first")));
-        List<String> rest = Files.readAllLines(folder.resolve("second"));
-        printed.removeAll(rest); // the line that was being printed
+        List<String> firstRuns = Files.readAllLines(directory.resolve("first-runs"));
+        assertThat(firstRuns).filteredOn(again::contains).as("jobs that ran twice").hasSizeLessThanOrEqualTo(5);
+        List<String> printed = new ArrayList<>(Files.readAllLines(directory.resolve("first")));
+        List<String> rest = Files.readAllLines(directory.resolve("second"));
+        printed.removeAll(rest); // output that was being printed during the kill may appear in both runs
         printed.addAll(rest);
-        assertThat(printed).isEqualTo(IntStream.rangeClosed(1, 100).mapToObj(line -> "out " + line).toList());
-        assertThat(folder.resolve("jobs.log.waiting")).doesNotExist();
+        assertThat(printed).isEqualTo(IntStream.rangeClosed(1, 100).mapToObj(job -> "out " + job).toList());
+        assertThat(directory.resolve("jobs.log.waiting")).doesNotExist();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"true", "false", "kill $PPID; sleep 1000"})
-    void a_run_that_ends_leaves_no_watchdog(String command) throws Exception {
+    void the_watchdog_exits_when_the_run_finishes(String command) throws Exception {
         assertThat(Shell.runs(watchdogOfRun(command))).isFalse();
     }
 
     @Test
-    void a_second_signal_leaves_no_watchdog_either() throws Exception {
-        String notTheSame = " sleep 0.4;"; // simultaneous signals count as one
-        awaitEndOf(watchdogOfRun("trap \"touch asked\" TERM; kill $PPID;" + until("[ -e asked ]") + notTheSame + " kill $PPID; sleep 1000"));
+    void the_watchdog_exits_when_a_second_signal_kills_the_run() throws Exception {
+        String signalGap = " sleep 0.4;"; // signals in quick succession are treated as duplicates
+        awaitEndOf(watchdogOfRun("trap \"touch asked\" TERM; kill $PPID;" + until("[ -e asked ]") + signalGap + " kill $PPID; sleep 1000"));
     }
 
-    /** Runs a shell command until braid has ended and returns the command line of its watchdog. */
+    /** Runs {@code command} as a job, waits for Braid to exit, and returns the command line of the run's watchdog. */
     private String watchdogOfRun(String command) throws Exception {
         shell.run("braid run sh -c 'ps -o args= --ppid $PPID | grep watchdog-of > watchdog; " + command + "' ::: a");
-        return assertThat(Files.readString(folder.resolve("watchdog")).strip()).startsWith("sh /proc/self/fd/4 watchdog-of ").actual();
+        return assertThat(Files.readString(directory.resolve("watchdog")).strip()).startsWith("sh /proc/self/fd/4 watchdog-of ").actual();
     }
 
-    /** Waits for the end of all processes whose command line contains the text, including ones that start meanwhile. */
+    /** Waits until no process has {@code text} in its command line, including processes that start during the wait. */
     private static void awaitEndOf(String text) throws Exception {
         for (List<ProcessHandle> running = Shell.running(text); !running.isEmpty(); running = Shell.running(text)) {
             for (ProcessHandle process : running) {

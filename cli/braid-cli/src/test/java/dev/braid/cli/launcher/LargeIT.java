@@ -14,23 +14,23 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** P8: memory does not grow with the input or the outputs. The launcher gives the JVM 128 MB. */
+/** Tests that memory use does not grow with the size of the input or output (P8). The launcher limits the heap to 128 MB. */
 @Tag("slow")
 class LargeIT {
 
     private static final long LIMIT_KB = 100_000;
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @ParameterizedTest
     @CsvSource({"10M, ''", "160M, ''", "160M, --unordered", "160M, --line-buffer", "50M, --jsonl"})
-    void the_output_of_one_task_may_be_larger_than_the_memory(String size, String options) throws Exception {
+    void the_output_of_one_job_can_be_larger_than_the_heap(String size, String options) throws Exception {
         String pattern = "yes 'a line of text that says nothing' | head -c " + size;
         boolean isJson = options.contains("--jsonl");
         String own = isJson ? " | tr -d '\\n' | LC_ALL=C sed 's/.*\"stdout\":\"//; s/\".*//; s/\\\\n/\\n/g'" : "";
-        String last = options.contains("--line-buffer") ? "; echo" : ""; // an unfinished last line gets a newline
-        Shell shell = new Shell(folder);
+        String last = options.contains("--line-buffer") ? "; echo" : ""; // --line-buffer adds a missing final newline
+        Shell shell = new Shell(directory);
 
         assertThat(shell.run("braid run " + options + " sh -c \"" + pattern + "\" ::: x" + own + " | md5sum"))
                 .isEqualTo(shell.run("{ " + pattern + last + "; } | md5sum"));
@@ -42,9 +42,9 @@ class LargeIT {
         "'-j 8 --timeout 5 true', -1",
         "'-j 8 --timeout 5 sh -c \"[ $1 != 1 ] || sleep 1000; echo a line of output\" _ {}', -1"
     })
-    void a_million_lines_take_less_than_100_MB(String options, int lines) throws Exception {
-        Path out = folder.resolve("out");
-        Process bash = new Shell(folder).start("exec braid run " + options + " < <(seq 1000000) > " + out);
+    void a_million_input_lines_need_less_than_100_MB(String options, int lines) throws Exception {
+        Path out = directory.resolve("out");
+        Process bash = new Shell(directory).start("exec braid run " + options + " < <(seq 1000000) > " + out);
         long peak = 0;
         while (!bash.waitFor(20, TimeUnit.MILLISECONDS)) {
             peak = Math.max(peak, peakKb(bash.pid()));
@@ -59,8 +59,8 @@ class LargeIT {
     }
 
     @Test
-    void P8_outputs_and_lines_behind_a_slow_task_may_be_large_and_many() throws Exception {
-        Shell shell = new Shell(folder);
+    void P8_a_large_output_backlog_behind_a_slow_job_or_reader_is_printed_in_full() throws Exception {
+        Shell shell = new Shell(directory);
 
         String many = "braid run -j 8 sh -c '[ $1 != 1 ] || { until [ $(cat done | wc -c) -ge 2200 ]; do sleep 0.1; done; }; printf . >> done;"
                 + " printf %8000s' _ < <(seq 3000) | wc -c";
@@ -70,26 +70,28 @@ class LargeIT {
     }
 
     @Test
-    void a_thousand_processes_at_a_time() throws Exception {
-        // Each process reports its arrival and waits at a FIFO that opens when all have arrived. If each polled for the others, a busy
-        // machine would need minutes.
+    void a_thousand_jobs_can_run_concurrently() throws Exception {
+        // Each job records that it has started, and then blocks on a FIFO until all jobs have started. Polling instead would take minutes
+        // on a busy machine.
         String gate = "mkfifo gate; touch come;"
                 + " { until [ $(wc -c < come) = 1000 ]; do sleep 0.1; done; exec sleep 1000 3> gate; } > /dev/null 2>&1 & ";
-        Result result = new Shell(folder).run(
+        Result result = new Shell(directory).run(
                 gate + "seq 1000 | braid run -j 1000 sh -c 'printf . >> come; : < gate; echo $1' _ {} | md5sum; kill $!");
 
-        assertThat(result).isEqualTo(new Shell(folder).run("seq 1000 | md5sum"));
+        assertThat(result).isEqualTo(new Shell(directory).run("seq 1000 | md5sum"));
     }
 
     @Test
-    void JSON_lines_may_be_more_than_fit_into_the_memory() throws Exception {
+    void braid_report_handles_more_JSON_lines_than_fit_in_memory() throws Exception {
         String time = "2026-12-21T23:52:5";
         String line = "{\"seq\":&,\"input\":\"photos/&.jpg\",\"queued\":\"" + time + "6Z\",\"slot\":1,\"start\":\"" + time + "7Z\",\"end\":\"" + time
                 + "8Z\",\"exit\":3,\"outcome\":\"failed\",\"stdout\":\"\",\"stderr\":\"no &\"}";
 
-        assertThat(new Shell(folder).run("seq 200000 | sed 's~.*~" + line + "~' | braid report /dev/stdin run.html")).isEqualTo(new Result(0, "run.html\n", ""));
+        assertThat(new Shell(directory).run("seq 200000 | sed 's~.*~" + line + "~' | braid report /dev/stdin run.html"))
+                .isEqualTo(new Result(0, "run.html\n", ""));
 
-        assertThat(Files.readString(folder.resolve("run.html"))).contains("\"succeeded\":0,\"failed\":200000,\"cancelled\":0,\"notStarted\":0}");
+        assertThat(Files.readString(directory.resolve("run.html")))
+                .contains("\"succeeded\":0,\"failed\":200000,\"cancelled\":0,\"notStarted\":0}");
     }
 
     private static long peakKb(long pid) {
@@ -99,7 +101,7 @@ class LargeIT {
                     .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                     .findFirst().orElse(0);
         } catch (IOException e) {
-            return 0; // the process has ended
+            return 0; // the process has exited
         }
     }
 }

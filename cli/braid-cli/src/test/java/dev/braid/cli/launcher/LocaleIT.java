@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command in a locale with translated error messages, a decimal comma, a dotless i, and an encoding other than UTF-8. */
+/** Runs the command in a Turkish locale, which has translated error messages, a decimal comma, a dotless i, and a non-UTF-8 encoding. */
 @Tag("slow")
 class LocaleIT {
 
@@ -37,7 +37,7 @@ class LocaleIT {
     }
 
     @Test
-    void a_closed_output_is_recognized() throws Exception {
+    void a_broken_pipe_is_recognized_despite_translated_error_messages() throws Exception {
         assertThat(inTurkish("braid run --line-buffer yes ::: a | head -1; echo ${PIPESTATUS[0]}")).isEqualTo(new Result(0, "a\n141\n", ""));
     }
 
@@ -50,7 +50,7 @@ class LocaleIT {
     }
 
     private static Result inTurkish(String script) throws IOException, InterruptedException {
-        // This shell started without LOCPATH, so it warns that it cannot load the locale. Its children can.
+        // Hide bash's warning that it cannot load the locale. Bash started without LOCPATH, but its child processes inherit it.
         return new Shell(directory).run("{ export LOCPATH=$PWD LANGUAGE= LC_ALL=tr_TR.ISO-8859-9; } 2>/dev/null; " + script);
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The peak memory of {@code --pipe} is at most 150 MB plus the blocks in flight. */
+/** Checks that {@code --pipe} uses at most 150 MB of memory plus the size of the blocks in flight. */
 @Tag("slow")
 class PipeMemoryIT {
 
@@ -26,12 +26,12 @@ class PipeMemoryIT {
 
     @ParameterizedTest
     @CsvSource({"--pipe -j2, 4", "--spreadstdin -j1 --block 20m, 40", "--spreadstdin --recend none, 200"})
-    void the_peak_does_not_grow_with_the_input(String options, int megabytesInFlight) throws Exception {
+    void peak_memory_does_not_grow_with_the_input(String options, int megabytesInFlight) throws Exception {
         run(options + " sh -c 'wc -c; " + RECORD_PEAK + "' | awk '{ sum += $1 } END { print sum }'", megabytesInFlight);
     }
 
     @Test
-    void finished_jobs_behind_a_slow_one_keep_neither_blocks_nor_output_in_memory() throws Exception {
+    void finished_jobs_waiting_behind_a_slow_job_keep_no_blocks_or_output_in_memory() throws Exception {
         String firstWaitsForLast = "case $BRAID_SEQ in 1) : < gate;; 40) : > gate;; esac";
 
         run("--pipe -j2 --block 5m sh -c '" + firstWaitsForLast + "; cat; " + RECORD_PEAK + "' | wc -c", 15);

@@ -8,13 +8,13 @@ import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The jobs that README.md shows for the command. These are the launcher's only tests in the fast tier. */
+/** Runs the command's examples from README.md. These are the only launcher tests in the fast tier. */
 class ReadmeIT {
 
     private final Shell shell = new Shell(Shell.launcher().resolveSibling(""));
 
     @Test
-    void P7_the_sums_of_this_checkout_are_the_same_as_with_md5sum_and_in_the_same_order() throws Exception {
+    void P7_the_checksum_example_prints_the_same_output_as_sequential_md5sum() throws Exception {
         String files = "find braid-core/src -name '*.java' | sort | ";
 
         Result sums = shell.run(files + "./braid run -j 4 md5sum {}");
@@ -24,7 +24,7 @@ class ReadmeIT {
     }
 
     @Test
-    void P2_a_failing_job_is_named_and_the_exit_status_is_1() throws Exception {
+    void P2_the_failure_example_reports_the_failed_job_and_exits_with_status_1() throws Exception {
         String readme = Files.readString(Shell.launcher().resolveSibling("README.md"));
         String example = readme.lines().filter(line -> line.startsWith("    printf ")).findFirst().orElseThrow();
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The files of a run, where redirections or a second process matter. */
+/** Tests job logs and reports in cases that need shell redirections or a separate process. */
 @Tag("slow")
 class RecordFilesIT {
 
@@ -26,7 +26,7 @@ class RecordFilesIT {
             braid run --report /dev/stdout echo ::: a >> f  | standard output
             braid run -a g echo > g                         | this input is empty
             """)
-    void a_redirected_file_is_not_overwritten(String command, String message) throws Exception {
+    void a_file_used_in_a_shell_redirection_is_not_overwritten(String command, String message) throws Exception {
         Path file = Files.writeString(directory.resolve("f"), "kept\n");
 
         Result result = new Shell(directory).run(command);
@@ -37,7 +37,7 @@ class RecordFilesIT {
     }
 
     @Test
-    void a_log_or_a_page_can_go_to_a_redirected_stream() throws Exception {
+    void a_job_log_or_report_can_be_written_to_a_redirected_stream() throws Exception {
         Result result = new Shell(directory).run("""
                 echo kept > log
                 braid run --jsonl --joblog /dev/stderr echo ::: a > run.jsonl 2>> log
@@ -49,7 +49,7 @@ class RecordFilesIT {
     }
 
     @Test
-    void a_killed_run_leaves_no_lock_while_its_job_and_watchdog_live() throws Exception {
+    void a_killed_run_releases_the_log_lock_even_if_its_job_and_watchdog_are_still_running() throws Exception {
         Result result = new Shell(directory).run("""
                 mkfifo ready go
                 braid run --grace 1h --joblog log sh -c 'trap "" TERM HUP; echo > ready; read x < go' ::: a & p=$!
@@ -63,7 +63,8 @@ class RecordFilesIT {
 
     @Test
     void a_job_that_lacked_file_descriptors_is_omitted_from_the_log() throws Exception {
-        // The spare descriptors let the JVM open its jars. The job needs six, because its block does not fit into the pipe at once.
+        // The limit leaves two spare descriptors, so that the JVM can open its jars. That is too few for the job, which needs six because
+        // its block is larger than the pipe buffer.
         Result result = new Shell(directory).run("""
                 mkfifo in
                 braid run -j1 --pipe --joblog log wc < in & p=$!
@@ -86,7 +87,7 @@ class RecordFilesIT {
     }
 
     @Test
-    void a_device_is_not_locked() throws Exception {
+    void a_device_used_as_the_job_log_is_not_locked() throws Exception {
         assertThat(new Shell(directory).run("braid run --joblog /dev/null braid run --joblog /dev/null true ::: a"))
                 .isEqualTo(new Result(0, "", ""));
     }

@@ -19,24 +19,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The launcher in a terminal (tmux): what appears on the screen, and the effect of Ctrl-C. */
+/** Runs the launcher in tmux, and tests what appears on the screen and the response to keys such as Ctrl-C. */
 @Tag("slow")
 class TerminalIT {
 
     private final String forever = "86400." + ThreadLocalRandom.current().nextInt(100_000, 1_000_000);
-    /** Unique for each test: a new session must not connect to the previous server while that shuts down. */
+    /** Each test has its own tmux server, so that it cannot connect to a previous server that is still shutting down. */
     private final String server = "braid-" + ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @BeforeEach
     void open() throws Exception {
         assumeInstalled("tmux");
-        tmux("-f", "/dev/null", "new-session", "-d", "-x", "100", "-y", "30", "-c", folder.toString(),
+        tmux("-f", "/dev/null", "new-session", "-d", "-x", "100", "-y", "30", "-c", directory.toString(),
                 "env", "-u", "CI", "-u", "NO_COLOR", "LC_ALL=C.UTF-8", "PS1=$ ", "PATH=" + Shell.launcher().getParent() + ":" + System.getenv("PATH"),
                 "bash", "--norc", "--noprofile");
-        awaitPicture(picture -> picture.contains("$"));
+        awaitScreen(screen -> screen.contains("$"));
     }
 
     @AfterEach
@@ -48,102 +48,107 @@ class TerminalIT {
     void progress_is_shown_and_removed_even_if_input_and_output_are_pipes() throws Exception {
         type("seq 4 | braid run -j 2 -- sh -c 'while [ ! -e $1 ]; do sleep 0.05; done; echo out $1' _ {} | cat > out");
 
-        awaitPicture(picture -> picture.contains("░░░░░░░░░░░░░░░░░░░░ 0/4 done, 2 running"));
+        awaitScreen(screen -> screen.contains("░░░░░░░░░░░░░░░░░░░░ 0/4 done, 2 running"));
         touch("1", "2");
-        awaitPicture(picture -> picture.contains("██████████░░░░░░░░░░ 2/4 done, 2 running"));
+        awaitScreen(screen -> screen.contains("██████████░░░░░░░░░░ 2/4 done, 2 running"));
         touch("3", "4");
-        String picture = awaitPicture(seen -> seen.contains("braid run: 4 done in") && seen.endsWith("s\n$"));
+        String screen = awaitScreen(seen -> seen.contains("braid run: 4 done in") && seen.endsWith("s\n$"));
 
-        assertThat(picture).doesNotContain("running");
-        assertThat(folder.resolve("out")).hasContent("out 1\nout 2\nout 3\nout 4\n");
+        assertThat(screen).doesNotContain("running");
+        assertThat(directory.resolve("out")).hasContent("out 1\nout 2\nout 3\nout 4\n");
     }
 
     @Test
-    void results_and_progress_do_not_disturb_each_other() throws Exception {
+    void the_progress_bar_does_not_garble_job_output() throws Exception {
         type("clear; seq 3 | braid run -j 1 -- sh -c 'while [ ! -e $1 ]; do sleep 0.05; done; echo result $1' _ {}");
         for (String line : List.of("1", "2", "3")) {
-            awaitPicture(picture -> picture.contains("running"));
+            awaitScreen(screen -> screen.contains("running"));
             touch(line);
-            awaitPicture(picture -> picture.contains("result " + line));
+            awaitScreen(screen -> screen.contains("result " + line));
         }
-        assertThat(awaitPicture(picture -> picture.contains("braid run: 3 done"))).startsWith("result 1\nresult 2\nresult 3\nbraid run: 3 done in ");
+        assertThat(awaitScreen(screen -> screen.contains("braid run: 3 done")))
+                .startsWith("result 1\nresult 2\nresult 3\nbraid run: 3 done in ");
     }
 
     @Test
     void a_failure_is_explained_on_the_screen() throws Exception {
         type("clear; seq 9 | braid run -j 1 -- sh -c 'echo checking $1; [ $1 != 3 ] || { echo cannot open the door >&2; exit 3; }' _ {}");
 
-        String picture = awaitPicture(seen -> seen.contains("not started") && seen.endsWith("\n$"));
+        String screen = awaitScreen(seen -> seen.contains("not started") && seen.endsWith("\n$"));
 
-        assertThat(picture).startsWith("checking 1\nchecking 2\nchecking 3\ncannot open the door\nbraid run: line 3 (\"3\"): exit status 3 after ");
-        assertThat(picture.replace("\n", "")).contains("braid run: stopped at the first failure, line 3 (\"3\"): 2 done, 1 failed, 6 not started (");
+        assertThat(screen)
+                .startsWith("checking 1\nchecking 2\nchecking 3\ncannot open the door\nbraid run: line 3 (\"3\"): exit status 3 after ");
+        assertThat(screen.replace("\n", ""))
+                .contains("braid run: stopped at the first failure, line 3 (\"3\"): 2 done, 1 failed, 6 not started (");
     }
 
     @Test
-    void ctrl_c_ends_the_processes_and_reports() throws Exception {
+    void ctrl_c_terminates_the_jobs_and_prints_a_summary() throws Exception {
         type("clear; seq 50 | braid run -j 4 -- sh -c 'touch ready$1; sleep " + forever + "' _ {}");
         awaitFile("ready4");
-        awaitPicture(picture -> picture.contains("4 running"));
+        awaitScreen(screen -> screen.contains("4 running"));
 
         tmux("send-keys", "C-c");
 
-        awaitPicture(seen -> seen.contains("not started") && seen.endsWith("\n$"));
+        awaitScreen(seen -> seen.contains("not started") && seen.endsWith("\n$"));
         type("echo status $?");
-        String picture = awaitPicture(seen -> seen.contains("status 130"));
-        assertThat(picture)
+        String screen = awaitScreen(seen -> seen.contains("status 130"));
+        assertThat(screen)
                 .contains("braid run: stopping: waiting for 4 jobs to exit; press Ctrl-C again to force quit\n")
                 .containsPattern("braid run: interrupted: 0 done, 4 cancelled, 46 not started \\(.*\\)\n");
         assertThat(Shell.runs(forever)).isFalse();
     }
 
     @Test
-    void a_second_ctrl_c_kills_at_once() throws Exception {
+    void a_second_ctrl_c_kills_the_jobs_immediately() throws Exception {
         type("clear; seq 50 | braid run -j 4 --grace 1h -- sh -c 'trap : TERM; touch ready$1; while :; do sleep " + forever + "; done' _ {}");
         awaitFile("ready4");
-        awaitPicture(picture -> picture.contains("4 running"));
+        awaitScreen(screen -> screen.contains("4 running"));
 
         tmux("send-keys", "C-c");
-        awaitPicture(picture -> picture.contains("stopping"));
-        Thread.sleep(300); // only real time helps: the launcher reads the system's clock and ignores a second signal within 200 ms
+        awaitScreen(screen -> screen.contains("stopping"));
+        // This needs a real sleep, because the command uses the system clock to ignore a second signal within 200 ms.
+        Thread.sleep(300);
         tmux("send-keys", "C-c");
 
-        awaitPicture(seen -> seen.contains("braid run: killed\n"));
+        awaitScreen(seen -> seen.contains("braid run: killed\n"));
         type("echo status $?");
-        awaitPicture(seen -> seen.contains("status 130"));
+        awaitScreen(seen -> seen.contains("status 130"));
         assertThat(Shell.runs(forever)).isFalse();
     }
 
     @Test
-    void ctrl_z_suspends_the_processes_too() throws Exception {
-        // The script waits without a child: a shell that is starting one (vfork) cannot be suspended before the child runs, and the child
-        // is suspended.
+    void ctrl_z_also_suspends_the_jobs() throws Exception {
+        // The script waits with a builtin instead of starting a process. If Ctrl-Z suspended a child between vfork and exec, the shell
+        // would stay blocked in vfork and never reach the stopped state.
         type("clear; braid run -j 1 -- sh -c 'mkfifo go; exec 3<>go; echo $$ > pid.tmp; mv pid.tmp pid; read go <&3; echo done' ::: a");
         awaitFile("pid");
 
         tmux("send-keys", "C-z");
-        awaitPicture(picture -> picture.contains("Stopped"));
+        awaitScreen(screen -> screen.contains("Stopped"));
         awaitState("T");
-        Files.writeString(folder.resolve("go"), "go\n", StandardOpenOption.WRITE);
+        Files.writeString(directory.resolve("go"), "go\n", StandardOpenOption.WRITE);
         type("clear; fg");
 
-        awaitPicture(picture -> picture.contains("done\n") && picture.contains("braid run: 1 done in"));
+        awaitScreen(screen -> screen.contains("done\n") && screen.contains("braid run: 1 done in"));
     }
 
     @Test
-    void a_run_in_the_background_draws_nothing_until_it_is_brought_back() throws Exception {
+    void a_background_run_shows_no_progress_until_it_is_in_the_foreground() throws Exception {
         log();
-        String task = "-- sh -c 'touch ready$1; while [ ! -e go$1 ]; do sleep 0.05; done' _ {} :::";
-        type("clear; braid run -j 1 " + task + " a &");
+        String job = "-- sh -c 'touch ready$1; while [ ! -e go$1 ]; do sleep 0.05; done' _ {} :::";
+        type("clear; braid run -j 1 " + job + " a &");
         awaitFile("readya");
-        type("clear; braid run -j 1 " + task + " b c"); // draws its first bar later than the run in the background would
+        // By the time this second run draws its progress bar, the background run has had time to draw one too.
+        type("clear; braid run -j 1 " + job + " b c");
         assertThat(awaitLogged("0/2 done, 1 running")).doesNotContain("0/1 done");
         touch("gob", "goc");
-        awaitPicture(picture -> picture.contains("braid run: 2 done in") && picture.endsWith("\n$"));
+        awaitScreen(screen -> screen.contains("braid run: 2 done in") && screen.endsWith("\n$"));
 
         type("clear; fg");
-        awaitPicture(picture -> picture.contains("0/1 done, 1 running"));
+        awaitScreen(screen -> screen.contains("0/1 done, 1 running"));
         touch("goa");
-        awaitPicture(picture -> picture.contains("braid run: 1 done in"));
+        awaitScreen(screen -> screen.contains("braid run: 1 done in"));
     }
 
     @Test
@@ -151,21 +156,21 @@ class TerminalIT {
         assumeInstalled("less");
         log();
         type("clear; braid run -j 90 sh -c 'echo $1; sleep 1' _ ::: $(seq 90) | LESS= less");
-        awaitPicture(picture -> picture.contains("\n29\n") && picture.endsWith(":"));
-        assertThat(folder.resolve("log")).content().doesNotContain("running");
+        awaitScreen(screen -> screen.contains("\n29\n") && screen.endsWith(":"));
+        assertThat(directory.resolve("log")).content().doesNotContain("running");
         tmux("send-keys", "q");
-        awaitPicture(picture -> picture.endsWith("$"));
+        awaitScreen(screen -> screen.endsWith("$"));
     }
 
     @Test
-    void reading_lines_from_the_terminal_is_announced() throws Exception {
+    void a_hint_is_shown_when_input_is_read_from_the_terminal() throws Exception {
         type("clear; braid run -j 1 echo got");
 
-        awaitPicture(picture -> picture.contains("braid run: reading input from the terminal; press Ctrl-D to finish"));
+        awaitScreen(screen -> screen.contains("braid run: reading input from the terminal; press Ctrl-D to finish"));
         type("hello");
-        awaitPicture(picture -> picture.contains("got hello"));
+        awaitScreen(screen -> screen.contains("got hello"));
         tmux("send-keys", "C-d");
-        awaitPicture(picture -> picture.contains("braid run: 1 done in"));
+        awaitScreen(screen -> screen.contains("braid run: 1 done in"));
     }
 
     private static void assumeInstalled(String program) throws Exception {
@@ -175,15 +180,16 @@ class TerminalIT {
 
     /** Copies all further output of the terminal to the file {@code log}. */
     private void log() throws Exception {
-        tmux("pipe-pane", "cat > " + folder.resolve("log"));
+        tmux("pipe-pane", "cat > " + directory.resolve("log"));
         awaitFile("log");
     }
 
-    /** Returns the logged output of the terminal as soon as it contains this text. */
+    /** Waits until the terminal log contains {@code text}, and returns the log. */
     private String awaitLogged(String text) throws Exception {
         String logged = "";
         for (int i = 0; i < 15_000; i++) {
-            logged = Files.readString(folder.resolve("log"), StandardCharsets.ISO_8859_1); // may end within a character
+            // Read as Latin-1, because the log may end in the middle of a UTF-8 sequence.
+            logged = Files.readString(directory.resolve("log"), StandardCharsets.ISO_8859_1);
             if (logged.contains(text)) {
                 return logged;
             }
@@ -192,9 +198,9 @@ class TerminalIT {
         throw new AssertionError("the terminal has printed:\n" + logged);
     }
 
-    /** Waits until the process whose id is in the file {@code pid} has this state in {@code ps}. */
+    /** Waits until the process identified by the file {@code pid} reaches {@code state}, a {@code ps} state code. */
     private void awaitState(String state) throws Exception {
-        Path stat = Path.of("/proc", Files.readString(folder.resolve("pid")).strip(), "stat");
+        Path stat = Path.of("/proc", Files.readString(directory.resolve("pid")).strip(), "stat");
         for (int i = 0; i < 15_000 && !Files.readString(stat).contains(") " + state + " "); i++) {
             Thread.sleep(20);
         }
@@ -208,28 +214,28 @@ class TerminalIT {
 
     private void touch(String... names) throws IOException {
         for (String name : names) {
-            Files.createFile(folder.resolve(name));
+            Files.createFile(directory.resolve(name));
         }
     }
 
     private void awaitFile(String name) throws InterruptedException {
-        for (int i = 0; i < 15_000 && !Files.exists(folder.resolve(name)); i++) {
+        for (int i = 0; i < 15_000 && !Files.exists(directory.resolve(name)); i++) {
             Thread.sleep(20);
         }
-        assertThat(folder.resolve(name)).exists();
+        assertThat(directory.resolve(name)).exists();
     }
 
     /** Returns the text on the screen as soon as it satisfies the condition. */
-    private String awaitPicture(Predicate<String> isWanted) throws Exception {
-        String picture = "";
+    private String awaitScreen(Predicate<String> isWanted) throws Exception {
+        String screen = "";
         for (int i = 0; i < 15_000; i++) {
-            picture = tmux("capture-pane", "-p").stripTrailing();
-            if (isWanted.test(picture)) {
-                return picture;
+            screen = tmux("capture-pane", "-p").stripTrailing();
+            if (isWanted.test(screen)) {
+                return screen;
             }
             Thread.sleep(20);
         }
-        throw new AssertionError("the terminal shows:\n" + picture);
+        throw new AssertionError("the terminal shows:\n" + screen);
     }
 
     private String tmux(String... args) throws Exception {

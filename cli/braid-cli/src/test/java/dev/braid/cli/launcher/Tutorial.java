@@ -13,10 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * GNU parallel's tutorial, as its package installs it.
+ * The code in the locally installed GNU parallel tutorial.
  *
- * @param preparations scripts that create the files which examples read
- * @param examples     all code with a call of GNU parallel, in order
+ * @param preparations the scripts that create the input files for the examples
+ * @param examples     all code blocks that call GNU parallel, in order
  */
 record Tutorial(List<String> preparations, List<Example> examples) {
 
@@ -24,14 +24,17 @@ record Tutorial(List<String> preparations, List<Example> examples) {
 
     private static final Pattern CODE = Pattern.compile("<pre><code>(.*?)</code></pre>", Pattern.DOTALL);
 
-    /** A program of GNU parallel at the beginning of a command, also after {@code NAME=value} or {@code /usr/bin/time}, or of a script. */
+    /**
+     * Matches a call to one of the GNU parallel programs, either in a shebang line or at the start of a command. The call may follow a
+     * prefix such as {@code NAME=value} or {@code /usr/bin/time}.
+     */
     private static final Pattern CALL =
             Pattern.compile("(?m)(?:^|[|;&])\\s*(?:\\S+[=/]\\S+ )?(?:parallel|sem|parset|env_parallel)\\s|^\\s*#!/usr/bin/parallel");
 
-    /** A block of code. */
+    /** A code block from the tutorial. */
     record Example(int number, String script) {
 
-        /** Returns its place in the tutorial, from 1, and a hash of its text. */
+        /** Returns this example's 1-based position in the tutorial, followed by a hash of its text. */
         String key() {
             try {
                 byte[] hash = MessageDigest.getInstance("SHA-256").digest(script.getBytes(StandardCharsets.UTF_8));

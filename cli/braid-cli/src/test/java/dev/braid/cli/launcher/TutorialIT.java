@@ -29,51 +29,52 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Goes through GNU parallel's tutorial, with GNU parallel and with {@code braid run} in its place, and compares output, success and files.
- * {@code tutorial-differences.txt} lists the examples that differ or cannot run here.
+ * Runs the examples in the GNU parallel tutorial with both GNU parallel and {@code braid run}, and compares their output, their files and
+ * whether they succeed. {@code tutorial-differences.txt} lists the examples that differ or cannot be tested.
  */
 @Tag("slow")
 class TutorialIT {
 
     private static final Path PAGE = Shell.launcher().resolveSibling("docs").resolve("migrating/xargs-and-gnu-parallel.md");
 
-    /** The version whose tutorial the list describes. */
+    /** The version that {@code tutorial-differences.txt} was written for. */
     private static final String VERSION = "GNU parallel 20221122";
 
-    /** Programs that are found before those of the system: for all examples, and for those that run with Braid. */
+    /** Wrappers that shadow programs on the PATH. Both tools use the {@code all} directory, and only Braid uses {@code braid}. */
     private static final Map<String, String> PROGRAMS = Map.of(
-            "all/sleep", "case $1 in *.*) exec /bin/sleep 0.0${1%.*}${1#*.};; *) exec /bin/sleep 0.0$1;; esac", // a hundredth of the time
+            // Shortens each sleep to a hundredth of its duration.
+            "all/sleep", "case $1 in *.*) exec /bin/sleep 0.0${1%.*}${1#*.};; *) exec /bin/sleep 0.0$1;; esac",
             "braid/parallel", "braid run \"$@\"; status=$?; [ $status != 2 ] || : > ~/refused; exit $status",
             "braid/sem", "exec parallel --semaphore \"$@\"");
 
-    /** Examples that could reach other machines or databases. */
+    /** Matches examples that could connect to other machines or databases. */
     private static final Pattern UNSAFE = Pattern.compile("ssh|-S |SERVER|sql|http|ftp|mail|wget|curl");
 
-    /** Options with which GNU parallel prints outputs in the order of the lines. */
+    /** Matches the options that make GNU parallel print outputs in input order. */
     private static final Pattern ORDERED = Pattern.compile(" -k|--keep-order");
 
     @TempDir
-    private static Path folder = Path.of("");
+    private static Path directory = Path.of("");
 
-    /** What is compared of an example. */
+    /** The effects of an example that are compared between the two tools. */
     private record Outcome(boolean isRefused, boolean isSuccess, String output, Map<String, String> files) {}
 
     private record Run(Outcome outcome, String errors) {}
 
     @BeforeAll
     static void prepare() throws Exception {
-        String installed = new Shell(folder).run("parallel --version").out().lines().findFirst().orElse("no GNU parallel");
+        String installed = new Shell(directory).run("parallel --version").out().lines().findFirst().orElse("no GNU parallel");
         assumeTrue(installed.equals(VERSION), "tutorial-differences.txt describes " + VERSION + ", but this machine has " + installed);
         assumeTrue(Files.exists(Tutorial.PAGE), "GNU parallel's tutorial is not installed: " + Tutorial.PAGE);
         for (var program : PROGRAMS.entrySet()) {
-            Path file = folder.resolve(program.getKey());
+            Path file = directory.resolve(program.getKey());
             Files.createDirectories(file.getParent());
             Files.writeString(file, "#!/bin/bash\n" + program.getValue() + "\n");
             assertThat(file.toFile().setExecutable(true)).isTrue();
         }
-        Shell shell = new Shell(Files.createDirectory(folder.resolve("prepared")));
+        Shell shell = new Shell(Files.createDirectory(directory.resolve("prepared")));
         for (String preparation : Tutorial.read().preparations()) {
-            assertThat(shell.run(Map.of("HOME", folder.toString()), preparation).status()).as(preparation).isZero();
+            assertThat(shell.run(Map.of("HOME", directory.toString()), preparation).status()).as(preparation).isZero();
         }
     }
 
@@ -96,7 +97,7 @@ class TutorialIT {
                 .filter(example -> differences.containsKey(example.key()) && differences.get(example.key()).check == check);
     }
 
-    /** Returns the list: by the key of each example, why it differs. */
+    /** Reads {@code tutorial-differences.txt} into a map from example key to the reason for the difference. */
     private static Map<String, Difference> differences() throws IOException, URISyntaxException {
         Path list = Path.of(requireNonNull(TutorialIT.class.getResource("tutorial-differences.txt")).toURI());
         return Files.readAllLines(list).stream()
@@ -106,12 +107,12 @@ class TutorialIT {
     }
 
     @Test
-    void the_list_names_examples_of_the_tutorial() throws Exception {
+    void every_listed_difference_refers_to_an_existing_example() throws Exception {
         assertThat(Tutorial.read().examples()).extracting(Example::key).containsAll(differences().keySet());
     }
 
     @Test
-    void the_page_counts_the_examples() throws Exception {
+    void the_example_counts_in_the_migration_guide_are_correct() throws Exception {
         Map<Difference, Long> listed = differences().values().stream().collect(Collectors.groupingBy(identity(), Collectors.counting()));
         int all = Tutorial.read().examples().size();
         String rows = Stream.of(Difference.values())
@@ -127,7 +128,7 @@ class TutorialIT {
 
     @ParameterizedTest
     @MethodSource("equalExamples")
-    void braid_does_the_same(Example example) throws Exception {
+    void braid_behaves_like_GNU_parallel(Example example) throws Exception {
         List<Run> runs = runBoth(example);
 
         assertThat(runs.getLast().outcome())
@@ -137,38 +138,40 @@ class TutorialIT {
 
     @ParameterizedTest
     @MethodSource("differentExamples")
-    void listed_examples_differ(Example example) throws Exception {
+    void examples_listed_as_different_still_differ(Example example) throws Exception {
         List<Run> runs = runBoth(example);
 
-        assertThat(runs.getLast().outcome()).as("%s is in the list, but does the same\n%s", example.key(), example.script()).isNotEqualTo(runs.getFirst().outcome());
+        assertThat(runs.getLast().outcome()).as("%s is listed as different, but behaves the same\n%s", example.key(), example.script())
+                .isNotEqualTo(runs.getFirst().outcome());
     }
 
     @ParameterizedTest
     @MethodSource("refusedExamples")
-    void listed_options_are_refused(Example example) throws Exception {
+    void examples_listed_as_refused_are_still_refused(Example example) throws Exception {
         Run braid = run(example, "braid");
 
         assertThat(braid.outcome().isRefused()).as("%s is in the list as refused\n%s", example.key(), example.script()).isTrue();
-        assertThat(braid.errors()).as("another way instead of %s", example.key()).doesNotContain("unknown option;");
+        assertThat(braid.errors()).as("the error for %s suggests an alternative", example.key()).doesNotContain("unknown option;");
     }
 
-    /** Runs an example with GNU parallel and with Braid, in this order of the results. */
+    /** Runs an example with both tools, and returns the GNU parallel result followed by the Braid result. */
     private static List<Run> runBoth(Example example) throws Exception {
         return FanOut.unlimited().map(List.of("parallel", "braid"), tool -> run(example, tool));
     }
 
     private static Run run(Example example, String tool) throws IOException, InterruptedException {
         assertThat(example.script()).as("%s must be in the list as never run", example.key()).doesNotContainPattern(UNSAFE);
-        Path home = Files.createDirectories(folder.resolve(example.number() + "-" + tool));
+        Path home = Files.createDirectories(directory.resolve(example.number() + "-" + tool));
         Path work = Files.createDirectory(home.resolve("work"));
         Files.createDirectory(work.resolve("tmp"));
-        for (Path file : list(folder.resolve("prepared"))) {
+        for (Path file : list(directory.resolve("prepared"))) {
             Files.createLink(work.resolve(file.getFileName()), file);
         }
         Files.writeString(home.resolve("example"), example.script().replaceAll("(/var)?/tmp\\b", "tmp"));
 
         Result result = new Shell(work).run(Map.of("HOME", home.toString(), "TMPDIR", home.toString(), "PARALLEL_SHELL", "/bin/bash"),
-                "PATH=" + folder.resolve(tool) + ":" + folder.resolve("all") + ":$PATH; exec timeout -s KILL 300 bash ~/example < /dev/null");
+                "PATH=" + directory.resolve(tool) + ":" + directory.resolve("all")
+                + ":$PATH; exec timeout -s KILL 300 bash ~/example < /dev/null");
 
         String output = result.out().replace(work.toString(), ".");
         if (!ORDERED.matcher(example.script()).find()) {
@@ -177,18 +180,18 @@ class TutorialIT {
         return new Run(new Outcome(Files.exists(home.resolve("refused")), result.status() == 0, output, files(work)), result.err());
     }
 
-    private static List<Path> list(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.toList();
         }
     }
 
-    /** Returns the contents by name, one character per byte; nothing for files that were there before. */
+    /** Maps each file's relative path to its Latin-1 content. The prepared input files map to an empty string. */
     private static Map<String, String> files(Path work) throws IOException {
         Map<String, String> files = new TreeMap<>();
         try (Stream<Path> paths = Files.walk(work)) {
             for (Path path : paths.filter(Files::isRegularFile).toList()) {
-                Path prepared = folder.resolve("prepared").resolve(path.getFileName());
+                Path prepared = directory.resolve("prepared").resolve(path.getFileName());
                 boolean isNew = !Files.exists(prepared) || !Files.isSameFile(path, prepared);
                 files.put(work.relativize(path).toString(), isNew ? Files.readString(path, StandardCharsets.ISO_8859_1) : "");
             }

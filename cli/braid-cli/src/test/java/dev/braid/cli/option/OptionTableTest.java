@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The option tables, and how command lines are split according to them. */
+/** Tests the option tables and how they are used to parse a command line. */
 class OptionTableTest {
 
     @ParameterizedTest
@@ -46,7 +46,7 @@ class OptionTableTest {
     }
 
     @Test
-    void every_spelling_selects_its_option_and_leaves_the_command() throws UsageException {
+    void every_spelling_selects_its_option_without_consuming_the_command() throws UsageException {
         for (RunOption option : RunOption.values()) {
             for (String spelling : option.spec().spellings().toList()) {
                 boolean needsValue = option.spec().takesValue() && !option.spec().isValueOptional(spelling);
@@ -69,7 +69,7 @@ class OptionTableTest {
             --progress none cat,        none,  cat
             --progress=none plain,      none,  plain
             """)
-    void progress_takes_the_next_word_only_if_it_is_a_mode(String line, String value, String command) throws UsageException {
+    void the_progress_option_consumes_the_next_word_only_if_it_is_a_mode(String line, String value, String command) throws UsageException {
         CommandArguments args = split(line);
 
         assertThat(args.last(RunOption.PROGRESS).map(GivenOption::value)).hasValue(value);

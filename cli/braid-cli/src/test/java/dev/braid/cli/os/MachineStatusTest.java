@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Free memory and load, as Linux reports them. */
+/** Tests reading the free memory and the load from {@code /proc}. */
 class MachineStatusTest {
 
     @TempDir
     private Path proc = Path.of("");
 
     @Test
-    void the_threads_of_the_command_itself_are_no_load() throws IOException {
+    void the_load_excludes_the_threads_of_braid_itself() throws IOException {
         write("stat", "cpu  1 2 3\nprocs_running 5\nprocs_blocked 1\n");
         write("self/task/1/stat", "1 (java) R 0 1\n");
         write("self/task/2/stat", "2 (ForkJoinPool-1-) R 0 1\n");
@@ -25,7 +25,7 @@ class MachineStatusTest {
     }
 
     @Test
-    void memory_that_the_kernel_can_give_back_is_free() throws IOException {
+    void reclaimable_memory_counts_as_free() throws IOException {
         write("meminfo", "MemTotal:       4000 kB\nMemFree:         100 kB\nMemAvailable:   3000 kB\n");
 
         assertThat(new LinuxMachineStatus(proc).totalMemory()).isEqualTo(4000 * 1024);
@@ -33,7 +33,7 @@ class MachineStatusTest {
     }
 
     @Test
-    void a_machine_that_reports_nothing_is_idle() {
+    void the_machine_is_considered_idle_if_the_proc_files_are_missing() {
         assertThat(new LinuxMachineStatus(proc).freeMemory()).isEqualTo(Long.MAX_VALUE);
         assertThat(new LinuxMachineStatus(proc).load()).isZero();
     }

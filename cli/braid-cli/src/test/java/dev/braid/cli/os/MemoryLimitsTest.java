@@ -16,7 +16,7 @@ class MemoryLimitsTest {
     private Path root = Path.of("");
 
     @Test
-    void the_tightest_ancestor_counts_and_its_page_cache_is_available() throws IOException {
+    void the_tightest_cgroup_limit_applies_and_the_page_cache_counts_as_available() throws IOException {
         MockContainer container = MockContainer.create(root.resolve("with space"), 9000, "ext4")
                 .with("self/cgroup", "0::/pod/job\n")
                 .with("cgroup/pod/job/memory.max", "max\n")
@@ -30,7 +30,7 @@ class MemoryLimitsTest {
 
     @ParameterizedTest
     @CsvSource({"/, cgroup/docker/abc", "/docker/abc, cgroup"})
-    void a_version_1_limit_is_found_on_the_host_and_in_the_container(String mounted, String group) throws IOException {
+    void a_cgroup_v1_limit_is_found_on_the_host_and_in_the_container(String mounted, String group) throws IOException {
         MockContainer container = new MockContainer(root)
                 .with("self/cgroup", "5:cpu:/\n4:memory:/docker/abc\n0::/\n")
                 .with("self/mountinfo", "2 1 0:2 " + mounted + " CGROUP rw - cgroup cgroup rw,memory\n")
@@ -43,7 +43,7 @@ class MemoryLimitsTest {
     }
 
     @Test
-    void the_machine_and_ulimit_count_without_a_container() throws IOException {
+    void free_memory_and_ulimit_determine_the_limit_outside_a_container() throws IOException {
         MockContainer machine = new MockContainer(root).with("meminfo", "MemAvailable:   30 kB\n");
         assertThat(machine.memoryLimits().available()).isEqualTo(30 * 1024);
 

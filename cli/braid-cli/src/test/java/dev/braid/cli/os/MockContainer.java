@@ -15,7 +15,7 @@ public record MockContainer(Path root) implements MachineStatus {
                 .with("cgroup/memory.max", limit + "\n");
     }
 
-    /** Writes a file. CGROUP stands for the mount point of the directory {@code cgroup}. */
+    /** Writes a mock file, replacing {@code CGROUP} in the text with the path of the mock cgroup directory. */
     public MockContainer with(String file, String text) throws IOException {
         Files.createDirectories(root.resolve(file).resolveSibling(""));
         Files.writeString(root.resolve(file), text.replace("CGROUP", root.resolve("cgroup").toString().replace(" ", "\\040")));

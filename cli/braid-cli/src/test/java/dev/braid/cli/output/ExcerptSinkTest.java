@@ -24,7 +24,7 @@ class ExcerptSinkTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2 * PART, 2 * PART + 1, 3 * PART, 3 * PART + 1, 1_000_000})
-    void an_output_is_whole_up_to_64_KB_and_otherwise_has_its_beginning_and_its_end(int size) throws IOException {
+    void the_middle_of_an_output_is_omitted_only_above_64_KB(int size) throws IOException {
         var random = new Random(size);
         String output = random.ints(size, 'a', 'z').mapToObj(Character::toString).collect(Collectors.joining());
         for (int from = 0, to; from < size; from = to) {
@@ -37,7 +37,7 @@ class ExcerptSinkTest {
     }
 
     @Test
-    void colours_are_taken_out_and_other_control_characters_are_escaped() throws IOException {
+    void colors_are_removed_and_other_control_characters_are_escaped() throws IOException {
         print("\033[01;31m\033[Kerror\033[");
         print("m\033(B: \033]8;;https://a.example\033\\no\033]8;;\007\r\n\tat \001\n");
 
@@ -46,7 +46,7 @@ class ExcerptSinkTest {
     }
 
     @Test
-    void an_archive_is_not_kept_as_text() throws IOException {
+    void binary_output_is_replaced_by_its_size() throws IOException {
         print("\u001f\u008b\b\0\0");
 
         assertThat(sink.text()).isEqualTo("[5 bytes of binary data]");

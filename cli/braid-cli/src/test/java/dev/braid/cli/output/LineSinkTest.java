@@ -14,19 +14,19 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Line-buffered output: whole lines with their tags. */
+/** Tests that line-buffered output is printed as complete, optionally tagged lines. */
 class LineSinkTest {
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final Screen screen = new Screen(out, false, OutputStream.nullOutputStream());
 
     @RepeatedTest(30)
-    void lines_of_two_tasks_do_not_mix(RepetitionInfo repetition) throws IOException {
+    void partial_lines_from_two_jobs_are_never_mixed(RepetitionInfo repetition) throws IOException {
         Random random = new Random(repetition.getCurrentRepetition());
-        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(folder.toString()))) {
+        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(directory.toString()))) {
             LineSink a = sink("", scratch);
             LineSink b = sink("", scratch);
             for (int i = 0; i < 300; i++) {
@@ -41,8 +41,8 @@ class LineSinkTest {
     }
 
     @Test
-    void every_line_has_its_tag_and_the_last_one_a_newline() throws IOException {
-        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(folder.toString()))) {
+    void every_line_is_tagged_and_a_missing_final_newline_is_added() throws IOException {
+        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(directory.toString()))) {
             LineSink sink = sink("t\t", scratch);
             take(sink, "a\n\nb");
             take(sink, "c\nd");
@@ -53,8 +53,8 @@ class LineSinkTest {
     }
 
     @Test
-    void a_line_longer_than_the_memory_is_stored_in_a_file() throws IOException {
-        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(folder.toString()))) {
+    void a_line_longer_than_the_memory_buffer_spills_to_a_file() throws IOException {
+        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(directory.toString()))) {
             LineSink sink = sink("", scratch);
             for (int i = 0; i < 100; i++) {
                 take(sink, "x".repeat(10_000));
@@ -63,7 +63,7 @@ class LineSinkTest {
             sink.finish();
         }
         assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("x".repeat(1_000_000) + "\n");
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     private LineSink sink(String tag, ScratchSpace scratch) {

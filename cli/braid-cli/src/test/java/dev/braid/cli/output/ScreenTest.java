@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** The status line and the output above it. */
+/** Tests how the status line, job output and messages share the terminal. */
 class ScreenTest {
 
     private static final String ERASE = "\r\033[K";
@@ -59,7 +59,7 @@ class ScreenTest {
     }
 
     @Test
-    void a_message_in_a_separate_file_needs_no_newline() {
+    void an_unfinished_line_in_redirected_output_adds_no_newline_before_a_message() {
         var results = new ByteArrayOutputStream();
         Screen screen = new Screen(results, false, terminal);
 
@@ -112,7 +112,7 @@ class ScreenTest {
     }
 
     @Test
-    void only_failures_to_write_standard_output_are_errors() {
+    void a_write_failure_throws_for_standard_output_but_not_for_standard_error() {
         Screen screen = new Screen(failing(), false, failing());
 
         screen.printError("nobody hears this");

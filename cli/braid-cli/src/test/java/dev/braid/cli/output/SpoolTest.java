@@ -17,50 +17,50 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Stored outputs: in memory as far as it suffices, otherwise in temporary files. */
+/** Tests that output is buffered in memory up to a limit, and in temporary files beyond it. */
 class SpoolTest {
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 255, 256, 257, 65_535, 65_536, 65_537, 1_000_000})
     void the_output_can_be_read_repeatedly(int size) throws IOException {
         byte[] bytes = random(size);
-        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(folder.toString()));
+        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(directory.toString()));
                 Spool spool = spool(scratch, bytes)) {
             assertThat(spool.size()).isEqualTo(size);
             assertThat(readBack(spool)).isEqualTo(bytes);
             assertThat(spool.open().readAllBytes()).isEqualTo(bytes);
-            assertThat(filesBelow(folder)).hasSize(size > 65_536 ? 1 : 0);
+            assertThat(filesBelow(directory)).hasSize(size > 65_536 ? 1 : 0);
         }
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
-    void P8_output_beyond_the_memory_goes_to_files_and_released_memory_is_reused() throws IOException {
-        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(folder.toString()))) {
+    void P8_output_over_the_memory_limit_spills_to_files_and_released_memory_is_reused() throws IOException {
+        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(directory.toString()))) {
             byte[] bytes = random(60_000);
             List<Spool> spools = new ArrayList<>();
             for (int i = 0; i < 400; i++) {
                 spools.add(spool(scratch, bytes));
             }
-            assertThat(filesBelow(folder)).as("16 MB hold about 280 of them").hasSizeBetween(100, 150);
+            assertThat(filesBelow(directory)).as("about 280 of the 400 spools fit in 16 MB").hasSizeBetween(100, 150);
             for (Spool spool : spools) {
                 assertThat(readBack(spool)).isEqualTo(bytes);
                 spool.close();
             }
-            assertThat(filesBelow(folder)).isEmpty();
+            assertThat(filesBelow(directory)).isEmpty();
 
             Spool next = spool(scratch, bytes);
-            assertThat(filesBelow(folder)).isEmpty();
+            assertThat(filesBelow(directory)).isEmpty();
             next.close();
         }
     }
 
     @Test
-    void P8_waiting_files_are_closed() throws IOException {
-        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(folder.toString()))) {
+    void P8_a_finished_spool_holds_no_file_descriptor() throws IOException {
+        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(directory.toString()))) {
             List<Spool> spools = new ArrayList<>();
             long before = descriptors();
             byte[] bytes = random(65_537);
@@ -76,7 +76,7 @@ class SpoolTest {
 
     @Test
     void closing_twice_does_not_close_a_reused_descriptor() throws IOException {
-        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(folder.toString()))) {
+        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(directory.toString()))) {
             Spool finished = spool(scratch, random(100_000));
             Spool other = new Spool(scratch);
             other.accept(random(65_536), 65_536);
@@ -94,10 +94,10 @@ class SpoolTest {
 
     @Test
     void files_are_readable_only_by_their_owner() throws IOException {
-        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(folder.toString()));
+        try (ScratchSpace scratch = new ScratchSpace(Bytes.of(directory.toString()));
                 Spool spool = spool(scratch, random(100_000))) {
             assertThat(spool.size()).isEqualTo(100_000);
-            assertThat(Files.getPosixFilePermissions(filesBelow(folder).getFirst()))
+            assertThat(Files.getPosixFilePermissions(filesBelow(directory).getFirst()))
                     .extracting(Enum::name)
                     .containsExactlyInAnyOrder("OWNER_READ", "OWNER_WRITE");
         }
@@ -132,8 +132,8 @@ class SpoolTest {
         return bytes;
     }
 
-    private static List<Path> filesBelow(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+    private static List<Path> filesBelow(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(Files::isRegularFile).toList();
         }
     }

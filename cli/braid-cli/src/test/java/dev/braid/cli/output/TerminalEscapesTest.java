@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The excerpts in reports and failure messages contain no terminal escapes. */
+/** Tests that terminal escape sequences are removed from the output excerpts in reports and failure messages. */
 class TerminalEscapesTest {
 
     private static final int PART = 32 * 1024;
@@ -45,7 +45,7 @@ class TerminalEscapesTest {
     }
 
     @Test
-    void a_sequence_that_is_split_by_the_gap_in_a_long_output_is_removed() throws IOException {
+    void a_sequence_is_removed_even_if_truncation_splits_it() throws IOException {
         for (String sequence : SEQUENCES) {
             for (int cut = 1; cut < sequence.length(); cut++) {
                 String head = "x".repeat(PART - cut);
@@ -59,7 +59,7 @@ class TerminalEscapesTest {
     }
 
     @Test
-    void the_last_lines_omit_an_image_that_began_long_before_them() throws IOException {
+    void an_inline_image_is_removed_even_if_it_starts_long_before_the_excerpt() throws IOException {
         assertThat(excerpt("\033Pq" + "~".repeat(100_000) + "\033\\failed").lastLines()).containsExactly("failed");
     }
 
@@ -81,7 +81,7 @@ class TerminalEscapesTest {
 
     @ParameterizedTest
     @MethodSource("drawings")
-    void only_the_final_text_remains(String output, String expected) throws IOException {
+    void only_the_text_that_stays_visible_on_a_terminal_is_kept(String output, String expected) throws IOException {
         assertThat(excerpt(output).text()).isEqualTo(expected);
     }
 }

@@ -18,7 +18,7 @@ class TmpfsGuardTest {
     private Path root = Path.of("");
 
     @Test
-    void output_is_refused_before_a_tmpfs_fills_the_container() throws IOException {
+    void spooling_to_a_tmpfs_fails_before_the_container_runs_out_of_memory() throws IOException {
         MockContainer container = MockContainer.create(root, 512_000_000, "tmpfs");
         try (var scratch = new ScratchSpace(Bytes.of(root.toString()), container.memoryLimits()); var spool = new Spool(scratch)) {
             spool.accept(OUTPUT, OUTPUT.length);
@@ -29,7 +29,7 @@ class TmpfsGuardTest {
     }
 
     @Test
-    void output_on_a_disk_is_stored_in_a_full_container() throws IOException {
+    void spooling_to_disk_works_even_if_the_container_has_no_free_memory() throws IOException {
         MockContainer container = MockContainer.create(root, 1, "ext4");
         try (var scratch = new ScratchSpace(Bytes.of(root.toString()), container.memoryLimits()); var spool = new Spool(scratch)) {
             spool.accept(OUTPUT, OUTPUT.length);

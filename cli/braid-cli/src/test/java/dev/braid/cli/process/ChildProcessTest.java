@@ -25,14 +25,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The output and the end of child processes. */
+/** Tests starting child processes, reading their output and terminating them. */
 class ChildProcessTest {
 
     private static final Duration GRACE = Duration.ofMinutes(5);
     private static final Duration SHORT = Duration.ofMillis(100);
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private Processes processes = processes(GRACE);
     private final CompletableFuture<ChildProcess> stopping = new CompletableFuture<>();
@@ -66,7 +66,7 @@ class ChildProcessTest {
     }
 
     @Test
-    void variables_are_added_and_removed_and_the_others_unchanged() throws Exception {
+    void setting_and_removing_variables_leaves_the_rest_of_the_environment_unchanged() throws Exception {
         String own = Files.readString(Path.of("/proc/self/environ"), StandardCharsets.ISO_8859_1);
         assertThat(own).contains("PATH=").doesNotContain("BRAID_GIVEN");
         Map<String, String> variables = Map.of("BRAID_GIVEN", "a b", "PATH", "", "HOM", "", "BRAID_NOT_THERE", "");
@@ -89,7 +89,7 @@ class ChildProcessTest {
     }
 
     @Test
-    void a_child_leads_a_session_of_its_own_blocks_no_signal_and_has_an_empty_input() throws Exception {
+    void a_child_starts_in_its_own_session_with_empty_input_and_no_blocked_signals() throws Exception {
         run("cat; ps -o sid= -p $$ | tr -d ' '; echo $$; grep SigBlk /proc/self/status | cut -f2");
 
         List<String> lines = out.toString(StandardCharsets.UTF_8).lines().toList();
@@ -112,33 +112,34 @@ class ChildProcessTest {
     }
 
     @Test
-    void no_descriptor_and_no_zombie_is_left() throws Exception {
+    void finished_children_leave_no_open_descriptors_or_zombies() throws Exception {
         run("true");
         long before = descriptors();
 
         for (int i = 0; i < 100; i++) {
             run("true");
         }
-        assertThat(descriptors()).isLessThanOrEqualTo(before); // descriptors of an earlier test may be closed meanwhile
+        assertThat(descriptors()).isLessThanOrEqualTo(before); // the count may drop as an earlier test's descriptors are closed
         assertThat(children()).isEmpty();
         assertThat(processes.runningCount()).isZero();
     }
 
     @Test
-    void a_failed_start_leaves_no_resources() throws Exception {
+    void a_failed_start_leaks_no_descriptors() throws Exception {
         long before = descriptors();
         Path noInterpreter = executable("#!/no/such/interpreter\n");
 
-        for (String program : List.of("/no/such/file", "no-such-command", "", folder.toString(), "/etc/passwd", noInterpreter.toString())) {
+        for (String program
+                : List.of("/no/such/file", "no-such-command", "", directory.toString(), "/etc/passwd", noInterpreter.toString())) {
             assertThatThrownBy(() -> processes.start(List.of(Bytes.of(program)), (b, n) -> {}, (b, n) -> {})).isInstanceOf(SpawnException.class);
         }
-        assertThat(descriptors()).isLessThanOrEqualTo(before); // descriptors of an earlier test may be closed meanwhile
+        assertThat(descriptors()).isLessThanOrEqualTo(before); // the count may drop as an earlier test's descriptors are closed
         assertThatThrownBy(() -> processes.start(List.of(Bytes.of(noInterpreter.toString())), (b, n) -> {}, (b, n) -> {}))
                 .hasMessageContaining("its interpreter does not exist");
     }
 
     @Test
-    void an_interrupt_of_the_wait_is_kept_and_a_stop_ends_it() throws Exception {
+    void an_interrupted_await_continues_until_the_child_stops_and_keeps_the_interrupt_status() throws Exception {
         try (ChildProcess child = start("sleep 1000 & wait")) {
             assertThat(processes.runningCount()).isEqualTo(1);
             assertThat(child.wasStopped()).isFalse();
@@ -155,7 +156,7 @@ class ChildProcessTest {
     }
 
     @Test
-    void a_finished_child_cannot_be_stopped() throws Exception {
+    void stopping_a_finished_child_has_no_effect() throws Exception {
         try (ChildProcess child = start("exit 3")) {
             assertThat(child.await(_ -> {})).isEqualTo(new TerminationStatus(3, 0));
             child.stop();
@@ -165,7 +166,7 @@ class ChildProcessTest {
 
     @Test
     void closing_a_running_child_kills_it() throws Exception {
-        Path pid = folder.resolve("pid");
+        Path pid = directory.resolve("pid");
         try (ChildProcess child = start("trap '' TERM; echo $$ > " + pid + ".tmp; mv " + pid + ".tmp " + pid + "; while :; do sleep 1000; done")) {
             assertThat(child.wasStopped()).isFalse();
             await(pid);
@@ -175,8 +176,8 @@ class ChildProcessTest {
     }
 
     @Test
-    void a_stop_ends_the_child_even_if_the_waiting_thread_is_blocked_in_a_sink() throws Exception {
-        Path pid = folder.resolve("pid");
+    void stop_terminates_the_child_even_if_the_waiting_thread_is_blocked_in_a_sink() throws Exception {
+        Path pid = directory.resolve("pid");
         CountDownLatch writes = new CountDownLatch(1);
         CountDownLatch reads = new CountDownLatch(1);
         Sink stuck = (bytes, length) -> {
@@ -204,7 +205,8 @@ class ChildProcessTest {
 
     @Test
     void no_output_is_lost_when_one_stream_fills_up_while_the_other_is_blocked() throws Exception {
-        Sink slow = (bytes, length) -> { // parks like a sink that waits for a reader, and so uses up the thread's permit
+        // This sink parks as if it were waiting for a slow reader, which consumes the thread's LockSupport permit.
+        Sink slow = (bytes, length) -> {
             for (long start = System.nanoTime(); System.nanoTime() - start < 200_000_000; ) {
                 LockSupport.parkNanos(1_000_000);
             }
@@ -220,7 +222,7 @@ class ChildProcessTest {
     @Test
     void processes_that_ignore_TERM_are_killed_after_the_grace_period() throws Exception {
         setGrace(SHORT);
-        Path ready = folder.resolve("ready");
+        Path ready = directory.resolve("ready");
         try (ChildProcess child = start("trap '' TERM; touch " + ready + "; while :; do sleep 1000; done")) {
             await(ready);
 
@@ -231,11 +233,13 @@ class ChildProcessTest {
 
     @Test
     void output_after_TERM_is_received() throws Exception {
-        Path pid = folder.resolve("pid");
-        Path go = folder.resolve("go");
+        Path pid = directory.resolve("pid");
+        Path go = directory.resolve("go");
         String script = "trap 'echo going >&2; while [ ! -e " + go + " ]; do :; done; echo bye; exit 0' TERM;"
-                + " { echo $$ > " + pid + ".tmp; mv " + pid + ".tmp " + pid + "; exec sleep 1000; } & wait"; // so that sleep cannot miss the signal
-        Sink slow = (bytes, length) -> { // standard output was already read in this turn
+                // Write the PID file from the subshell, so that the signal cannot arrive before the process that runs sleep exists.
+                + " { echo $$ > " + pid + ".tmp; mv " + pid + ".tmp " + pid + "; exec sleep 1000; } & wait";
+        // This standard error sink runs just after standard output was read. It makes the child print and exit before the next read.
+        Sink slow = (bytes, length) -> {
             Files.createFile(go);
             awaitEnd(pid);
         };
@@ -249,8 +253,8 @@ class ChildProcessTest {
     }
 
     @Test
-    void a_suspended_child_can_be_ended() throws Exception {
-        Path ready = folder.resolve("ready");
+    void a_suspended_child_can_be_terminated() throws Exception {
+        Path ready = directory.resolve("ready");
         try (ChildProcess child = start("touch " + ready + "; kill -STOP $$")) {
             await(ready);
 
@@ -259,7 +263,7 @@ class ChildProcessTest {
     }
 
     @Test
-    void a_child_that_prints_without_end_can_be_stopped() throws Exception {
+    void a_child_that_prints_forever_can_be_stopped() throws Exception {
         CountDownLatch flowing = new CountDownLatch(1_000);
         try (ChildProcess child = processes.start(List.of(Bytes.of("yes")), (bytes, length) -> flowing.countDown(), (bytes, length) -> {})) {
             Thread.ofVirtual().start(() -> {
@@ -272,7 +276,7 @@ class ChildProcessTest {
     }
 
     @Test
-    void a_sink_that_fails_ends_the_child() throws Exception {
+    void the_child_is_terminated_if_its_sink_throws() throws Exception {
         String script = "trap '' PIPE; echo a; sleep 1000";
         try (ChildProcess child = processes.start(Stream.of("sh", "-c", script).map(Bytes::of).toList(), (bytes, length) -> {
             throw new IOException("full");
@@ -284,7 +288,7 @@ class ChildProcessTest {
     }
 
     @Test
-    void background_processes_are_ended_after_the_grace_period() throws Exception {
+    void background_processes_are_terminated_after_the_grace_period() throws Exception {
         setGrace(SHORT);
         try (ChildProcess child = start("sleep 1000 >/dev/null 2>&1 & exec echo done")) {
             assertThat(child.await(_ -> {}).isSuccess()).isTrue();
@@ -294,7 +298,7 @@ class ChildProcessTest {
     }
 
     @Test
-    void background_processes_that_end_in_time_are_not_reported() throws Exception {
+    void background_processes_that_exit_within_the_grace_period_are_not_reported() throws Exception {
         try (ChildProcess child = start("{ sleep 0.1; echo late; } & exec echo early")) {
             assertThat(child.await(_ -> {}).isSuccess()).isTrue();
             assertThat(child.leftBackgroundProcesses()).isFalse();
@@ -303,8 +307,8 @@ class ChildProcessTest {
     }
 
     @Test
-    void a_process_that_left_the_group_survives_and_is_reaped() throws Exception {
-        Path pid = folder.resolve("pid");
+    void a_detached_process_survives_and_is_reaped_when_it_exits() throws Exception {
+        Path pid = directory.resolve("pid");
         try (ChildProcess child = start("setsid sh -c 'echo $$ > " + pid + ".tmp; mv " + pid + ".tmp " + pid + "; exec sleep 1000' >/dev/null 2>&1 & while [ ! -e "
                 + pid + " ]; do sleep 0.01; done")) {
             assertThat(child.await(_ -> {}).isSuccess()).isTrue();
@@ -317,8 +321,8 @@ class ChildProcessTest {
     }
 
     @Test
-    void a_process_that_left_the_group_with_the_output_open_is_not_waited_for() throws Exception {
-        Path pid = folder.resolve("pid");
+    void await_does_not_wait_for_a_detached_process_that_keeps_the_output_open() throws Exception {
+        Path pid = directory.resolve("pid");
         setGrace(Duration.ofHours(1));
         try (ChildProcess child = start("setsid sh -c 'echo $$ > " + pid + ".tmp; mv " + pid + ".tmp " + pid + "; exec sleep 1000' & while [ ! -e "
                 + pid + " ]; do sleep 0.01; done; echo done")) {
@@ -333,7 +337,7 @@ class ChildProcessTest {
     @Test
     void outputs_of_concurrent_children_do_not_mix() throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var answers = threads.invokeAll(IntStream.range(0, 300).mapToObj(i -> (java.util.concurrent.Callable<String>) () -> {
+            var results = threads.invokeAll(IntStream.range(0, 300).mapToObj(i -> (java.util.concurrent.Callable<String>) () -> {
                 var printed = new ByteArrayOutputStream();
                 try (ChildProcess child = processes.start(
                         Stream.of("sh", "-c", "echo $1; echo $1", "_", String.valueOf(i)).map(Bytes::of).toList(),
@@ -343,7 +347,7 @@ class ChildProcessTest {
                 return printed.toString(StandardCharsets.UTF_8);
             }).toList());
             for (int i = 0; i < 300; i++) {
-                assertThat(answers.get(i).get()).isEqualTo(i + "\n" + i + "\n");
+                assertThat(results.get(i).get()).isEqualTo(i + "\n" + i + "\n");
             }
         }
         assertThat(processes.runningCount()).isZero();
@@ -374,7 +378,7 @@ class ChildProcessTest {
         assertThatThrownBy(() -> start("true")).isInstanceOf(IllegalStateException.class);
     }
 
-    /** Orphans are reaped now and then when a child ends, so this runs children until all are reaped. */
+    /** Runs short-lived children until no orphans remain, because orphans are reaped only occasionally, when a child exits. */
     private void assertAllReaped() throws Exception {
         for (int i = 0; i < 10_000 && children().findAny().isPresent(); i++) {
             run("sleep 0.01");
@@ -382,7 +386,7 @@ class ChildProcessTest {
         assertThat(children()).isEmpty();
     }
 
-    /** Returns the children of this process without the watchdog. */
+    /** Returns the children of this process, excluding the watchdog. */
     private static Stream<ProcessHandle> children() {
         return ProcessHandle.current().children().filter(process -> !process.info().commandLine().orElse("").contains("watchdog-of"));
     }
@@ -406,7 +410,7 @@ class ChildProcessTest {
     }
 
     private Path executable(String content) throws IOException {
-        Path file = Files.writeString(folder.resolve("script"), content);
+        Path file = Files.writeString(directory.resolve("script"), content);
         assertThat(file.toFile().setExecutable(true)).isTrue();
         return file;
     }
@@ -432,7 +436,7 @@ class ChildProcessTest {
                 Thread.onSpinWait();
             }
         } catch (IOException e) {
-            // the process was reaped, too
+            // The process has exited and has already been reaped.
         }
     }
 

@@ -31,7 +31,7 @@ class JobLogLockTest {
     }
 
     @Test
-    void a_lock_on_a_file_that_was_just_deleted_does_not_count(@TempDir Path directory) {
+    void locking_fails_if_the_file_is_deleted_concurrently(@TempDir Path directory) {
         Path log = directory.resolve("log");
         JobLogLock.Locker late = file -> Files.deleteIfExists(log) && file.tryLock();
 

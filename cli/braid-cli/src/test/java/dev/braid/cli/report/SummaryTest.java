@@ -20,7 +20,7 @@ class SummaryTest {
     private final Input thousand = new Input(ListSource.of(Collections.nCopies(1_000, Bytes.of("x"))));
 
     @Test
-    void a_summary_names_the_first_failed_lines() {
+    void the_summary_lists_the_first_five_failed_jobs() {
         Summary summary = new Summary(tally, new Input(ListSource.of(List.of())), Style.PLAIN);
         assertThat(summary.complete(Duration.ofMillis(600))).isEqualTo("braid run: no jobs to run");
 
@@ -39,7 +39,7 @@ class SummaryTest {
     }
 
     @Test
-    void a_summary_of_a_stopped_run_counts_all() {
+    void the_summary_of_a_stopped_run_accounts_for_every_job() {
         end(JobOutcome.OK, 56);
         end(JobOutcome.FAILED, 1);
         end(JobOutcome.CANCELLED, 7);
@@ -49,7 +49,7 @@ class SummaryTest {
     }
 
     @Test
-    void a_summary_names_the_members_of_final_failures_with_the_worst_first() {
+    void the_summary_ranks_members_by_failures_and_ignores_retried_attempts() {
         Job job = new Job(1, Bytes.of("x"), Instant.EPOCH);
         List.of("a:1", "b:1", "b:1", "retried:1").forEach(member -> tally.countEnded(job, JobOutcome.FAILED, member));
         tally.uncountEnded(job, JobOutcome.FAILED, "retried:1");

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Jobs with several inputs. */
+/** Tests jobs that take several inputs. */
 class BatchTest {
 
     @TempDir
@@ -74,14 +74,14 @@ class BatchTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"test {}", "[ \"{}\" ]", "echo x$(({}))", "echo $(({}))"})
-    void bash_does_not_evaluate_a_later_input(String script) throws Exception {
+    void bash_does_not_evaluate_the_second_input_of_a_batch_as_code(String script) throws Exception {
         new Command().run("--wd", directory.toString(), "-k", "-N2", script, ":::", "-v", "a[$(touch hit)]", "1", "a[$(touch hit)]");
 
         assertThat(directory).isEmptyDirectory();
     }
 
     @Test
-    void a_quantifier_does_not_become_a_placeholder() throws Exception {
+    void a_regex_quantifier_is_not_mistaken_for_a_placeholder() throws Exception {
         assertThat(new Command().runLine("--dry-run -n9 grep -E x{2} ::: a b").out()).isEqualTo("grep -E 'x{2}' a b\n");
     }
 
@@ -105,7 +105,7 @@ class BatchTest {
     }
 
     @Test
-    void a_full_job_starts_without_waiting_for_more_input() throws Exception {
+    void a_full_batch_starts_without_waiting_for_more_input() throws Exception {
         Path printed = directory.resolve("printed");
         var input = new SequenceInputStream(Command.lines("a\nb\n\n"), Command.linesAfter(printed, "c\n"));
 
@@ -113,7 +113,7 @@ class BatchTest {
     }
 
     @Test
-    void output_that_is_flushed_line_by_line_arrives_completely_before_and_after_a_pause() throws Exception {
+    void no_output_is_lost_when_a_job_pauses_after_many_small_writes() throws Exception {
         Path printed = directory.resolve("printed");
         String script = "for x in {}; do echo $x; done; until [ -e " + printed + " ]; do sleep 0.01; done; seq 501 50000";
 
@@ -123,7 +123,7 @@ class BatchTest {
     }
 
     @Test
-    void an_unusable_input_does_not_fail_the_others() throws Exception {
+    void an_invalid_input_does_not_fail_the_rest_of_its_batch() throws Exception {
         Result result = Command.reading("a\nb\0c\nd\n").runLine("-k -X -j1 echo");
 
         assertThat(result.out()).isEqualTo("a\nd\n");
@@ -131,7 +131,7 @@ class BatchTest {
     }
 
     @Test
-    void a_failure_names_the_lines_of_its_job() throws Exception {
+    void a_failed_batch_is_reported_with_its_line_range() throws Exception {
         Path report = directory.resolve("run.html");
 
         Result result = Command.reading("a\nb\n\nc\nd\n")

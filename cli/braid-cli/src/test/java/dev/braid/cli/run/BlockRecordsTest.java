@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Blocks whose records have several lines. */
+/** Tests {@code --pipe} with records that span several lines. */
 class BlockRecordsTest {
 
     @ParameterizedTest
@@ -29,14 +29,14 @@ class BlockRecordsTest {
             -L0 -N9                     ~ 9 9
             -L65536 -N65536 --block 5   ~ 18
             """)
-    void L_is_the_number_of_lines_in_a_record(String options, String lineCounts) throws UsageException {
+    void the_L_option_sets_the_number_of_lines_per_record(String options, String lineCounts) throws UsageException {
         Result result = Command.reading(">a\n".repeat(18)).run(("--pipe " + options + " wc -l").split(" ", -1));
 
         assertThat(result).isEqualTo(new Result(0, lineCounts.replace(' ', '\n') + "\n", ""));
     }
 
     @Test
-    void no_record_of_a_large_input_is_torn() throws UsageException {
+    void no_record_in_a_large_input_is_split_across_blocks() throws UsageException {
         Result result = Command.reading("@read\nACGT\n+\n@III\n".repeat(50_000)).run("--pipe", "-L4", "--block", "100K", "wc", "-l");
 
         assertThat(result.out().lines().map(Integer::parseInt)).hasSizeGreaterThan(5).allMatch(lines -> lines % 4 == 0);
@@ -49,7 +49,7 @@ class BlockRecordsTest {
             --pipe -Lx               ~ must be the number of lines in a record
             --pipe -L4 --recstart @  ~ also define what a record is
             """)
-    void a_record_size_that_cannot_be_honored_is_refused(String options, String message) {
+    void an_invalid_or_conflicting_record_size_is_rejected(String options, String message) {
         assertThatThrownBy(() -> new Command().run((options + " wc").split(" ", -1)))
                 .isInstanceOf(UsageException.class).hasMessageContaining(message);
     }

@@ -34,13 +34,13 @@ import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs {@code braid run} in this process, with real child processes and the test's own console. */
+/** Runs {@code braid run} in this JVM, with real child processes and a fake console. */
 final class Command {
 
     /** The result of a command. */
     record Result(int status, String out, String err) {}
 
-    /** A standard output whose reader has closed it. */
+    /** An output stream that simulates a broken pipe. */
     static final OutputStream CLOSED_OUTPUT = new OutputStream() {
         @Override
         public void write(int b) throws IOException {
@@ -48,7 +48,7 @@ final class Command {
         }
     };
 
-    /** The folder for temporary files; empty when no run is in progress. */
+    /** The directory for temporary files. It is empty when no run is in progress. */
     static final Path SCRATCH = scratch();
 
     private final Map<String, String> environment =
@@ -67,9 +67,9 @@ final class Command {
 
     private static Path scratch() {
         try {
-            Path folder = Files.createTempDirectory("braid-test-");
-            folder.toFile().deleteOnExit();
-            return folder;
+            Path directory = Files.createTempDirectory("braid-test-");
+            directory.toFile().deleteOnExit();
+            return directory;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -110,13 +110,13 @@ final class Command {
         return this;
     }
 
-    /** Creates {@code file} when the command has printed {@code printed} on either stream, so that processes can wait for it. */
+    /** Creates {@code file} once the command prints the given text on either stream, so that a job can wait for that output. */
     Command createWhenPrinted(Path file, String printed) {
         marks.put(printed, file);
         return this;
     }
 
-    /** Collects the output. */
+    /** Collects output, and creates the files requested by {@code createWhenPrinted}. */
     private final class PrintedOutput extends ByteArrayOutputStream {
 
         @Override
@@ -148,25 +148,28 @@ final class Command {
         return this;
     }
 
-    /** Makes standard error a terminal with colours. */
+    /** Makes standard error a color terminal. */
     Command atTerminal() {
         terminals = new Console.Terminals(false, false, true);
         return with("TERM", "xterm");
     }
 
-    /** Lets {@code sender} send signals from its own thread as soon as the run listens. */
-    Command signalled(Consumer<IntConsumer> sender) {
+    /** Calls {@code sender} on another thread once the run has installed its signal handler, so that it can simulate signals. */
+    Command signaled(Consumer<IntConsumer> sender) {
         sent = listener.thenAcceptAsync(sender);
         return this;
     }
 
-    /** Stops the clock of timeouts, backoff and rates. {@code script} advances it, from a thread of its own. Grace periods take real time. */
+    /**
+     * Uses a manual clock for timeouts, backoff and rate limits. {@code script} runs on its own thread and advances the clock. Grace
+     * periods still use real time.
+     */
     Command withClock(Consumer<ManualHost> script) {
         timekeeper = script;
         return this;
     }
 
-    /** Stops that clock, and advances it by {@code time} as soon as {@code file} has {@code lines} lines. */
+    /** Uses a manual clock, and advances it by {@code time} once {@code file} has the given number of lines. */
     Command advancingWhen(int lines, Path file, Duration time) {
         return withClock(clock -> {
             awaitLines(lines, file);
@@ -177,8 +180,8 @@ final class Command {
     /** Waits until {@code file} exists and has at least {@code count} lines. */
     static void awaitLines(int count, Path file) {
         try {
-            for (int looks = 0; Files.notExists(file) || Files.readAllLines(file).size() < count; looks++) {
-                assertThat(looks).as("looks for %s lines in %s", count, file).isLessThan(30_000);
+            for (int polls = 0; Files.notExists(file) || Files.readAllLines(file).size() < count; polls++) {
+                assertThat(polls).as("polls while waiting for %s lines in %s", count, file).isLessThan(30_000);
                 LockSupport.parkNanos(10_000_000);
             }
         } catch (IOException e) {
@@ -186,17 +189,17 @@ final class Command {
         }
     }
 
-    /** Moves the clock of the signals on; it stands still otherwise. */
+    /** Advances the manual clock that is used to detect duplicate signals. */
     void advance(Duration time) {
         nanos.addAndGet(time.toNanos());
     }
 
-    /** Completes with the signal by which the process would have ended itself. */
+    /** Returns a future for the signal that the real command would have used to kill itself. */
     CompletableFuture<Integer> death() {
         return death;
     }
 
-    /** Collects standard error there, too. */
+    /** Collects standard error in {@code stream}, so that the test can read it during the run. */
     Command err(ByteArrayOutputStream stream) {
         err = stream;
         return this;
@@ -206,7 +209,7 @@ final class Command {
         return run(console -> RunCommand.run(Stream.of(args).map(Bytes::of).toList(), console));
     }
 
-    /** Runs the arguments of a command line, which is quoted as for a shell. */
+    /** Splits {@code commandLine} into arguments using shell quoting rules, and runs {@code braid run} with them. */
     Result runLine(String commandLine) throws UsageException {
         return run(console -> RunCommand.run(ShellQuoter.unquote(Bytes.of(commandLine)), console));
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Warnings about commands that run, but probably not as intended. */
+/** Tests the warnings about commands that are valid but probably do not do what the user intended. */
 class CommandWarningTest {
 
     @TempDir
@@ -63,7 +63,7 @@ class CommandWarningTest {
         "-X sh -c 'echo \"$0\" \"$@\"'", "sh -c 'echo \"$@\"' {} {}", "-X sh script.sh",
         "bash -c 'log() { echo \"${p}$@\"; }; log started'"
     })
-    void an_ordinary_command_causes_none(String command) throws Exception {
+    void an_ordinary_command_causes_no_warning(String command) throws Exception {
         assertThat(dryRun(command).err()).isEmpty();
     }
 

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Options and notations that users know from {@code xargs} and GNU parallel. */
+/** Tests the options and syntax that users know from {@code xargs} and GNU parallel. */
 class CompatibilityTest {
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @ParameterizedTest
     @ValueSource(strings = {
@@ -24,7 +24,7 @@ class CompatibilityTest {
         "--no-run-if-empty", "-q", "--bar", "--eta", "--keep-order", "--group", "--will-cite", "-P2 -n1 -r", "-rn1", "--delay 0.001", "--rate 1000/s",
         "--halt now,fail=1", "--halt 2", "--halt-on-error 1", "--retries 3", "--silent", "--no-notice", "-j=2", "--delay 0", "--max-lines", "-halt soon", "-jobs=2"
     })
-    void familiar_options_are_accepted(String options) throws UsageException {
+    void common_xargs_and_GNU_parallel_options_are_accepted(String options) throws UsageException {
         assertThat(Command.reading("a\nc\n").run((options + " echo x").split(" "))).isEqualTo(new Result(0, "x a\nx c\n", ""));
     }
 
@@ -37,15 +37,16 @@ class CompatibilityTest {
     }
 
     @Test
-    void a_custom_placeholder_replaces_the_braces() throws UsageException {
+    void a_custom_placeholder_disables_the_default_placeholders() throws UsageException {
         assertThat(Command.reading("a\nb\n").run("-I%", "echo", "%{}%").out()).isEqualTo("a{}a\nb{}b\n");
         assertThat(Command.reading("a\nb\n").run("-I", "{}", "echo", "{}.{.}").out()).isEqualTo("a.{.}\nb.{.}\n");
         assertThat(Command.reading("a\nb\n").run("--replace={}", "echo", "once").out()).isEqualTo("once\nonce\n");
-        assertThat(Command.reading("a\nb\n").run("--replace", "echo", "{}.{.}").out()).as("no text but after =").isEqualTo("a.{.}\nb.{.}\n");
+        assertThat(Command.reading("a\nb\n").run("--replace", "echo", "{}.{.}").out()).as("--replace takes a value only after =")
+                .isEqualTo("a.{.}\nb.{.}\n");
     }
 
     @Test
-    void a_command_can_run_without_its_line() throws UsageException {
+    void the_n0_option_runs_the_command_without_appending_the_input() throws UsageException {
         for (String option : new String[] {"-n0", "-N0"}) {
             assertThat(new Command().run(option, "echo", "x", ":::", "a", "b").out()).isEqualTo("x\nx\n");
         }
@@ -53,7 +54,7 @@ class CompatibilityTest {
     }
 
     @Test
-    void linked_inputs_are_taken_side_by_side() throws UsageException {
+    void linked_inputs_are_paired_by_position() throws UsageException {
         assertThat(new Command().run("--link", "echo", ":::", "1", "2", "3", ":::", "a", "b").out()).isEqualTo("1 a\n2 b\n3 a\n");
         assertThat(new Command().run("--link", "echo", ":::", "1", "2").out()).isEqualTo("1\n2\n");
     }
@@ -73,7 +74,7 @@ class CompatibilityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{Year}", "old/{Year}/", "{yaer.}.txt", "{first name}", "x{First name/}"})
-    void a_name_that_no_column_has_runs_nothing_wherever_it_stands(String argument) throws UsageException {
+    void an_unknown_column_name_anywhere_in_an_argument_is_an_error(String argument) throws UsageException {
         Result result = Command.reading("First Name,year\na,2020\n").run("--csv", "--header", ":", "echo", "{year}", argument);
 
         assertThat(result.status()).isEqualTo(1);
@@ -83,13 +84,13 @@ class CompatibilityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{print $1}", "{ print }", "{\"a\":1}", "${HOME}", "%{http_code}", "{a,b}"})
-    void other_braces_are_text_beside_the_names_of_columns(String argument) throws UsageException {
+    void braces_that_do_not_look_like_a_column_name_stay_literal(String argument) throws UsageException {
         assertThat(Command.reading("name, year\na,2020\n").run("--csv", "--header", ":", "echo", "{year}", argument))
                 .isEqualTo(new Result(0, "2020 " + argument + "\n", ""));
     }
 
     @Test
-    void quoted_columns_are_cut_with_a_warning_or_read_as_a_table() throws UsageException {
+    void the_csv_option_parses_quoted_columns_but_colsep_splits_them_and_warns() throws UsageException {
         String table = "\"Müller; Söhne\";\"1,5\"\n";
 
         assertThat(Command.reading(table).run("--csv", "printf", "[%s]").out()).isEqualTo("[Müller; Söhne][1,5]");
@@ -100,19 +101,24 @@ class CompatibilityTest {
     }
 
     @Test
-    void processes_can_run_in_another_folder() throws Exception {
-        Files.writeString(Files.createDirectory(folder.resolve("in")).resolve("tool"), "#!/bin/sh\necho \"$1\"; pwd\n").toFile().setExecutable(true);
+    void jobs_can_run_in_another_working_directory() throws Exception {
+        Files.writeString(Files.createDirectory(directory.resolve("in")).resolve("tool"), "#!/bin/sh\necho \"$1\"; pwd\n").toFile()
+                .setExecutable(true);
 
-        assertThat(new Command().run("--wd", folder.resolve("in").toString(), "./tool", ":::", "a").out()).isEqualTo("a\n" + folder.resolve("in") + "\n");
-        assertThat(new Command().run("--workdir", folder + "/new/{}", "pwd", ":::", "a b").out()).as("created").isEqualTo(folder + "/new/a b\n");
-        assertThat(new Command().run("--wd", folder + "/new/../ä", "printenv", ":::", "PWD").out()).isEqualTo(folder.toRealPath() + "/ä\n");
-        assertThat(Command.reading("a\n1\n").run("--header", ":", "--wd", folder + "/{A}", "true").err()).contains("{A}: unknown column");
+        assertThat(new Command().run("--wd", directory.resolve("in").toString(), "./tool", ":::", "a").out())
+                .isEqualTo("a\n" + directory.resolve("in") + "\n");
+        assertThat(new Command().run("--workdir", directory + "/new/{}", "pwd", ":::", "a b").out()).as("a missing directory is created")
+                .isEqualTo(directory + "/new/a b\n");
+        assertThat(new Command().run("--wd", directory + "/new/../ä", "printenv", ":::", "PWD").out())
+                .isEqualTo(directory.toRealPath() + "/ä\n");
+        assertThat(Command.reading("a\n1\n").run("--header", ":", "--wd", directory + "/{A}", "true").err())
+                .contains("{A}: unknown column");
         assertThat(new Command().run("--wd", "/dev/null/x", "pwd", ":::", "a").err()).contains("/dev/null/x: " + Errno.ENOTDIR.message());
     }
 
     @Test
-    void outputs_can_be_printed_at_once_in_pieces() throws Exception {
-        Path seen = folder.resolve("seen");
+    void ungrouped_output_prints_partial_lines_immediately() throws Exception {
+        Path seen = directory.resolve("seen");
 
         Result result = Command.reading("a\n").createWhenPrinted(seen, "50%").run("-u", "sh", "-c", "printf 50%%; until [ -e $0 ]; do sleep 0.01; done; echo ' 100%'", seen.toString());
 
@@ -120,24 +126,25 @@ class CompatibilityTest {
     }
 
     @Test
-    void lines_may_end_in_any_byte() throws UsageException {
+    void any_byte_can_be_the_input_delimiter() throws UsageException {
         for (String comma : new String[] {",", "\\x2c", "\\054"}) {
             assertThat(Command.reading("a,,b\r\n").run("-d", comma, "printf", "[%s]").out()).isEqualTo("[a][][b\r\n]");
         }
-        assertThat(Command.reading("a\r\n\nb").run("-d", "\\n", "printf", "[%s]").out()).as("lines, as without it").isEqualTo("[a][b]");
+        assertThat(Command.reading("a\r\n\nb").run("-d", "\\n", "printf", "[%s]").out()).as("a newline delimiter behaves like the default")
+                .isEqualTo("[a][b]");
     }
 
     @Test
-    void commands_are_shown_before_they_run() throws UsageException {
+    void verbose_mode_prints_each_command_before_running_it() throws UsageException {
         for (String option : new String[] {"-t", "--verbose"}) {
             assertThat(Command.reading("a b\nc\n").run(option, "-j1", "echo")).isEqualTo(new Result(0, "a b\nc\n", "echo 'a b'\necho c\n"));
         }
     }
 
     @Test
-    void several_inputs_are_combined_and_paired() throws Exception {
-        String one = Files.writeString(folder.resolve("one"), "a\r\n\r\nb\r\n").toString();
-        String two = Files.writeString(folder.resolve("two"), "x\ny\nz\n").toString();
+    void several_input_lists_can_be_combined_or_paired() throws Exception {
+        String one = Files.writeString(directory.resolve("one"), "a\r\n\r\nb\r\n").toString();
+        String two = Files.writeString(directory.resolve("two"), "x\ny\nz\n").toString();
 
         assertThat(new Command().run("-a", one, "-a", two, "echo").out()).isEqualTo("a x\na y\na z\nb x\nb y\nb z\n");
         assertThat(new Command().run("echo", "{2}{1}", "::::", one, two).out()).isEqualTo("xa\nya\nza\nxb\nyb\nzb\n");
@@ -153,22 +160,22 @@ class CompatibilityTest {
     }
 
     @Test
-    void inputs_without_a_command_are_joined_to_one() throws UsageException {
+    void without_a_command_the_inputs_are_joined_into_a_command_line() throws UsageException {
         assertThat(new Command().run(":::", "echo a", "printf %s", ":::", "b", "c").out()).isEqualTo("a b\na c\nbc");
     }
 
     @Test
-    void columns_are_arguments() throws UsageException {
+    void each_column_becomes_a_separate_argument() throws UsageException {
         assertThat(Command.reading("a,b c\r\n\r\nd\n").run("--colsep", ",", "-j1", "printf", "[%s]", "{#}", "{2}", "{}").out())
                 .isEqualTo("[1][b c][a][b c][3][d]");
-        assertThat(Command.reading(" a b , c\t\n").run("-C", ",", "printf", "[%s]").out()).as("without blanks around them").isEqualTo("[a b][c]");
+        assertThat(Command.reading(" a b , c\t\n").run("-C", ",", "printf", "[%s]").out()).as("columns are trimmed").isEqualTo("[a b][c]");
         for (String blanks : new String[] {"\\s+", "[[:space:]]+", "[^[:alpha:]]+", "[&&\t ]+"}) {
             assertThat(Command.reading("old \t space\n").run("-C", blanks, "echo", "{2}{1}").out()).as(blanks).isEqualTo("spaceold\n");
         }
     }
 
     @Test
-    void a_script_finds_its_line_and_its_slot_in_the_environment() throws UsageException {
+    void a_job_receives_its_number_and_slot_in_environment_variables() throws UsageException {
         assertThat(Command.reading("a\nb\n").run("-j1", "-I%", "sh", "-c", "echo $BRAID_SEQ $BRAID_SLOT $PARALLEL_SEQ $PARALLEL_JOBSLOT").out())
                 .isEqualTo("1 1 1 1\n2 1 2 1\n");
     }

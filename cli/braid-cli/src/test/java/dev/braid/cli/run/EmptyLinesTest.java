@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Empty lines and rows in lists that are paired or grouped. In the tables, ¶ stands for a newline and ⇥ for a tab. */
+/** Tests empty lines and rows in paired or grouped inputs. In the tables, ¶ represents a newline and ⇥ represents a tab. */
 class EmptyLinesTest {
 
     private static final int ROUNDS = 150;
@@ -70,7 +70,7 @@ class EmptyLinesTest {
             --csv --skip-first-line → :::: A ::::+ B → h␍␍¶a␍␍¶    → x¶             → 1 a x¶
             --csv              → :::: A B        → a¶,¶b¶          → x¶¶y¶          → 1 a x¶2 a y¶3 b x¶4 b y¶
             """)
-    void empty_lines_that_misplace_nothing_are_skipped(String options, String lists, String a, String b, String out) throws Exception {
+    void empty_lines_are_skipped_if_the_lists_stay_aligned(String options, String lists, String a, String b, String out) throws Exception {
         assertThat(run(options + " echo {#} {} " + lists, a, b)).isEqualTo(new Result(0, text(out), ""));
     }
 
@@ -86,7 +86,8 @@ class EmptyLinesTest {
             -N2 echo {2} {4} ::: u      → a¶¶b¶          → b u
             -N2 echo {2} ::: u :::: A   → a¶¶b¶          → a u b
             """)
-    void an_empty_line_inside_a_positional_group_is_an_error_before_any_job_starts(String args, String a, String next) throws Exception {
+    void an_empty_line_that_would_shift_positional_placeholders_is_an_error_before_any_job_starts(String args, String a, String next)
+            throws Exception {
         Result result = run("-k --dry-run -a A " + args, a, "");
 
         assertThat(result.status()).isEqualTo(1);
@@ -103,7 +104,7 @@ class EmptyLinesTest {
             -n2 --split-words echo {2} {1} → a¶¶b¶        → b a¶
             -N2 echo {1}{2} {3}{4} ::: x y → ¶a¶¶b¶       → ax ay¶bx by¶
             """)
-    void other_empty_lines_in_grouped_inputs_are_skipped(String args, String a, String out) throws Exception {
+    void empty_lines_that_shift_no_positional_placeholder_are_skipped(String args, String a, String out) throws Exception {
         assertThat(run("-a A " + args, a, "")).isEqualTo(new Result(0, text(out), ""));
     }
 
@@ -117,7 +118,7 @@ class EmptyLinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"echo :::: A ::::+ B", "--link echo :::: A B"})
-    void jobs_that_were_not_started_are_never_reported_with_the_wrong_partner(String args) throws Exception {
+    void jobs_that_were_not_started_are_never_reported_with_mismatched_pairs(String args) throws Exception {
         assertThat(run("--jsonl " + args, "a¶b¶c¶d¶", "w¶¶y¶z¶").out()).contains("\"input\":\"a w\"").hasLineCount(1);
     }
 
@@ -132,7 +133,7 @@ class EmptyLinesTest {
             -C '\\t' -N2 'echo {#} out/{}' :::: A     → a¶⇥¶⇥¶⇥¶b¶c¶⇥¶      → 1 out/a¶3 out/b out/c¶
             -C '\\t' -N2 echo {1} {2} :::: A          → a¶b¶c¶⇥¶⇥¶          → a b¶c¶
             """)
-    void a_row_of_only_tabs_is_skipped_and_keeps_its_number(String args, String a, String out) throws Exception {
+    void a_row_of_only_tabs_is_skipped_without_renumbering_later_jobs(String args, String a, String out) throws Exception {
         Result result = run(args, a, "");
 
         assertThat(result.out().replace(" \n", "\n")).isEqualTo(text(out));
@@ -144,7 +145,7 @@ class EmptyLinesTest {
         "-C '\\t' echo {#} :::: A ::::+ B", "-C '\\t' echo {#} :::: B ::::+ A", "-C '\\t' --link echo {#} :::: A B", "echo {#} :::: A",
         "-C , echo {#} :::: A", "-C '\\t' echo {#} ::: a '\t' b", "-C '\\t' -0 echo {#} ::: a '\t' b"
     })
-    void a_row_of_tabs_runs_if_it_is_paired_or_tabs_are_not_separators(String args) throws Exception {
+    void a_row_of_tabs_becomes_a_job_if_it_is_paired_or_if_the_separator_is_not_a_tab(String args) throws Exception {
         assertThat(run(args, "a¶⇥¶b¶", "x¶y¶z¶")).isEqualTo(new Result(0, "1\n2\n3\n", ""));
     }
 
@@ -153,13 +154,13 @@ class EmptyLinesTest {
         assertThat(run("--progress plain -C '\\t' true :::: A", "a¶⇥¶¶", "").err()).contains("1 done, 2 empty lines skipped in");
     }
 
-    /** Two columns of a table with missing values become two lists. */
+    /** Generates two lists with random gaps, like two columns exported from a table with missing values. */
     @ParameterizedTest
     @CsvSource({
         "--link echo :::: A B, ''", "echo :::: A ::::+ B, ''", "--csv --link echo :::: A B, '\"\"'", "--csv echo :::: A ::::+ B, ','",
         "--csv echo :::: A ::::+ B, ''", "--csv --link echo :::: A B, ''"
     })
-    void no_empty_line_changes_the_partner_of_a_value(String args, String empty) throws Exception {
+    void empty_lines_never_change_which_values_are_paired(String args, String empty) throws Exception {
         var random = new Random(113);
         for (int round = 0; round < ROUNDS; round++) {
             int length = 1 + random.nextInt(6);
@@ -179,7 +180,7 @@ class EmptyLinesTest {
         }
     }
 
-    /** The first value of a group is never missing, because that cannot be told from an empty line between groups. */
+    /** The generated groups always have a first value, because a missing first value looks like an empty line between groups. */
     @ParameterizedTest
     @CsvSource({"-N, ''", "-n, ''", "--csv -L, ','"})
     void no_empty_line_inside_a_group_changes_the_position_of_a_value(String options, String empty) throws Exception {
@@ -206,7 +207,7 @@ class EmptyLinesTest {
         }
     }
 
-    /** A run either has exactly the expected jobs, or stops with an error after the first few of them. */
+    /** Asserts that the run either printed exactly the expected jobs, or printed a prefix of them and then reported an empty line. */
     private static void assertJobs(Result result, List<String> expected, String input) {
         List<String> jobs = result.out().lines().toList();
         assertThat(jobs).as(input).isEqualTo(result.status() == 0 ? expected : expected.stream().limit(jobs.size()).toList());

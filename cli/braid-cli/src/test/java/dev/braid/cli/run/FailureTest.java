@@ -17,7 +17,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Failure limits, the moment at which a failure counts, and retries. */
+/** Tests halt conditions, retries, and when a failure takes effect. */
 class FailureTest {
 
     private static final OutputStream FULL_DISK = new OutputStream() {
@@ -27,15 +27,15 @@ class FailureTest {
         }
     };
 
-    /** Shell code for a line that records its start in the file {@code $0}, and creates {@code $0.stopped} when it is terminated. */
+    /** Shell code for a job that records its start in the file {@code $0}, and creates {@code $0.stopped} when it is terminated. */
     private static final String UNTIL_STOPPED = "trap 'touch $0.stopped; exit' TERM; echo $1 >> $0; while :; do sleep 0.01; done";
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Test
-    void P3_a_failure_counts_at_once_even_if_background_processes_are_running() throws Exception {
-        Path started = folder.resolve("started");
+    void P3_a_failure_halts_the_run_without_waiting_for_background_processes() throws Exception {
+        Path started = directory.resolve("started");
         String failing = "trap '' TERM; until [ -e $0.stopped ]; do sleep 0.01; done & until [ -s $0 ]; do sleep 0.01; done; exit 22";
 
         Result result = Command.reading(numbers(1, 40)).run(
@@ -46,14 +46,14 @@ class FailureTest {
     }
 
     @Test
-    void P3_a_time_out_counts_at_once_even_during_the_grace_period() throws Exception {
-        Path started = folder.resolve("started");
+    void P3_a_job_timeout_halts_the_run_without_waiting_for_the_grace_period() throws Exception {
+        Path started = directory.resolve("started");
         String script = "case $1 in 1) trap '' TERM; echo $1 >> $0; until [ -e $0.stopped ]; do sleep 0.01; done;;"
                 + " 2) until [ -e $0.go ]; do sleep 0.01; done;; *) " + UNTIL_STOPPED + ";; esac";
         var command = Command.reading(numbers(1, 40)).withClock(clock -> {
             awaitLines(1, started);
             clock.advance(ofMillis(500));
-            Command.create(folder.resolve("started.go")); // line 3 starts 500 ms after line 1
+            Command.create(directory.resolve("started.go")); // job 3 starts 500 ms after job 1
             awaitLines(2, started);
             clock.advance(ofMillis(500));
         });
@@ -65,7 +65,7 @@ class FailureTest {
     }
 
     @Test
-    void a_run_can_tolerate_some_failures() throws UsageException {
+    void a_run_can_halt_after_a_given_number_of_failures() throws UsageException {
         Result result = Command.reading(numbers(1, 10)).run("-j1", "--halt", "soon,fail=3", "sh", "-c", "echo $1; exit $(($1 % 2))", "_", "{}");
 
         assertThat(result.status()).isEqualTo(1);
@@ -80,21 +80,22 @@ class FailureTest {
     }
 
     @Test
-    void the_first_success_can_end_the_run() throws UsageException {
+    void a_run_can_halt_at_the_first_success() throws UsageException {
         Result result = Command.reading(numbers(1, 9)).run("-j1", "--halt", "now,success=1", "sh", "-c", "echo $1; [ $1 = 3 ]", "_", "{}");
 
         assertThat(result.status()).isZero();
         assertThat(result.out()).isEqualTo(numbers(1, 3));
         assertThat(result.err()).contains("line 2 (\"2\"): exit status 1").doesNotContain("stopped");
         assertThat(new Command().run("-j2", "--halt", "now,success=1", "sh", "-c", "[ $1 = quick ] || sleep 1000", "_", ":::", "slow", "quick"))
-                .as("the others are ended").isEqualTo(new Result(0, "", ""));
-        assertThat(Command.reading(numbers(1, 3)).run("-k", "--halt", "now,success=1", "false").status()).as("no success").isEqualTo(1);
+                .as("the other jobs are cancelled").isEqualTo(new Result(0, "", ""));
+        assertThat(Command.reading(numbers(1, 3)).run("-k", "--halt", "now,success=1", "false").status()).as("no job succeeds")
+                .isEqualTo(1);
         assertThat(Command.reading(numbers(1, 9)).atTerminal().run("-j1", "--halt", "soon,success=2", "sh", "-c", "[ $1 != 1 ]", "_", "{}").err())
                 .contains("no more jobs started after 2 successes, most recently line 3 (\"3\"): 2 done, 1 failed, 6 not started");
     }
 
     @Test
-    void a_number_of_ended_lines_can_end_the_run() throws UsageException {
+    void a_run_can_halt_after_a_given_number_of_finished_jobs() throws UsageException {
         assertThat(Command.reading(numbers(1, 9)).run("-j1", "--halt", "now,done=2", "echo")).isEqualTo(new Result(0, numbers(1, 2), ""));
         assertThat(Command.reading(numbers(1, 9)).run("-j1", "--halt", "now,done=2", "false").status()).isEqualTo(1);
     }
@@ -103,16 +104,17 @@ class FailureTest {
     void a_run_can_tolerate_a_percentage_of_failures() throws UsageException {
         Result result = Command.reading(numbers(1, 20)).run("-j1", "--halt", "soon,fail=20%", "sh", "-c", "echo $1; exit $(($1 % 2))", "_", "{}");
 
-        assertThat(result.out()).as("4 of 20").isEqualTo(numbers(1, 7));
+        assertThat(result.out()).as("the run halts once 4 of the 20 jobs have failed").isEqualTo(numbers(1, 7));
         assertThat(Command.reading(numbers(1, 20)).run("--halt", "now,fail=60%", "sh", "-c", "exit $(($1 % 2))", "_", "{}").err())
                 .contains("10 done, 10 failed in ");
     }
 
     @Test
-    void a_failed_line_is_retried_and_its_last_output_counts() throws UsageException {
+    void a_failed_job_is_retried_and_only_the_last_attempt_is_printed() throws UsageException {
         String script = "echo x >> $0/$1; n=$(wc -l < $0/$1); echo $1 try $n; echo err $n >&2; [ $n -ge $1 ]";
 
-        Result result = Command.reading(numbers(1, 4)).run("-k", "--retries", "3", "--backoff", "10ms", "sh", "-c", script, folder.toString(), "{}");
+        Result result = Command.reading(numbers(1, 4))
+                .run("-k", "--retries", "3", "--backoff", "10ms", "sh", "-c", script, directory.toString(), "{}");
 
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.out()).isEqualTo("1 try 1\n2 try 2\n3 try 3\n4 try 3\n");
@@ -120,7 +122,7 @@ class FailureTest {
     }
 
     @Test
-    void a_failure_counts_when_there_is_no_time_for_another_attempt() throws UsageException {
+    void a_failure_is_final_if_the_backoff_would_exceed_the_timeout() throws UsageException {
         Result result = Command.reading(numbers(1, 9)).run("-j1", "--retries", "3", "--backoff", "2h", "--timeout", "1h", "sh", "-c", "echo $1; [ $1 != 3 ]", "_", "{}");
 
         assertThat(result.out()).isEqualTo(numbers(1, 3));
@@ -128,8 +130,8 @@ class FailureTest {
     }
 
     @Test
-    void P3_halt_soon_starts_no_more_attempts() throws Exception {
-        Path started = folder.resolve("started");
+    void P3_the_halt_soon_policy_starts_no_more_attempts() throws Exception {
+        Path started = directory.resolve("started");
         String script = "echo $1 >> $0; [ $1 = 2 ] || { until [ $(wc -l < $0) -ge 2 ]; do sleep 0.01; done; exit 3; }; until [ $(wc -l < $0) -ge 3 ]; do sleep 0.01; done; exit 4";
 
         Result result = Command.reading(numbers(1, 9)).run(
@@ -142,7 +144,7 @@ class FailureTest {
     }
 
     @Test
-    void P3_halt_soon_starts_no_lines_that_wait_for_the_rate() throws UsageException {
+    void P3_the_halt_soon_policy_does_not_start_jobs_that_are_waiting_for_the_rate_limit() throws UsageException {
         Result result = Command.reading(numbers(1, 9)).run("-j4", "--halt", "soon", "--delay", "1h", "sh", "-c", "echo $1; exit 1", "_", "{}");
 
         assertThat(result.out()).hasLineCount(1);
@@ -150,8 +152,8 @@ class FailureTest {
     }
 
     @Test
-    void a_percentage_is_reached_when_the_number_of_lines_becomes_known() throws Exception {
-        Path failed = folder.resolve("failed");
+    void the_failure_percentage_is_checked_as_soon_as_the_job_count_is_known() throws Exception {
+        Path failed = directory.resolve("failed");
 
         Result result = new Command().in(new SequenceInputStream(Command.lines("1\n2\n3\n4\n"), Command.linesAfter(failed, ""))).run(
                 "-j5", "--halt", "now,fail=25%", "sh", "-c", "[ $1 != 1 ] || { until [ -e $0.2 ] && [ -e $0.3 ] && [ -e $0.4 ]; do sleep 0.01; done; touch $0; exit 1; }; touch $0.$1; sleep 1000", failed.toString(), "{}");
@@ -161,26 +163,26 @@ class FailureTest {
 
     @Test
     void nothing_is_retried_if_the_output_cannot_be_written() throws Exception {
-        Path started = folder.resolve("started");
+        Path started = directory.resolve("started");
         new Command().out(Command.CLOSED_OUTPUT).run("--line-buffer", "--retries", "3", "sh", "-c", "echo x >> $0; echo hi", started.toString(), ":::", "a");
 
         assertThat(Files.readAllLines(started)).hasSize(1);
     }
 
     @Test
-    void an_output_error_is_reported_if_its_job_has_already_halted_the_run() throws UsageException {
+    void an_output_error_is_reported_even_if_its_job_has_already_halted_the_run() throws UsageException {
         String printsWhenStopped = "(trap 'echo late; exit' TERM; : > $0; while :; do sleep 0.01; done) 2>/dev/null &"
                 + " until [ -e $0 ]; do sleep 0.01; done; exit 3";
 
         Result result = Command.reading("a\n").out(FULL_DISK).run(
-                "--line-buffer", "--grace", "1h", "sh", "-c", printsWhenStopped, folder.resolve("ready").toString());
+                "--line-buffer", "--grace", "1h", "sh", "-c", printsWhenStopped, directory.resolve("ready").toString());
 
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.err()).contains("the output could not be written: disk full");
     }
 
     @RepeatedTest(20)
-    void an_output_error_is_reported_if_it_kills_the_job_with_SIGPIPE() throws UsageException {
+    void an_output_error_is_reported_even_if_it_kills_the_job_with_SIGPIPE() throws UsageException {
         Result result = Command.reading("a\n").out(FULL_DISK).run("--line-buffer", "yes");
 
         assertThat(result.status()).isEqualTo(1);
@@ -188,14 +190,14 @@ class FailureTest {
     }
 
     @Test
-    void a_line_that_can_never_run_is_tried_once() throws UsageException {
+    void a_job_with_invalid_input_is_not_retried() throws UsageException {
         assertThat(Command.reading("a\0b\n").run("--retries", "3", "--backoff", "1h", "echo").err())
                 .contains("the line contains a NUL byte", "0 done, 1 failed");
     }
 
     @Test
-    void P6_a_successful_process_with_background_processes_does_not_time_out() throws UsageException {
-        Path exited = folder.resolve("exited");
+    void P6_a_successful_job_does_not_time_out_because_of_its_background_processes() throws UsageException {
+        Path exited = directory.resolve("exited");
         String background = "until [ ! -e /proc/$$ ]; do sleep 0.01; done; echo > " + exited + "; exec sleep 1000";
 
         Result result = new Command().advancingWhen(1, exited, ofSeconds(1)).run(
@@ -205,10 +207,11 @@ class FailureTest {
     }
 
     @Test
-    void only_the_last_attempt_stops_the_rest() throws UsageException {
+    void a_failing_job_halts_the_run_only_after_its_last_attempt() throws UsageException {
         String script = "echo x >> $0/$1; [ $1 != 2 ] || [ $(wc -l < $0/$1) -ge 3 ]";
 
-        assertThat(Command.reading(numbers(1, 9)).run("--retries", "3", "sh", "-c", script, folder.toString(), "{}")).isEqualTo(new Result(0, "", ""));
+        assertThat(Command.reading(numbers(1, 9)).run("--retries", "3", "sh", "-c", script, directory.toString(), "{}"))
+                .isEqualTo(new Result(0, "", ""));
 
         Result result = Command.reading(numbers(1, 9)).run("-j1", "--unordered", "--retries", "2", "sh", "-c", "echo $1; [ $1 != 2 ]", "_", "{}");
 

@@ -27,8 +27,8 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
 /**
- * Provides a cluster in this JVM that has one member and is lost after two attempts at jobs. Large outputs cannot be fetched from it, and a
- * job with the word {@code poison} kills the member, which is then replaced.
+ * Provides a single-member cluster in this JVM that becomes unreachable after two job attempts. Fetching a large output always fails. A job
+ * that contains the word {@code poison} kills the member, which is then replaced.
  */
 public final class FaultyClusterProvider implements ClusterProvider {
 
@@ -56,7 +56,7 @@ public final class FaultyClusterProvider implements ClusterProvider {
 
         private final ProcessHost host = ProcessHost.start(1, Bytes.of(Command.SCRATCH.toString()), Duration.ofMinutes(1));
         private final TaskServer server = new TaskServer(1, FaultyCluster.class.getClassLoader(), null);
-        private final AtomicInteger callsLeft = new AtomicInteger(3); // the first call checks access
+        private final AtomicInteger callsLeft = new AtomicInteger(3); // one access check and two job attempts
         private final AtomicInteger port = new AtomicInteger(1);
 
         private final Engine engine = new Engine() {

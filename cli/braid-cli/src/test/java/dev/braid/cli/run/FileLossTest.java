@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands in which an operator or a literal placeholder would become a file that is deleted or overwritten. */
+/** Tests commands that would delete or overwrite files because a shell operator or an unexpanded placeholder is taken as a file name. */
 class FileLossTest {
 
     @TempDir
@@ -52,7 +52,7 @@ class FileLossTest {
             -C '[.]' mv {1}.{2} '(x){1}'                        → (x)a,(x)b
             -C '[.]' "mv {1}.{2} '(x){1}'"                      → (x)a,(x)b
             """)
-    void the_command_is_refused_and_its_correction_works(String command, String files) throws Exception {
+    void a_destructive_mistake_is_rejected_and_the_suggested_command_works(String command, String files) throws Exception {
         String message = Objects.requireNonNull(catchThrowableOfType(UsageException.class, () -> run(command)).getMessage());
         assertThat(files()).isEqualTo("a.txt,b.txt");
 
@@ -68,7 +68,7 @@ class FileLossTest {
         "git -C x rm y ';' ls", "tee '<' {}", "rsync -a --delete {} x '&&' ls", "--header : rm {a} ';' ls {b}",
         "mv {} 'out;'", "flock x cp {} '>log'"
     })
-    void other_programs_that_overwrite_files_are_refused_too(String command) {
+    void a_shell_operator_passed_to_a_destructive_program_is_rejected(String command) {
         assertThatThrownBy(() -> run("--dry-run " + command)).hasMessageContaining("may delete or overwrite");
     }
 
@@ -79,7 +79,7 @@ class FileLossTest {
         "find {} -exec rm {} ';'", "timeout 5 ssh {} rm x ';' ls", "-q rm {} ';'", "-q -I{} mv {} {.}", "'mv {} [x]\\{1\\}'",
         "-C , mv {1} {1}@{2}", "rename 's/(a){2}/b/' {}", "-I% 'ls % | xargs -I{} rm {}'", "cp '{.}&co' x", "perl -pi -e 'x;' {}"
     })
-    void inputs_option_values_scripts_and_q_are_not_refused(String command) throws Exception {
+    void intentional_uses_of_operators_and_braces_are_accepted(String command) throws Exception {
         assertThat(run("--dry-run " + command).status()).isZero();
     }
 
@@ -92,7 +92,7 @@ class FileLossTest {
 
     @ParameterizedTest
     @CsvSource({"mv {name} [x]{nme}, unknown column", "-I% mv % {name.}, left as text"})
-    void a_column_name_that_is_left_as_text_moves_nothing(String command, String reason) throws Exception {
+    void no_file_is_moved_if_a_column_placeholder_would_stay_unexpanded(String command, String reason) throws Exception {
         assertThat(Command.reading("name\na.txt\nb.txt\n").runLine("--wd " + directory + " --header : " + command).err()).contains(reason);
         assertThat(files()).isEqualTo("a.txt,b.txt");
     }

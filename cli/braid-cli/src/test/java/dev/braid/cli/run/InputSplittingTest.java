@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How the options of the command turn its input into jobs and arguments. */
+/** Tests the options that split the input into jobs and arguments. */
 class InputSplittingTest {
 
     @ParameterizedTest
@@ -25,7 +25,7 @@ class InputSplittingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"c a;b", "c a\tb", "c a|b", "a;b c", "a\tb c", "a|b c d"})
-    void one_column_without_a_header_stays_whole_with_one_warning(String values) throws UsageException {
+    void single_column_CSV_without_a_header_is_not_split_and_causes_one_warning(String values) throws UsageException {
         for (String list : new String[] {"", " ::: " + values}) {
             Result result = run(values.replace(' ', '\n'), "--csv echo {1}" + list);
 
@@ -35,7 +35,7 @@ class InputSplittingTest {
     }
 
     @Test
-    void rows_may_be_short_if_the_separator_is_a_comma_or_frequent_or_named_or_in_the_header() throws UsageException {
+    void rows_may_have_missing_columns_if_the_separator_is_unambiguous() throws UsageException {
         assertThat(run("a\nb,c\n", "--csv printf [%s]")).isEqualTo(new Result(0, "[a][b][c]", ""));
         assertThat(run("# title\na\tb\nc\td\n", "--csv printf [%s]")).isEqualTo(new Result(0, "[# title][a][b][c][d]", ""));
         assertThat(run("a,b\nc\n", "--csv printf [%s]")).isEqualTo(new Result(0, "[a][b][c]", ""));
@@ -72,7 +72,7 @@ class InputSplittingTest {
     }
 
     @Test
-    void null_separation_leaves_listed_arguments_whole() throws UsageException {
+    void the_null_option_does_not_split_inputs_given_on_the_command_line() throws UsageException {
         assertThat(run("", "-0 printf [%s] ::: a\nb c")).isEqualTo(new Result(0, "[a\nb][c]", ""));
         assertThat(run("a\nb\0", "-0 printf [%s] :::: - ::: c")).isEqualTo(new Result(0, "[a\nb][c]", ""));
     }
@@ -85,7 +85,7 @@ class InputSplittingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-0 printf %s", "-d , printf %s", "-d \\n printf %s", "printf %s ::: a\rb", "--pipe -N1 cat"})
-    void CR_is_data_with_a_delimiter_in_arguments_and_in_blocks(String args) throws UsageException {
+    void CR_is_preserved_unless_the_input_is_read_as_lines_with_the_default_delimiter(String args) throws UsageException {
         assertThat(run("a\rb", args)).isEqualTo(new Result(0, "a\rb", ""));
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Locking the job log, appending to it, and printing it. */
+/** Tests locking the job log, appending to it, and printing it. */
 class JobLogTest {
 
     @TempDir
@@ -30,7 +30,7 @@ class JobLogTest {
     }
 
     @Test
-    void a_second_run_is_refused_and_touches_nothing_but_a_dry_run_may_read_the_log() throws Exception {
+    void a_locked_log_rejects_a_second_run_but_allows_a_dry_run() throws Exception {
         Path go = directory.resolve("go");
         Path other = directory.resolve("other");
         String script = "[ $1 = b ] || until [ -e \"$0\" ]; do sleep 0.01; done; echo $1";
@@ -68,7 +68,7 @@ class JobLogTest {
     }
 
     @Test
-    void a_plus_appends_and_a_resumed_run_uses_the_last_entries() throws Exception {
+    void a_plus_prefix_appends_to_the_log_and_resuming_uses_the_latest_entries() throws Exception {
         Command.reading("a\nb\n").run("-j1", "--joblog", "+" + log, "true");
         Command.reading("a\n").run("--joblog", "+" + log, "false");
 
@@ -77,7 +77,7 @@ class JobLogTest {
     }
 
     @Test
-    void appending_does_not_discard_waiting_outputs() throws Exception {
+    void appending_does_not_discard_unprinted_outputs() throws Exception {
         Command.reading("a\n").run("--joblog", log.toString(), "echo");
         Files.writeString(Files.createDirectory(directory.resolve("log.waiting")).resolve("1.out"), "waited\n");
 
@@ -86,19 +86,19 @@ class JobLogTest {
     }
 
     @Test
-    void a_dash_prints_each_entry_after_the_output_of_its_job() throws Exception {
+    void logging_to_standard_output_prints_each_entry_after_the_output_of_its_job() throws Exception {
         assertThat(firstColumn(Command.reading("a\nb\n").run("--joblog", "-", "echo").out())).containsExactly("Seq", "a", "1", "b", "2");
         assertThat(Command.reading("a\n").out(Command.CLOSED_OUTPUT).run("--joblog", "-", "true")).isEqualTo(new Result(141, "", ""));
     }
 
     @ParameterizedTest
     @CsvSource({"-, cannot be resumed", "/dev/stdout, cannot be resumed", "+, missing file name"})
-    void resuming_needs_a_file(String name, String message) {
+    void resuming_requires_the_log_to_be_a_file(String name, String message) {
         assertThatThrownBy(() -> new Command().run("--joblog", name, "--resume", "echo")).hasMessageContaining(message);
     }
 
     @Test
-    void an_entry_that_was_cut_off_within_a_character_is_ended() throws Exception {
+    void resuming_adds_the_missing_newline_after_an_entry_that_ends_in_a_non_ASCII_byte() throws Exception {
         Files.writeString(log, "1\t:\t0.0\t0.0\t0\t2\t0\t0\techo é");
 
         Command.reading("é\nb\n").run("--joblog", log.toString(), "--resume", "echo");

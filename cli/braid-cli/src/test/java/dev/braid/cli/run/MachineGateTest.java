@@ -21,10 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Processes run only while the machine has room for them. */
+/** Tests {@code --memfree} and {@code --load}, which hold jobs back while memory is low or the load is high. */
 class MachineGateTest {
 
-    /** The old line runs until the young one was ended, which takes the memory in its first run. */
+    /**
+     * A script for two jobs. The first time it runs, the job "young" creates the file {@code taken} to simulate using up memory. The job
+     * "old" runs until "young" has been terminated.
+     */
     private static final String OLD_AND_YOUNG = """
             cd "$0"
             if [ $1 = old ]; then
@@ -55,38 +58,40 @@ class MachineGateTest {
     }
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @ParameterizedTest
     @CsvSource({"100, 4, 100, 3, true", "100, 4, 99, 3, false", "100, 4, 100, 4, false", "0, 0, 5, 0, true", "0, 0, 5, 1, false"})
-    void a_process_starts_only_with_enough_memory_and_below_the_load(long memory, double maxLoad, long free, long load, boolean hasRoom) {
+    void a_job_starts_only_if_enough_memory_is_free_and_the_load_is_low(
+            long memory, double maxLoad, long free, long load, boolean hasRoom) {
         var gate = new MachineGate(new MachineRoom(memory, maxLoad), new Machine(() -> free, () -> load), _ -> {});
 
         assertThat(gate.hasRoom()).isEqualTo(hasRoom);
     }
 
     @Test
-    void more_memory_than_the_machine_has_is_refused() {
+    void a_memfree_value_above_the_total_memory_is_rejected() {
         assertThatThrownBy(() -> Command.reading("a\n").on(new Machine(() -> 100, () -> 0)).run("--timeout", "5", "--memfree", "2G", "echo"))
                 .isInstanceOf(UsageException.class)
                 .hasMessage("--memfree: this machine has only 1024 MB of memory, so no job would ever start; use a smaller size");
     }
 
     @Test
-    void each_attempt_waits_for_room() throws Exception {
-        var looks = new AtomicInteger();
-        LongSupplier highAfterFailure = () -> exists("failed") && looks.incrementAndGet() < 3 ? 9 : exists("failed") ? createForZero("idle") : 0;
+    void a_retry_waits_for_the_load_to_drop() throws Exception {
+        var polls = new AtomicInteger();
+        LongSupplier highAfterFailure =
+                () -> exists("failed") && polls.incrementAndGet() < 3 ? 9 : exists("failed") ? createForZero("idle") : 0;
 
         Result result = Command.reading("a\n").on(new Machine(() -> 100, highAfterFailure)).run(
-                "-j1", "--load", "4", "--retries", "2", "sh", "-c", "cd $0; touch failed; [ -e idle ] && echo $1", folder.toString());
+                "-j1", "--load", "4", "--retries", "2", "sh", "-c", "cd $0; touch failed; [ -e idle ] && echo $1", directory.toString());
 
         assertThat(result).isEqualTo(new Result(0, "a\n", ""));
     }
 
     @Test
-    void the_youngest_process_ends_when_half_of_the_memory_is_left_and_its_line_runs_again() throws Exception {
+    void the_newest_job_is_terminated_and_rerun_if_free_memory_falls_below_half_of_memfree() throws Exception {
         Result result = oldAndYoung(() -> exists("taken") && !exists("ended") ? 49 : 100).run(
-                "-j2", "--memfree", "100", "sh", "-c", OLD_AND_YOUNG, folder.toString());
+                "-j2", "--memfree", "100", "sh", "-c", OLD_AND_YOUNG, directory.toString());
 
         assertThat(result)
                 .isEqualTo(new Result(0, "old\nyoung\n", "braid run: line 2 (\"young\") was terminated because memory is low, "
@@ -94,32 +99,33 @@ class MachineGateTest {
     }
 
     @Test
-    void the_wait_for_memory_is_no_part_of_the_time_out_of_a_process() throws Exception {
-        var looks = new AtomicInteger();
+    void waiting_for_memory_does_not_count_toward_the_job_timeout() throws Exception {
+        var polls = new AtomicInteger();
         var command = oldAndYoung(() -> {
-            if (exists("ended") && looks.incrementAndGet() == 5) { // the young line waits for memory by now
+            if (exists("ended") && polls.incrementAndGet() == 5) { // by now, the job "young" is waiting for memory
                 createForZero("waiting");
             }
             return exists("taken") && !exists("freed") ? 49 : 100;
-        }).createWhenPrinted(folder.resolve("printed"), "old\n").withClock(clock -> {
-            awaitLines(0, folder.resolve("printed"));
-            awaitLines(0, folder.resolve("waiting"));
+        }).createWhenPrinted(directory.resolve("printed"), "old\n").withClock(clock -> {
+            awaitLines(0, directory.resolve("printed"));
+            awaitLines(0, directory.resolve("waiting"));
             clock.advance(ofSeconds(3));
             createForZero("freed");
         });
 
-        Result result = command.run("-j2", "--memfree", "100", "--task-timeout", "2", "sh", "-c", OLD_AND_YOUNG, folder.toString());
+        Result result = command.run("-j2", "--memfree", "100", "--task-timeout", "2", "sh", "-c", OLD_AND_YOUNG, directory.toString());
 
         assertThat(result.status()).as(result.err()).isZero();
         assertThat(result.out()).isEqualTo("old\nyoung\n");
     }
 
     @Test
-    void a_line_that_waits_for_memory_when_the_run_stops_was_cancelled() throws Exception {
-        Path log = folder.resolve("log");
+    void a_job_waiting_for_memory_is_cancelled_when_the_run_halts() throws Exception {
+        Path log = directory.resolve("log");
 
         Result result = oldAndYoung(() -> exists("taken") ? 49 : 100).run(
-                "-j2", "--memfree", "100", "--halt", "soon", "--joblog", log.toString(), "sh", "-c", OLD_AND_YOUNG + "exit 3", folder.toString());
+                "-j2", "--memfree", "100", "--halt", "soon", "--joblog", log.toString(), "sh", "-c", OLD_AND_YOUNG + "exit 3",
+                directory.toString());
 
         assertThat(result.out()).isEqualTo("old\n");
         assertThat(result.err()).contains("0 done, 1 failed, 1 cancelled");
@@ -127,29 +133,30 @@ class MachineGateTest {
     }
 
     @Test
-    void the_only_process_is_not_ended() throws Exception {
-        var looks = new AtomicInteger();
-        LongSupplier shortWhileRunning = () -> !exists("taken") ? 100 : looks.incrementAndGet() < 3 ? 0 : createForZero("seen");
+    void low_memory_does_not_terminate_the_only_running_job() throws Exception {
+        var polls = new AtomicInteger();
+        LongSupplier shortWhileRunning = () -> !exists("taken") ? 100 : polls.incrementAndGet() < 3 ? 0 : createForZero("seen");
 
         Result result = Command.reading("a\n").on(new Machine(shortWhileRunning, () -> 0)).run(
-                "--memfree", "100", "sh", "-c", "cd $0; touch taken; until [ -e seen ]; do sleep 0.01; done; echo $1", folder.toString());
+                "--memfree", "100", "sh", "-c", "cd $0; touch taken; until [ -e seen ]; do sleep 0.01; done; echo $1",
+                directory.toString());
 
         assertThat(result).isEqualTo(new Result(0, "a\n", ""));
     }
 
-    /** Returns a command whose second line comes when the first one runs. */
+    /** Returns a command whose second input line arrives only after the first job has started. */
     private Command oldAndYoung(LongSupplier freeMemory) {
-        var lines = new SequenceInputStream(Command.lines("old\n"), Command.linesAfter(folder.resolve("old"), "young\n"));
+        var lines = new SequenceInputStream(Command.lines("old\n"), Command.linesAfter(directory.resolve("old"), "young\n"));
         return new Command().in(lines).on(new Machine(freeMemory, () -> 0));
     }
 
     private boolean exists(String file) {
-        return Files.exists(folder.resolve(file));
+        return Files.exists(directory.resolve(file));
     }
 
     private long createForZero(String file) {
         try {
-            Files.writeString(folder.resolve(file), "");
+            Files.writeString(directory.resolve(file), "");
             return 0;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -3,7 +3,7 @@ package dev.braid.cli.run;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Returns numbers on separate lines, like {@code seq}. */
+/** Generates consecutive numbers, one per line, like {@code seq}. */
 public final class Numbers {
 
     private Numbers() {}

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No output replaces an input, another output, or a run's record of another kind. */
+/** Tests that an output file never overwrites an input, another output, or a different kind of file from an earlier run. */
 class OverwriteTest {
 
     @TempDir
@@ -99,7 +99,7 @@ class OverwriteTest {
     }
 
     @Test
-    void a_job_whose_input_is_a_stored_result_fails_without_replacing_it() throws Exception {
+    void a_job_fails_instead_of_overwriting_its_input_with_its_result() throws Exception {
         Path stored = directory.resolve("out/1/stdout");
 
         Result result = Command.reading(stored + "\n").run("--results", directory.resolve("out").toString(), "cat");
@@ -108,7 +108,7 @@ class OverwriteTest {
         assertThat(stored).hasContent("a");
     }
 
-    /** Runs a subcommand; {@code @} is the test's directory. */
+    /** Runs a subcommand, replacing each {@code @} with the test's directory. */
     private Result braid(String command) throws UsageException {
         Stream<String> args = Stream.of(command.split(" ", -1)).skip(1).map(word -> word.replace("@", directory + "/"));
         return command.startsWith("run")

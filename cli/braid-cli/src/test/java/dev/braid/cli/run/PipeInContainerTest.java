@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs {@code --pipe} in a container so small that only 4 MB of blocks are in memory. A block that is never released stalls these runs. */
+/** Runs {@code --pipe} in a mock container that has memory for only 4 MB of blocks, so a leaked block would stall the run. */
 class PipeInContainerTest {
 
     private static final int INPUT_BYTES = 7 << 20;
@@ -36,7 +36,7 @@ class PipeInContainerTest {
     }
 
     @Test
-    void a_block_that_does_not_fit_spills_to_a_file_without_a_name() throws Exception {
+    void a_block_that_does_not_fit_in_memory_spills_to_an_anonymous_file() throws Exception {
         Path temporary = Files.createDirectory(root.resolve("tmp"));
 
         Result result = command("ext4").with("TMPDIR", temporary.toString())
@@ -47,7 +47,7 @@ class PipeInContainerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-j1", "-j8"})
-    void without_a_disk_fewer_blocks_are_in_flight_and_retries_read_them_again(String jobs) throws Exception {
+    void input_larger_than_memory_can_be_processed_and_retried_without_a_disk(String jobs) throws Exception {
         String failOnce = "! mkdir \"$0/$BRAID_SEQ\" 2>/dev/null && cat";
 
         assertCopied(command("tmpfs")
@@ -58,7 +58,7 @@ class PipeInContainerTest {
     @CsvSource({
         "--dry-run cat, 0", "--unordered true, 0", "--keep-going --retries 2 false, 1", "false, 1", "'--halt soon,fail=1 false', 1"
     })
-    void blocks_that_nobody_reads_do_not_stall_the_run(String options, int status) throws Exception {
+    void unread_blocks_do_not_stall_the_run(String options, int status) throws Exception {
         Result result = command("tmpfs").run(("--pipe -j4 --block 3M " + options).split(" ", -1));
 
         assertThat(result.status()).isEqualTo(status);
@@ -79,7 +79,7 @@ class PipeInContainerTest {
 
     @ParameterizedTest
     @MethodSource("unusableDirectories")
-    void a_block_that_fits_nowhere_is_reported(String fileSystem, String reason) throws Exception {
+    void the_run_fails_if_a_block_fits_neither_in_memory_nor_on_disk(String fileSystem, String reason) throws Exception {
         Result result = command(fileSystem).with("TMPDIR", root.resolve("missing").toString()).run("--pipe", "--block", "6M", "cat");
 
         assertThat(result.status()).isEqualTo(1);

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands that are shell scripts. In the tables, ¶ stands for a newline. */
+/** Tests commands that are shell scripts. In the test data, ¶ represents a newline. */
 class QuotedCommandTest {
 
     private static final String HOSTILE = "a[$(touch hit)]";
@@ -41,18 +41,18 @@ class QuotedCommandTest {
             (BRAID_VALUE_1=x) 2>&- || echo {}                  → d/a  b.c
             cat <<"A"; cat <<\\B¶$1{}¶A¶`{/}¶B                 → $1d/a  b.c¶`a  b.c
             """)
-    void a_first_word_with_shell_syntax_is_a_bash_script(String script, String output) throws Exception {
+    void a_first_argument_with_shell_syntax_runs_as_a_bash_script(String script, String output) throws Exception {
         assertThat(run(script, ":::", "d/a  b.c")).isEqualTo(printed(output));
     }
 
     @Test
-    void further_words_are_joined_to_a_script_and_a_leading_assignment_starts_one() throws Exception {
+    void arguments_after_a_script_or_a_variable_assignment_are_joined_into_one_script() throws Exception {
         assertThat(run("echo a;", "echo", "{}", "|", "wc -c", ":::", "x  y")).isEqualTo(printed("a¶5"));
         assertThat(run("NAME={}", "printenv", "NAME", ":::", "x  y")).isEqualTo(printed("x  y"));
     }
 
     @Test
-    void several_inputs_are_separate_words_only_where_the_placeholder_is_a_whole_word() throws Exception {
+    void only_a_standalone_placeholder_expands_several_inputs_to_separate_words() throws Exception {
         assertThat(run("printf '<%s>' {} \"{}\" x{} {2}; echo", ":::", "a", ":::", "b")).isEqualTo(printed("<a><b><a b><xa b><b>"));
         assertThat(run("printf '%s\\n'", ":::", "a", ":::", "b")).isEqualTo(printed("a¶b"));
     }
@@ -64,7 +64,7 @@ class QuotedCommandTest {
     }
 
     @Test
-    void the_option_selects_the_shell_before_the_variable() throws Exception {
+    void the_shell_option_overrides_PARALLEL_SHELL() throws Exception {
         assertThat(new Command().with("PARALLEL_SHELL", "sh").run("echo $0", ":::", "a")).isEqualTo(printed("sh a"));
         assertThat(new Command().with("PARALLEL_SHELL", "sh").run("--shell", "bash", "echo $0", ":::", "a")).isEqualTo(printed("bash a"));
         assertThat(run("--shell", "no-such-shell", "echo {}", ":::", "a").status()).isEqualTo(127);
@@ -79,7 +79,7 @@ class QuotedCommandTest {
             my {}               → tools/a.sh      → my tools/a.sh
             ./bob's tool (v2)   → a               → bob's tool (v2)
             """)
-    void a_first_word_that_names_a_program_in_the_jobs_directory_is_that_program(String word, String input, String file) throws Exception {
+    void a_first_argument_that_is_the_path_of_a_program_runs_without_a_shell(String word, String input, String file) throws Exception {
         createProgram(file);
 
         assertThat(run(word, "$HOME  *", ":::", input)).isEqualTo(printed("program $HOME  *"));
@@ -87,14 +87,14 @@ class QuotedCommandTest {
 
     @ParameterizedTest
     @CsvSource({"echo {}, ./x", "echo ./{}, x", "echo -E {}/x, ."})
-    void a_planted_program_does_not_replace_an_unmistakable_script(String script, String input) throws Exception {
+    void an_obvious_script_runs_in_the_shell_even_if_a_program_has_the_same_name(String script, String input) throws Exception {
         createProgram(script.replace("{}", input));
 
         assertThat(run(script, ":::", input)).isEqualTo(printed("./x"));
     }
 
     @Test
-    void a_path_that_starts_like_a_command_stays_a_program_with_a_warning() throws Exception {
+    void a_program_whose_path_looks_like_a_script_runs_with_a_warning() throws Exception {
         createProgram("test tools/a/run");
 
         Result result = run("test {}/run", "x", ":::", "tools/a");
@@ -113,18 +113,18 @@ class QuotedCommandTest {
             printf '%s %02d\\n' {} {#}            → $[    → $[ 01
             echo $(echo a){/.}                   → d/b.c → ab
             """)
-    void harmless_values_pass_the_checks(String script, String input, String output) throws Exception {
+    void harmless_inputs_pass_the_injection_checks(String script, String input, String output) throws Exception {
         assertThat(run(script, ":::", input)).isEqualTo(printed(output));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"printf '%s %05d' x {}", "integer n={}", "repeat {} true", "ulimit -n {}", "[ -t {} ]", "exit {}"})
-    void builtins_that_evaluate_arithmetic_in_zsh_do_not_get_a_subscript(String script) throws Exception {
+    void an_array_subscript_is_rejected_as_input_to_zsh_builtins_that_evaluate_arithmetic(String script) throws Exception {
         assertThat(run("--dry-run", "--shell", "zsh", script, ":::", HOSTILE).err()).contains("correct the input");
     }
 
     @Test
-    void only_the_test_command_of_bash_accepts_any_numeric_operand() throws Exception {
+    void a_numeric_test_accepts_non_numeric_input_only_in_bash() throws Exception {
         String script = "if [ {} != NA ] && [ {} -gt 6 ]; then echo high; fi";
 
         assertThat(run(script, ":::", "7", "NA")).isEqualTo(printed("high"));
@@ -135,13 +135,13 @@ class QuotedCommandTest {
     }
 
     @Test
-    void an_awk_statement_is_not_a_column_name() throws Exception {
+    void an_awk_statement_is_not_mistaken_for_a_column_name() throws Exception {
         assertThat(run("--header", ":", "echo {a} | awk '/y/{next} {print}'", ":::", "a", "x")).isEqualTo(printed("x"));
         assertThat(run("--header", ":", "echo {print}", ":::", "a", "x").err()).contains("unknown column");
     }
 
     @Test
-    void neither_a_command_after_q_nor_an_input_is_a_script() throws Exception {
+    void shell_syntax_is_not_interpreted_in_an_input_or_with_the_q_option() throws Exception {
         assertThat(run("-q", "touch hit", ":::", "a").status()).isEqualTo(127);
         assertThat(run("{}", ":::", "touch hit").err()).contains(": command not found");
         assertThat(directory).isEmptyDirectory();
@@ -158,7 +158,7 @@ class QuotedCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"$none", "true; \"$@\"", "$(true) 2>&1", "A=1 $none `true`", "exec $none", "command $none"})
-    void the_input_does_not_replace_a_command_that_expands_to_nothing(String script) throws Exception {
+    void the_input_is_not_executed_if_the_command_expands_to_nothing(String script) throws Exception {
         createProgram("prog");
 
         assertThat(run(script, ":::", "./prog").out()).doesNotContain("program");
@@ -169,12 +169,12 @@ class QuotedCommandTest {
         "echo a |", "echo a &&¶", "A=1", "echo a; A=1", "echo a; > f", "echo a >", "echo a; time", "echo a; !", "(echo a)", "{ echo a; }",
         "for i in 1; do echo; done", "# comment", "echo a; exec", "echo a; exec 2>&1", "echo a; eval", "echo a; command", "echo a; env"
     })
-    void a_script_that_has_no_place_for_the_input_is_refused_before_any_job(String script) {
+    void a_script_without_a_placeholder_is_rejected_if_the_input_cannot_be_appended(String script) {
         assertThatThrownBy(() -> run(script, ":::", "pwd")).isInstanceOf(UsageException.class).hasMessageContaining("put {} where");
     }
 
     @Test
-    void nothing_is_appended_with_pipe_or_n0() throws Exception {
+    void the_input_is_not_appended_with_the_pipe_or_n0_option() throws Exception {
         assertThat(Command.reading("a\nb\n").run("--pipe", "while read x; do echo $x$x; done")).isEqualTo(printed("aa¶bb"));
         assertThat(Command.reading("a\nb\n").run("--pipe", "echo {#}; cat | wc -l")).isEqualTo(printed("1¶2"));
         assertThat(run("-n0", "(echo a)", ":::", "x")).isEqualTo(printed("a"));
@@ -188,7 +188,7 @@ class QuotedCommandTest {
             echo "a {}         → unmatched quote
             echo "a            → unmatched quote
             """)
-    void a_placeholder_that_cannot_be_rewritten_is_refused(String script, String message) {
+    void a_script_is_rejected_if_its_input_cannot_be_substituted_safely(String script, String message) {
         assertThatThrownBy(() -> run(script, ":::", "a")).isInstanceOf(UsageException.class).hasMessageContaining(message);
     }
 
@@ -200,7 +200,7 @@ class QuotedCommandTest {
         "a=([{}]=3); echo ${a[2]}", "s=123; echo ${s:{}}", "declare -i n; n={}+1; echo $n", "RANDOM={}; echo 3", "echo $((${x:-{}} + 1))",
         "echo `echo $(({} + 1))`", "cat <<END¶$(({} + 1))¶END", "echo {0..{}} | wc -w", "echo $(( $(echo ')' | wc -l) + {} ))"
     })
-    void a_placeholder_in_arithmetic_must_be_a_number(String script) throws Exception {
+    void an_input_used_in_arithmetic_must_be_a_number(String script) throws Exception {
         assertThat(run(script, ":::", "2")).isEqualTo(printed("3"));
         assertThat(paste(run("--dry-run", script, ":::", "2").out())).isEqualTo(printed("3"));
 
@@ -225,7 +225,7 @@ class QuotedCommandTest {
         "awk -F , '/{}/' f", "ssh host <<END¶ls {}¶END", "n={}; echo $((n + 1))", "f={}; eval \"ls $f\"", "python3 -c 'open(\"{}\")'",
         "echo $(( $(basename {}) ))", "read n <<< {}; let n++", "sh -c \"ls `dirname {}`\"", "bash -s x <<< {}", "python3 - <<< {}"
     })
-    void input_that_is_visibly_evaluated_causes_one_warning(String script) throws Exception {
+    void a_script_that_evaluates_its_input_as_code_causes_one_warning(String script) throws Exception {
         assertThat(run("--dry-run", script, ":::", "a", "b").err()).hasLineCount(1).contains("malicious input can run commands");
     }
 
@@ -249,12 +249,12 @@ class QuotedCommandTest {
             cd {} && make      → a     → bash -c 'cd a && make'
             ls {}¶ls           → a     → bash -c $'ls a\\nls'
             """)
-    void a_dry_run_shows_the_script_with_its_values(String script, String input, String shown) throws Exception {
+    void a_dry_run_shows_the_script_with_the_inputs_substituted(String script, String input, String shown) throws Exception {
         assertThat(run("--dry-run", script, ":::", input)).isEqualTo(printed(shown));
     }
 
     @Test
-    void the_job_log_has_commands_that_can_be_pasted_and_disables_a_refused_one() throws Exception {
+    void pasting_the_commands_from_the_job_log_reruns_all_but_the_rejected_jobs() throws Exception {
         Path log = directory.resolve("log");
         run("-k", "-j1", "--joblog", log.toString(), "echo a¶\techo $(({}))", ":::", "7", HOSTILE);
 
@@ -265,7 +265,7 @@ class QuotedCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"echo {}|cat", "cd .¶echo {} {%}", "echo $(({}))", "cat <<END¶{}¶END"})
-    void a_resumed_script_warns_of_a_changed_list_but_not_of_a_changed_script(String script) throws Exception {
+    void resuming_warns_about_changed_inputs_but_not_about_a_changed_script(String script) throws Exception {
         String log = directory.resolve("log").toString();
         run("--joblog", log, script, ":::", "11", "12");
 

@@ -3,17 +3,17 @@ package dev.braid.cli.run;
 import java.util.List;
 import java.util.Random;
 
-/** Generates a script that uses {@code {}} in randomly nested contexts, together with the output that it must have. */
+/** Generates a script that uses {@code {}} in randomly nested contexts, together with its expected output. */
 final class RandomScript {
 
-    /** Shell code, and the text that it yields, in which {@code {}} stands for the input. */
+    /** A piece of shell code and the text that it produces. In both, {@code {}} represents the input. */
     record Code(String source, String value) {
 
         Code then(Code next) {
             return new Code(source + next.source, value + next.value);
         }
 
-        /** Puts the source in place of the ellipsis. */
+        /** Returns this code embedded in {@code frame}, where it replaces the ellipsis. */
         Code in(String frame) {
             return new Code(frame.replace("…", source), value);
         }
@@ -34,7 +34,7 @@ final class RandomScript {
         return new Code("printf %s {}; ", "{}").then(command(0));
     }
 
-    /** Returns a command whose output does not end with a newline, which a substitution would strip. */
+    /** Returns a random command. Its output has no trailing newline, because command substitution would strip it. */
     private Code command(int depth) {
         Code word = word(depth);
         Code print = new Code("printf '<%s>' " + word.source(), "<" + word.value() + ">");

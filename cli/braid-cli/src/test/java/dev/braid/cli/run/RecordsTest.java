@@ -25,24 +25,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The files of a run: the job log, with which a later run resumes, and the stored outputs. */
+/** Tests writing the job log, resuming from it, and storing job outputs in files. */
 class RecordsTest {
 
     private static final String HEADER = "Seq\tHost\tStarttime\tJobRuntime\tSend\tReceive\tExitval\tSignal\tCommand";
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
-    private Path log = folder;
+    private Path log = directory;
 
     @BeforeEach
     void setUp() {
-        log = folder.resolve("jobs.log");
+        log = directory.resolve("jobs.log");
     }
 
     @Test
-    void a_log_has_the_nine_columns_of_GNU_parallel() throws Exception {
-        Path slow = folder.resolve("slow");
+    void the_job_log_has_the_same_nine_columns_as_in_GNU_parallel() throws Exception {
+        Path slow = directory.resolve("slow");
         Command.reading("ok\nthree\nkill\nslow\n").advancingWhen(1, slow, ofSeconds(1)).run("-k", "-j1", "--task-timeout", "1s", "--joblog", log.toString(), "sh", "-c",
                 "printf 12345; case $1 in three) exit 3;; kill) kill -9 $$;; slow) echo > " + slow + "; sleep 1000;; esac", "_", "{}");
 
@@ -53,10 +53,11 @@ class RecordsTest {
     }
 
     @Test
-    void a_resumed_run_repeats_failed_lines() throws Exception {
-        String[] command = {"-j1", "--joblog", log.toString(), "--resume-failed", "sh", "-c", "echo $1; [ $1 != 3 ] || [ -e $0 ]", folder.resolve("repaired").toString(), "{}"};
+    void the_resume_failed_option_reruns_the_failed_jobs() throws Exception {
+        String[] command = {"-j1", "--joblog", log.toString(), "--resume-failed", "sh", "-c", "echo $1; [ $1 != 3 ] || [ -e $0 ]",
+                directory.resolve("repaired").toString(), "{}"};
         assertThat(Command.reading(numbers(1, 5)).run(command).out()).isEqualTo(numbers(1, 3));
-        Files.createFile(folder.resolve("repaired"));
+        Files.createFile(directory.resolve("repaired"));
 
         Result result = Command.reading(numbers(1, 5)).atTerminal().run(command);
 
@@ -67,7 +68,7 @@ class RecordsTest {
     }
 
     @Test
-    void an_incomplete_entry_is_ignored_and_the_next_one_begins_a_line() throws Exception {
+    void an_incomplete_log_entry_is_ignored_and_the_next_entry_starts_on_a_new_line() throws Exception {
         Files.writeString(log, HEADER + "\n1\t:\t0.000\t0.001\t0\t2\t0\t0\techo 1\n2\t:\t0.0");
 
         Result result = Command.reading(numbers(1, 3)).run("-j1", "--joblog", log.toString(), "--resume", "echo");
@@ -77,7 +78,7 @@ class RecordsTest {
     }
 
     @Test
-    void a_resumed_run_can_skip_failed_lines() throws Exception {
+    void a_resumed_run_can_skip_failed_jobs() throws Exception {
         Files.writeString(log, HEADER + "\r\n1\t:\t1.0\t1.0\t0\t0\t7\t0\tx\r\n2\t:\t1.0\t1.0\t0\t0\t0\t0\tx\r\n3\t:\t17");
 
         assertThat(Command.reading("a\nb\nc\nd\n").run("--joblog", log.toString(), "--resume", "echo").out()).isEqualTo("c\nd\n");
@@ -85,7 +86,7 @@ class RecordsTest {
     }
 
     @Test
-    void a_new_run_begins_a_new_log() throws Exception {
+    void a_new_run_replaces_the_job_log() throws Exception {
         Command.reading("a\nb\n").run("--joblog", log.toString(), "echo");
         Command.reading("a\n").run("--joblog", log.toString(), "echo");
 
@@ -93,7 +94,7 @@ class RecordsTest {
     }
 
     @Test
-    void a_file_that_is_no_log_is_refused() throws Exception {
+    void an_invalid_or_unwritable_job_log_is_rejected() throws Exception {
         Files.writeString(log, "precious\n");
 
         assertThatThrownBy(() -> Command.reading("a\n").run("--joblog", log.toString(), "--resume", "echo")).isInstanceOf(UsageException.class)
@@ -104,8 +105,8 @@ class RecordsTest {
     }
 
     @Test
-    void outputs_are_stored_by_line_number() throws Exception {
-        Path results = folder.resolve("a/b");
+    void outputs_are_stored_by_job_number() throws Exception {
+        Path results = directory.resolve("a/b");
 
         Result result = Command.reading("a\n\nc\n").run("--results", results.toString(), "sh", "-c", "echo out $1; echo err $1 >&2", "_", "{}");
 
@@ -120,7 +121,7 @@ class RecordsTest {
     }
 
     @Test
-    void a_line_whose_output_was_not_printed_is_not_logged() throws Exception {
+    void a_job_whose_output_could_not_be_printed_is_not_logged() throws Exception {
         Result result = Command.reading(numbers(1, 9)).out(Command.CLOSED_OUTPUT).run("-k", "-j1", "--joblog", log.toString(), "echo");
 
         assertThat(result.status()).isEqualTo(141);
@@ -128,8 +129,8 @@ class RecordsTest {
     }
 
     @Test
-    void a_line_that_waits_for_another_attempt_when_the_run_stops_was_cancelled_and_is_not_logged() throws Exception {
-        Path failed = folder.resolve("failed");
+    void halting_cancels_a_job_that_is_waiting_to_retry_and_does_not_log_it() throws Exception {
+        Path failed = directory.resolve("failed");
 
         Result result = new Command().in(new SequenceInputStream(Command.lines("x\n"), Command.linesAfter(failed, "a\0b\n"))).run(
                 "-j2", "--halt", "soon", "--retries", "2", "--backoff", "1h", "--joblog", log.toString(), "sh", "-c", "touch $0; exit 1", failed.toString());
@@ -139,8 +140,8 @@ class RecordsTest {
     }
 
     @Test
-    void a_finished_line_is_logged_at_once_and_its_output_waits_beside_the_log() throws Exception {
-        Path waiting = folder.resolve("jobs.log.waiting");
+    void a_job_that_finishes_out_of_order_is_logged_immediately_and_its_output_is_saved() throws Exception {
+        Path waiting = directory.resolve("jobs.log.waiting");
         String script = "case $1 in 1) until grep -q '^3' " + log + "; do sleep 0.01; done; cat " + waiting + "/3.out; cat " + waiting + "/3.err;; *) echo out $1; echo err $1 >&2; exit 7;; esac";
 
         Result result = Command.reading(numbers(1, 3)).run("-k", "-j3", "--joblog", log.toString(), "sh", "-c", script, "_", "{}");
@@ -151,17 +152,17 @@ class RecordsTest {
     }
 
     @Test
-    void a_resumed_run_prints_what_waited_in_the_order_of_the_lines() throws Exception {
-        Path waiting = Files.createDirectory(folder.resolve("jobs.log.waiting"));
+    void a_resumed_run_prints_saved_outputs_in_input_order() throws Exception {
+        Path waiting = Files.createDirectory(directory.resolve("jobs.log.waiting"));
         Files.writeString(log, HEADER + "\n2\t:\t0.0\t0.0\t0\t2\t0\t0\techo 2\n4\t:\t0.0\t0.0\t0\t2\t3\t0\techo 4\n");
-        for (int line = 2; line <= 5; line++) { // the run was killed before it could log line 5
-            Files.writeString(waiting.resolve(line + ".out"), "stored " + line + "\n");
+        for (int job = 2; job <= 5; job++) { // the run was killed before it could log job 5
+            Files.writeString(waiting.resolve(job + ".out"), "stored " + job + "\n");
         }
         Files.writeString(waiting.resolve("4.err"), "failed 4\n");
         String warning = "braid run: skipped 1 job that failed in an earlier run; use --resume-failed to rerun it\n";
 
         assertThat(Command.reading(numbers(1, 5)).run("--joblog", log.toString(), "--resume", "echo")).satisfies(result -> {
-            assertThat(result.status()).as("the failure of line 4 is told only now").isEqualTo(1);
+            assertThat(result.status()).as("this run is the first to report that job 4 failed").isEqualTo(1);
             assertThat(result.out()).isEqualTo("1\nstored 2\n3\nstored 4\n5\n");
             assertThat(result.err()).startsWith("failed 4\n" + warning + "braid run: 4 done, 1 failed");
         });
@@ -170,8 +171,8 @@ class RecordsTest {
     }
 
     @Test
-    void a_dry_run_leaves_out_lines_whose_outputs_wait() throws Exception {
-        Path output = Files.writeString(Files.createDirectory(folder.resolve("jobs.log.waiting")).resolve("2.out"), "2\n");
+    void a_resumed_dry_run_skips_jobs_with_saved_outputs() throws Exception {
+        Path output = Files.writeString(Files.createDirectory(directory.resolve("jobs.log.waiting")).resolve("2.out"), "2\n");
         Files.writeString(log, HEADER + "\n2\t:\t0.0\t0.0\t0\t2\t0\t0\techo 2\n");
 
         assertThat(Command.reading(numbers(1, 3)).run("--dry-run", "--joblog", log.toString(), "--resume", "echo")).isEqualTo(new Result(0, "echo 1\necho 3\n", ""));
@@ -179,7 +180,7 @@ class RecordsTest {
     }
 
     @Test
-    void only_the_user_can_read_outputs_that_wait() throws Exception {
+    void saved_outputs_are_readable_only_by_their_owner() throws Exception {
         String script = "[ $1 = 2 ] && echo secret || { until grep -q '^2' $0; do sleep 0.01; done; stat -c %a $0.waiting; }";
 
         assertThat(Command.reading(numbers(1, 2)).run("-j2", "--joblog", log.toString(), "sh", "-c", script, log.toString()).out()).isEqualTo("700\nsecret\n");
@@ -187,14 +188,14 @@ class RecordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--group", "--unordered"})
-    void a_line_is_logged_at_once_while_the_reader_holds_up_another(String order) throws Exception {
-        Path printing = folder.resolve("printing");
-        var logWhileHeldUp = new CompletableFuture<String>();
+    void a_finished_job_is_logged_even_while_a_slow_reader_blocks_the_output(String order) throws Exception {
+        Path printing = directory.resolve("printing");
+        var logWhileBlocked = new CompletableFuture<String>();
         var reader = new ByteArrayOutputStream() {
             @Override
             public synchronized void write(byte[] bytes, int from, int length) {
-                if (!logWhileHeldUp.isDone()) {
-                    logWhileHeldUp.complete(createAndAwaitEntry(printing));
+                if (!logWhileBlocked.isDone()) {
+                    logWhileBlocked.complete(createAndAwaitEntry(printing));
                 }
             }
         };
@@ -202,14 +203,14 @@ class RecordsTest {
         Command.reading(numbers(1, 2)).out(reader).run(
                 order, "-j2", "--joblog", log.toString(), "sh", "-c", "[ $1 = 1 ] || until [ -e $0 ]; do sleep 0.01; done; echo $1", printing.toString());
 
-        assertThat(logWhileHeldUp.get()).startsWith("2\t");
+        assertThat(logWhileBlocked.get()).startsWith("2\t");
     }
 
-    /** Returns the first entry of the log; an empty text if there is none within ten seconds. */
+    /** Creates {@code file} and waits for the first log entry. Returns the entry, or an empty string after about five minutes. */
     private String createAndAwaitEntry(Path file) {
         try {
             Files.createFile(file);
-            for (int looks = 0; looks < 300_000 && Files.readAllLines(log).size() < 2; looks++) {
+            for (int polls = 0; polls < 300_000 && Files.readAllLines(log).size() < 2; polls++) {
                 LockSupport.parkNanos(1_000_000);
             }
             return Files.readAllLines(log).stream().skip(1).findFirst().orElse("");
@@ -219,8 +220,8 @@ class RecordsTest {
     }
 
     @Test
-    void a_new_run_forgets_what_waited() throws Exception {
-        Path waiting = Files.createDirectory(folder.resolve("jobs.log.waiting"));
+    void a_new_run_discards_the_unprinted_outputs_of_an_earlier_run() throws Exception {
+        Path waiting = Files.createDirectory(directory.resolve("jobs.log.waiting"));
         Files.writeString(waiting.resolve("1.out"), "old\n");
 
         assertThat(Command.reading("a\n").run("--joblog", log.toString(), "echo").out()).isEqualTo("a\n");
@@ -229,7 +230,7 @@ class RecordsTest {
     }
 
     @Test
-    void lines_that_differ_from_those_in_the_log_cause_warnings() throws Exception {
+    void resuming_warns_about_inputs_that_differ_from_the_job_log() throws Exception {
         Command.reading("b\nc d\n").run("--joblog", log.toString(), "echo");
 
         Result result = Command.reading("a\nb\nc d\n").run("--joblog", log.toString(), "--resume", "echo");
@@ -249,7 +250,8 @@ class RecordsTest {
             echo out/{}.txt {%} | a b c d       | a b c d e       |
             echo {%}            | a b c d       | a b c d e       |
             """)
-    void with_the_same_command_just_the_lines_that_differ_cause_warnings(String command, String before, String now, @Nullable String differing) throws Exception {
+    void resuming_with_the_same_command_warns_only_about_changed_inputs(
+            String command, String before, String now, @Nullable String differing) throws Exception {
         new Command().run(("-j4 --joblog " + log + " " + command + " ::: " + before).split(" "));
 
         Result result = new Command().run(("--joblog " + log + " --resume " + command + " ::: " + now).split(" "));
@@ -258,7 +260,7 @@ class RecordsTest {
     }
 
     @Test
-    void with_another_command_just_the_lines_that_differ_cause_warnings() throws Exception {
+    void resuming_with_a_different_command_warns_only_about_changed_inputs() throws Exception {
         new Command().run("--joblog", log.toString(), "echo", "{}", "{//}", "out/{}.txt", ":::", "d/a", "d/b");
 
         assertThat(new Command().run("--joblog", log.toString(), "--resume", "echo", "-e", "out/{}.txt", "x", ":::", "d/a", "d/c").err())
@@ -267,14 +269,14 @@ class RecordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip 'c d'", "gzip -9 c\\ d > log", "sh -c 'gzip \"$1\"' _ 'c d'", "echo -e 'c d'", "cat /x/'c d'"})
-    void the_same_line_in_another_command_causes_none(String command) throws Exception {
+    void resuming_the_same_input_with_a_different_command_causes_no_warning(String command) throws Exception {
         Files.writeString(log, HEADER + "\n1\t:\t0.0\t0.0\t0\t2\t0\t0\t" + command + "\n");
 
         assertThat(Command.reading("/x/c d.txt\n").run("--joblog", log.toString(), "--resume", "echo")).isEqualTo(new Result(0, "", ""));
     }
 
     @Test
-    void a_wrong_command_line_does_not_change_the_log() throws Exception {
+    void an_invalid_command_line_does_not_change_the_job_log() throws Exception {
         Command.reading("a\n").run("--joblog", log.toString(), "echo");
 
         assertThatThrownBy(() -> Command.reading("a\n").run("--joblog", log.toString(), "--results", "/dev/null/x", "echo")).isInstanceOf(UsageException.class);
@@ -290,16 +292,16 @@ class RecordsTest {
     }
 
     @Test
-    void a_line_whose_results_cannot_be_stored_fails_alone() throws Exception {
-        Path file = Files.writeString(folder.resolve("file"), "");
+    void a_failure_to_store_results_fails_only_the_affected_job() throws Exception {
+        Path file = Files.writeString(directory.resolve("file"), "");
         assertThatThrownBy(() -> Command.reading("a\n").run("--results", file.toString(), "echo")).isInstanceOf(UsageException.class)
                 .hasMessageStartingWith("--results: cannot create the directory: " + file);
 
-        Files.writeString(folder.resolve("2"), "");
-        Result result = Command.reading("a\nb\nc\n").run("-k", "-j1", "--results", folder.toString(), "echo");
+        Files.writeString(directory.resolve("2"), "");
+        Result result = Command.reading("a\nb\nc\n").run("-k", "-j1", "--results", directory.toString(), "echo");
 
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.out()).isEqualTo("a\nc\n");
-        assertThat(result.err()).contains("line 2 (\"b\"): failed: its output could not be stored: " + folder.resolve("2"));
+        assertThat(result.err()).contains("line 2 (\"b\"): failed: its output could not be stored: " + directory.resolve("2"));
     }
 }

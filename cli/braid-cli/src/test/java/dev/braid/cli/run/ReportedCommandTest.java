@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reports and JSON lines contain the command lines of the run and of its jobs. */
+/** Tests that reports and JSON lines contain the command lines of the run and its jobs. */
 class ReportedCommandTest {
 
     private static final String WITHOUT_COMMANDS =
@@ -33,10 +33,10 @@ class ReportedCommandTest {
             """;
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Test
-    void pasting_the_command_of_a_report_yields_the_same_arguments() throws Exception {
+    void pasting_the_reported_command_into_a_shell_yields_the_original_arguments() throws Exception {
         String[] arguments = {"--jsonl", "--report", page().toString(), "echo '{}'\necho \"$HOME\"", ":::", "</script> *", "é\033", ""};
         String lines = Command.reading("").run(arguments).out();
 
@@ -57,11 +57,11 @@ class ReportedCommandTest {
     }
 
     @Test
-    void only_the_first_JSON_line_has_the_command_of_the_run_even_if_another_job_finishes_earlier() throws Exception {
-        String script = "[ {} != a ] || head -1 " + folder + "/fifo; [ {} != c ] || echo > " + folder + "/fifo";
-        assertThat(new ProcessBuilder("mkfifo", folder + "/fifo").start().waitFor()).isZero();
+    void the_run_command_appears_only_in_the_first_JSON_line_regardless_of_completion_order() throws Exception {
+        String script = "[ {} != a ] || head -1 " + directory + "/fifo; [ {} != c ] || echo > " + directory + "/fifo";
+        assertThat(new ProcessBuilder("mkfifo", directory + "/fifo").start().waitFor()).isZero();
 
-        String lines = Command.reading("a\nb\nc\n").run("--jsonl", "-j2", "--joblog", folder + "/log", script).out();
+        String lines = Command.reading("a\nb\nc\n").run("--jsonl", "-j2", "--joblog", directory + "/log", script).out();
 
         assertThat(lines.lines().map(line -> line.contains("\"run_command\":null"))).containsExactly(false, true, true);
         String reordered = String.join("\n", lines.lines().toList().reversed());
@@ -69,8 +69,8 @@ class ReportedCommandTest {
     }
 
     @Test
-    void a_failed_script_has_its_readable_command_and_a_headline_without_escapes() throws Exception {
-        Path output = Files.writeString(folder.resolve("output"), "\033]0;title\007\033[?25l10%\r\033[2Kdisk full\033(B\n\033[?25h");
+    void a_failed_script_is_reported_with_a_readable_command_and_no_escape_sequences() throws Exception {
+        Path output = Files.writeString(directory.resolve("output"), "\033]0;title\007\033[?25l10%\r\033[2Kdisk full\033(B\n\033[?25h");
         String lines = Command.reading(output + "\n").run("--jsonl", "--report", page().toString(), "cat {} && false").out();
 
         for (String data : List.of(data(), reportOf(lines))) {
@@ -80,7 +80,7 @@ class ReportedCommandTest {
     }
 
     @Test
-    void each_run_in_a_file_has_its_own_command_or_else_that_of_its_first_job() throws Exception {
+    void a_run_without_a_recorded_command_shows_the_command_of_its_first_job() throws Exception {
         String data = reportOf(WITH_COMMANDS + WITHOUT_COMMANDS);
 
         assertThat(values("command", data)).containsExactly("braid run --jsonl 'wc < {}'", "wc < a");
@@ -97,7 +97,7 @@ class ReportedCommandTest {
     }
 
     private Path page() {
-        return folder.resolve("run.html");
+        return directory.resolve("run.html");
     }
 
     private String data() throws IOException {
@@ -106,12 +106,12 @@ class ReportedCommandTest {
 
     private String reportOf(String lines) throws Exception {
         Files.deleteIfExists(page());
-        Command.reading("").report(List.of(Bytes.of(Files.writeString(folder.resolve("run.jsonl"), lines).toString())));
+        Command.reading("").report(List.of(Bytes.of(Files.writeString(directory.resolve("run.jsonl"), lines).toString())));
         return data();
     }
 
     private String paste(String command) throws IOException {
-        Path script = Files.writeString(folder.resolve("pasted"), "braid() { printf '%s|' \"$@\"; }\n" + command);
+        Path script = Files.writeString(directory.resolve("pasted"), "braid() { printf '%s|' \"$@\"; }\n" + command);
         Process shell = new ProcessBuilder("bash", script.toString()).start();
         return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which failures the job log records, and what a resumed run does about them. */
+/** Tests which failures the job log records, and how a resumed run handles them. */
 class ResumeAfterOutageTest {
 
     private final Path directory;
@@ -29,7 +29,7 @@ class ResumeAfterOutageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"never", "now,fail=1", "soon,fail=1"})
-    void jobs_that_no_member_ran_fail_the_run_and_are_resumed(String halt) throws Exception {
+    void jobs_that_fail_for_lack_of_a_member_run_again_on_resume(String halt) throws Exception {
         Result first = runOnCluster(numbers(1, 4), "--halt", halt, "echo");
 
         assertThat(first.status()).isEqualTo(1);
@@ -39,7 +39,7 @@ class ResumeAfterOutageTest {
         assertThat(runOnCluster(numbers(1, 4), "--resume", "echo")).isEqualTo(new Result(0, "3\n4\n", ""));
     }
 
-    @Test void a_job_whose_last_retry_found_no_member_is_omitted() throws Exception {
+    @Test void a_job_whose_last_retry_found_no_member_is_not_logged() throws Exception {
         assertThat(runOnCluster("a\n", "--retries", "3", "false").status()).isEqualTo(1);
 
         assertThat(entries()).isEmpty();
@@ -47,7 +47,7 @@ class ResumeAfterOutageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "3"})
-    void a_poison_job_is_logged_even_if_no_member_is_left_for_its_retry(String attempts) throws Exception {
+    void a_job_that_kills_its_member_is_logged_even_if_no_member_is_left_for_a_retry(String attempts) throws Exception {
         runOnCluster("poison\n", "--retries", attempts, "echo");
 
         assertThat(entries()).containsExactly("1: -1");
@@ -67,7 +67,7 @@ class ResumeAfterOutageTest {
         assertThat(entries()).containsExactly("1: -1");
     }
 
-    @Test void output_that_was_lost_with_its_member_is_printed_once() throws Exception {
+    @Test void output_that_was_lost_with_a_member_is_printed_only_by_the_resumed_run() throws Exception {
         assertThat(runOnCluster("20000\n", "seq").out().length()).isZero();
 
         assertThat(run("20000\n", "--resume", "seq")).isEqualTo(new Result(0, numbers(1, 20_000), ""));
@@ -79,7 +79,7 @@ class ResumeAfterOutageTest {
         }
     }
 
-    @Test void a_job_without_temporary_space_is_resumed_and_printed_once() throws Exception {
+    @Test void a_job_that_lacked_temporary_space_runs_again_on_resume_without_duplicate_output() throws Exception {
         Result first = Command.reading("20000\n").with("TMPDIR", directory + "/missing").run("--joblog", log.toString(), "seq");
 
         assertThat(first.status()).isEqualTo(1);
@@ -89,7 +89,7 @@ class ResumeAfterOutageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--line-buffer", "-u"})
-    void a_job_that_has_printed_live_output_is_logged(String option) throws Exception {
+    void a_job_that_has_already_printed_output_is_logged_despite_a_storage_failure(String option) throws Exception {
         Path printed = directory.resolve("printed");
         Files.createSymbolicLink(Files.createDirectories(directory.resolve("results/1")).resolve("stderr"), Path.of("/dev/full"));
 
@@ -100,7 +100,7 @@ class ResumeAfterOutageTest {
         assertThat(entries()).containsExactly("1: -1");
     }
 
-    @Test void a_block_without_result_files_is_resumed_even_if_its_failure_had_to_wait() throws Exception {
+    @Test void a_block_whose_results_could_not_be_stored_is_resumed_even_if_it_failed_out_of_order() throws Exception {
         Path results = Files.createDirectory(directory.resolve("results"));
         Path obstacle = Files.createFile(results.resolve("2"));
         String[] arguments = {"--resume", "--keep-going", "-j2", "--pipe", "-N1", "--results", results.toString(),
@@ -116,7 +116,7 @@ class ResumeAfterOutageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--wd={}", "--results=DIR"})
-    void an_input_that_conflicts_with_a_directory_option_is_logged(String option) throws Exception {
+    void a_job_whose_input_conflicts_with_the_working_or_results_directory_is_logged_as_failed(String option) throws Exception {
         Path file = Files.writeString(Files.createDirectories(directory.resolve("results/1")).resolve("stdout"), "kept");
 
         run(file + "\n", option.replace("DIR", directory + "/results"), "echo");
@@ -124,7 +124,7 @@ class ResumeAfterOutageTest {
         assertThat(entries()).containsExactly("1: -1");
     }
 
-    @Test void an_older_failure_still_counts_if_its_rerun_found_no_member() throws Exception {
+    @Test void a_job_stays_logged_as_failed_if_its_rerun_finds_no_member() throws Exception {
         run(numbers(1, 3), "--keep-going", "false");
 
         runOnCluster(numbers(1, 3), "--resume-failed", "echo");
@@ -133,7 +133,7 @@ class ResumeAfterOutageTest {
         assertThat(run(numbers(1, 3), "--resume-failed", "echo")).isEqualTo(new Result(0, "3\n", ""));
     }
 
-    @Test void a_success_in_an_appended_log_does_not_hide_a_job_that_never_ran() throws Exception {
+    @Test void an_earlier_success_in_an_appended_log_does_not_hide_a_job_that_could_not_run() throws Exception {
         run(numbers(1, 3), "echo");
 
         runOnCluster(numbers(1, 4), "--joblog", "+" + log, "--keep-going", "echo");

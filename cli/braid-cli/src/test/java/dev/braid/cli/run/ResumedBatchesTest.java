@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Resuming a run whose jobs have several inputs. */
+/** Tests resuming a run whose jobs have several inputs. */
 class ResumedBatchesTest {
 
     @TempDir
@@ -25,7 +25,7 @@ class ResumedBatchesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-X", "-n3", "-n20", "-L2 --split-words"})
-    void exactly_the_missing_inputs_run_whatever_the_concurrency(String grouping) throws Exception {
+    void resuming_runs_exactly_the_missing_inputs_at_any_concurrency(String grouping) throws Exception {
         var random = new Random(93);
         Set<String> done = new HashSet<>();
         for (int count = 41; count < 60; count += 3) {
@@ -48,14 +48,14 @@ class ResumedBatchesTest {
 
     @ParameterizedTest
     @CsvSource({"-n2, -n3", "-n2, -X", "-X, -n1", "-n1, -n2", "-n2, --pipe", "--pipe, -X", "-n1, --split-words"})
-    void another_grouping_is_refused(String first, String second) throws Exception {
+    void resuming_with_different_batch_options_is_rejected(String first, String second) throws Exception {
         resume(first + " true", "a\nb\n");
 
         assertThatThrownBy(() -> resume(second + " true", "a\nb\nc\n")).hasMessageContaining("cannot resume");
     }
 
     @Test
-    void only_the_inputs_of_a_failed_job_may_change() throws Exception {
+    void only_the_inputs_of_a_failed_job_may_change_between_runs() throws Exception {
         resume("-k -N2 test {1} = {2}", "a\nx\nb\nb\n");
 
         assertThat(resume("-N2 echo", "a\na\nb\nb\n")).isEqualTo(new Result(0, "a a\n", ""));

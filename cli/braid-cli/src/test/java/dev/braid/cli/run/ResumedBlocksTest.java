@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A resumed run of blocks processes exactly the remaining input, or fails. */
+/** Tests that a resumed {@code --pipe} or {@code --pipe-part} run either processes exactly the remaining input or fails. */
 class ResumedBlocksTest {
 
     @TempDir
@@ -62,7 +62,7 @@ class ResumedBlocksTest {
         "--pipe -N 200, --pipe -N 200 --skip-first-line",
         "--pipe -N 200, -j1"
     })
-    void other_block_options_are_refused_before_any_job_starts(String before, String now) throws Exception {
+    void changed_block_options_are_rejected_before_any_job_starts(String before, String now) throws Exception {
         start(before, "-eq 2");
         String logged = Files.readString(log);
 
@@ -71,7 +71,7 @@ class ResumedBlocksTest {
     }
 
     @Test
-    void any_options_are_accepted_if_no_block_is_done() throws Exception {
+    void block_options_may_change_if_no_block_has_succeeded() throws Exception {
         start("--pipe -N200", "-eq 0");
 
         assertThat(resume("--pipe -N500")).isEqualTo(new Result(0, numbers(1, 1000), ""));
@@ -79,7 +79,7 @@ class ResumedBlocksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {10, 999, 1001})
-    void a_file_of_another_size_is_refused(int lines) throws Exception {
+    void an_input_file_whose_size_has_changed_is_rejected(int lines) throws Exception {
         start("-j4 --pipepart --block -1", "-eq 2");
         Files.writeString(input, numbers(1, lines));
 
@@ -88,7 +88,7 @@ class ResumedBlocksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"x\na\nb\nc\n", "a\nb\nc\nd\n", "a\nb\n"})
-    void a_stream_that_differs_in_a_finished_block_fails_the_run(String now) throws Exception {
+    void resuming_fails_if_the_content_of_a_finished_block_has_changed(String now) throws Exception {
         Files.writeString(input, "a\nb\nc\n");
         start("--pipe -N2", "-gt 0");
         Files.writeString(input, now);
@@ -100,7 +100,7 @@ class ResumedBlocksTest {
     }
 
     @Test
-    void a_stream_may_be_corrected_in_a_failed_block_and_gain_blocks() throws Exception {
+    void a_failed_block_may_be_corrected_and_new_blocks_may_be_appended() throws Exception {
         Files.writeString(input, "bad\nb\n");
         start("--pipe -N1", "-eq 2");
         Files.writeString(input, "corrected\nb\nc\n");

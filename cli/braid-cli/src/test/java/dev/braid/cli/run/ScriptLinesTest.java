@@ -12,21 +12,21 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lines that are commands themselves, and the shell that runs them. */
+/** Tests input lines that are shell commands, and the warnings about shell syntax in commands that run without a shell. */
 class ScriptLinesTest {
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Test
-    void only_the_lines_that_need_bash_run_in_it() throws Exception {
+    void a_line_runs_in_bash_only_if_it_needs_bash_features() throws Exception {
         assertThat(Command.reading("echo $0\necho $0 f{1..3}\necho -e $0\n").run())
                 .isEqualTo(new Result(0, "sh\nbash f1 f2 f3\nbash\n", ""));
         assertThat(Command.reading("true f{1..3}; echo $0\n").run("--shell", "sh").out()).isEqualTo("sh\n");
     }
 
     @Test
-    void a_placeholder_for_whole_commands_gets_the_advice_to_omit_it() throws Exception {
+    void using_a_placeholder_as_the_whole_command_fails_with_a_hint_to_omit_it() throws Exception {
         assertThat(Command.reading("echo a\n").run("{}").err()).contains("omit {}");
     }
 
@@ -41,7 +41,7 @@ class ScriptLinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"> | x", "a >> x", "| wc", "a && b", "a; b", "-c > x", "-l | wc", "-t | wc", "test > x", "find | wc", "-d 2> x"})
-    void an_operator_of_a_shell_causes_one_warning(String arguments) throws UsageException {
+    void a_shell_operator_passed_as_an_argument_causes_one_warning(String arguments) throws UsageException {
         Result result = new Command().run(("echo {} " + arguments + " ::: a b").split(" "));
 
         assertThat(result.out()).hasLineCount(2).startsWith("a " + arguments);
@@ -51,7 +51,7 @@ class ScriptLinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"> {}.out", ">{}.out", "| wc -c", "|wc", "|./tool", "2>/dev/null", ">>log", "&& rm {}", "< {}", "{} > {}.out"})
-    void an_operator_with_its_operand_causes_the_same_warning(String argument) throws UsageException {
+    void an_argument_that_contains_a_shell_operator_and_its_operand_causes_one_warning(String argument) throws UsageException {
         assertThat(new Command().run("echo", "{}", argument, ":::", "a", "b").err())
                 .hasLineCount(1)
                 .contains(argument + " is passed to echo as an argument", "quote the whole command");
@@ -59,13 +59,13 @@ class ScriptLinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"<b>{}</b>", "</b>", ">seq1", ">=1.2", "a|b", "$1 > 3", ".a | length"})
-    void text_that_only_resembles_an_operator_causes_none(String argument) throws UsageException {
+    void text_that_only_resembles_an_operator_causes_no_warning(String argument) throws UsageException {
         assertThat(new Command().run("echo", argument, ":::", "a").err()).isEmpty();
     }
 
     @Test
-    void a_pattern_for_grep_is_never_taken_for_a_redirection() throws Exception {
-        Path fasta = Files.writeString(folder.resolve("a.fa"), ">a\n");
+    void a_grep_pattern_is_never_mistaken_for_a_redirection() throws Exception {
+        Path fasta = Files.writeString(directory.resolve("a.fa"), ">a\n");
 
         assertThat(new Command().run("grep", "-c", ">", "{}", ":::", fasta.toString())).isEqualTo(new Result(0, "1\n", ""));
         assertThatThrownBy(() -> new Command().run("LC_ALL=C", "grep", ">", "{}", ":::", fasta.toString())).hasMessageContaining("twice");
@@ -73,26 +73,27 @@ class ScriptLinesTest {
     }
 
     @Test
-    void a_reflog_entry_that_could_be_a_placeholder_causes_one_warning() throws UsageException {
+    void a_placeholder_that_looks_like_Git_reflog_syntax_causes_one_warning() throws UsageException {
         assertThat(new Command().run("echo", "root@{1}", ":::", "a", "b").err()).hasLineCount(1).contains("@{1} is left as text");
-        assertThat(new Command().run("echo root@\"{1}\"", ":::", "a")).as("the remedy").isEqualTo(new Result(0, "root@a\n", ""));
+        assertThat(new Command().run("echo root@\"{1}\"", ":::", "a")).as("the suggested fix").isEqualTo(new Result(0, "root@a\n", ""));
     }
 
     @Test
-    void a_command_that_is_part_of_a_shell_gets_a_hint() throws UsageException {
+    void a_shell_builtin_fails_with_a_hint_to_quote_the_command() throws UsageException {
         assertThat(new Command().run("exit", ":::", "0")).isEqualTo(
                 new Result(127, "", "braid run: exit: command not found; to run it in a shell, "
                         + "quote the whole command, as in 'cd {} && make', without -q\n"));
     }
 
     @Test
-    void programs_that_have_such_arguments_cause_none() throws UsageException {
+    void an_operator_causes_no_warning_if_the_program_expects_it_as_an_argument() throws UsageException {
         assertThat(new Command().run("expr", "{}", "|", "0", ":::", "1")).isEqualTo(new Result(0, "1\n", ""));
         assertThat(new Command().run("env", "A=1", "/usr/bin/expr", "{}", "|", "0", ":::", "1")).isEqualTo(new Result(0, "1\n", ""));
         assertThat(new Command().run("cut", "-d", ";", "-f1", ":::", "/dev/null")).as("a separator").isEqualTo(new Result(0, "", ""));
         assertThat(new Command().run("sort", "--field-separator", "|", ":::", "/dev/null")).isEqualTo(new Result(0, "", ""));
-        assertThat(new Command().run("echo", "select 1;", "x", ":::", "a").err()).as("a statement").isEmpty();
+        assertThat(new Command().run("echo", "select 1;", "x", ":::", "a").err()).as("an SQL statement").isEmpty();
         assertThat(new Command().run("[", "{}", ">", "0", "]", ":::", "1").err()).doesNotContain("is passed");
-        assertThat(new Command().run("find", folder.toString(), "-exec", "echo", "{}", ";", ":::", "-prune").err()).doesNotContain("is passed");
+        assertThat(new Command().run("find", directory.toString(), "-exec", "echo", "{}", ";", ":::", "-prune").err())
+                .doesNotContain("is passed");
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Hostile inputs in randomly quoted scripts, run by real shells. */
+/** Passes hostile inputs to randomly quoted scripts, and runs the scripts in real shells. */
 class ScriptQuotingPropertyTest {
 
     private static final int SCRIPTS = 60;
@@ -24,7 +24,8 @@ class ScriptQuotingPropertyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"bash", "sh"})
-    void a_placeholder_yields_exactly_the_input_both_when_run_and_when_pasted(String shell, @TempDir Path directory) throws Exception {
+    void a_placeholder_yields_the_exact_input_in_a_job_and_in_pasted_dry_run_output(String shell, @TempDir Path directory)
+            throws Exception {
         long seed = Long.getLong("braid.seed.base", 1);
         var random = new Random(seed);
         var scripts = new RandomScript(random, shell);

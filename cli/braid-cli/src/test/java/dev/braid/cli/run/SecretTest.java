@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code braid secret}, and how the other commands select their secret. */
+/** Tests {@code braid secret}, and how the other commands select their secret. */
 class SecretTest {
 
     private final Path home;
@@ -60,14 +60,14 @@ class SecretTest {
         assertThat(file).hasContent(before);
     }
 
-    @Test void a_secret_is_not_written_through_a_link() throws Exception {
+    @Test void a_secret_is_not_written_through_a_symbolic_link() throws Exception {
         Path link = Files.createSymbolicLink(home.resolve("link"), home.resolve("target"));
 
         assertThat(create("--secret-file", link.toString()).status()).isEqualTo(1);
         assertThat(home.resolve("target")).doesNotExist();
     }
 
-    @Test void an_operand_or_an_empty_name_does_not_create_the_default_file() {
+    @Test void a_positional_argument_or_an_empty_file_name_is_rejected_and_creates_no_file() {
         assertThatThrownBy(() -> create("file")).hasMessageContaining("use --secret-file");
         assertThatThrownBy(() -> create("--secret-file=")).hasMessageContaining("the file name is empty");
         assertThat(home).isEmptyDirectory();
@@ -79,7 +79,7 @@ class SecretTest {
         assertThat(selected()).isEqualTo("the cluster secret in " + file);
     }
 
-    @Test void XDG_CONFIG_HOME_moves_the_default_file() throws Exception {
+    @Test void XDG_CONFIG_HOME_sets_the_location_of_the_default_file() throws Exception {
         configHome = home.resolve("other").toString();
         create();
 
@@ -95,7 +95,7 @@ class SecretTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rw-r-----", "rw----r--", "rw--w----"})
-    void the_default_file_must_be_private_but_a_named_one_need_not_be(String permissions) throws Exception {
+    void private_permissions_are_required_only_for_the_default_file(String permissions) throws Exception {
         create();
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
 
@@ -122,14 +122,14 @@ class SecretTest {
 
     @ParameterizedTest
     @ValueSource(strings = {".config", ".config/braid", ".config/braid/cluster-secret"})
-    void a_dangling_link_does_not_count_as_having_no_secret(String name) throws IOException {
+    void a_dangling_symbolic_link_is_an_error_rather_than_an_absent_secret(String name) throws IOException {
         Files.createDirectories(home.resolve(name).getParent());
         Files.createSymbolicLink(home.resolve(name), home.resolve("unmounted"));
 
         assertAllRefuse("cannot read the cluster secret in " + file);
     }
 
-    @Test void the_options_override_even_an_unreadable_default_file() throws Exception {
+    @Test void explicit_secret_options_work_even_if_the_default_file_is_unreadable() throws Exception {
         Files.createDirectories(file);
         create("--secret-file", home + "/named");
 
@@ -148,7 +148,7 @@ class SecretTest {
         assertAllRefuse("no value", "--no-secret=false");
     }
 
-    @Test void a_local_run_ignores_the_default_file_and_rejects_the_options() throws Exception {
+    @Test void a_local_run_ignores_the_default_file_and_rejects_secret_options() throws Exception {
         Files.createDirectories(file);
 
         assertThat(command().run("echo", ":::", "a")).isEqualTo(new Result(0, "a\n", ""));
@@ -178,7 +178,10 @@ class SecretTest {
         }).out();
     }
 
-    /** The cluster module is not on this class path, so a command that wrongly continues cannot connect or listen. */
+    /**
+     * Asserts that every cluster command fails with {@code message}. A command that wrongly continued could not connect or listen, because
+     * the cluster module is not on the class path.
+     */
     private void assertAllRefuse(String message, String... options) {
         List<Command.ConsoleCommand> commands = List.of(
                 console -> MemberCommand.run(args(options), console),

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands such as {@code tar czf all.tgz}, which {@code xargs} runs once, and in which each job would undo the previous one. */
+/**
+ * Tests commands such as {@code tar czf all.tgz}, in which every job would overwrite the same file. They work with {@code xargs}, which
+ * passes all inputs to one process.
+ */
 class SharedOutputTest {
 
     @TempDir
@@ -32,7 +35,7 @@ class SharedOutputTest {
         "-X -j2 tar cf out", "-j1 --split-words sort -o out", "tar cfC out .", "tar cbf 20 out", "tar cz -f out",
         "--dry-run jar cmf manifest out", "--dry-run jar cvfe out Main"
     })
-    void the_run_stops_before_the_file_is_replaced(String command) throws Exception {
+    void the_run_stops_before_the_shared_file_is_overwritten(String command) throws Exception {
         Result result = run("a\nb\n", command);
 
         assertThat(result.status()).isEqualTo(1);
@@ -47,23 +50,23 @@ class SharedOutputTest {
     }
 
     @Test
-    void blocks_get_their_own_advice() throws Exception {
+    void in_pipe_mode_the_error_suggests_putting_the_job_number_in_the_file_name() throws Exception {
         assertThat(run("a\nb\n", "--pipe -N1 sort -o out").err()).contains("every job would overwrite out;", "put {#} in the name");
     }
 
     @Test
-    void the_suggested_form_writes_one_complete_file() throws Exception {
+    void the_suggested_options_write_one_complete_file() throws Exception {
         assertThat(run("a\nb\n", "-X -j 1 sort -o out")).isEqualTo(new Result(0, "", ""));
         assertThat(directory.resolve("out")).hasContent("1\n2\n");
     }
 
     @Test
-    void a_list_too_long_for_one_job_is_rejected_even_with_X_and_one_slot() throws Exception {
+    void the_suggested_options_are_rejected_if_the_inputs_do_not_fit_in_one_job() throws Exception {
         assertThat(run("a\n".repeat(100_000), "-X -j 1 sort -o out").err()).contains("every job would overwrite out;", "tar -T");
     }
 
     @Test
-    void a_single_job_runs() throws Exception {
+    void a_run_with_only_one_job_may_overwrite_the_file() throws Exception {
         assertThat(run("a\n", "sort -o out")).isEqualTo(new Result(0, "", ""));
         assertThat(directory.resolve("out")).hasContent("2\n");
     }
@@ -75,7 +78,7 @@ class SharedOutputTest {
         "--wd {} tar czf out .", "env -C {} tar czf out .", "-n0 sort -o out a", "curl -o out", "--header : tar czf {a}.tgz {a}",
         "--cluster localhost:1 --no-secret tar czf out", "tar xf out", "sort -m -o out ./out", "--halt now,success=1 tar czf out"
     })
-    void other_commands_are_not_affected(String command) throws Exception {
+    void safe_or_explicitly_quoted_commands_are_accepted(String command) throws Exception {
         String options = command.startsWith("--cluster") ? "" : "--wd " + directory + " ";
 
         Result result = Command.reading("a\nb\nc\n").runLine("--dry-run " + options + command);

@@ -14,7 +14,7 @@ class SlotLimitTest {
     private final AtomicLong nanos = new AtomicLong();
     private SlotLimit limit = new SlotLimit(100, slots::get, Delivery.ORDERED, nanos::get);
 
-    @Test void a_member_that_joins_makes_room_while_all_jobs_still_run() {
+    @Test void a_new_member_raises_the_limit_before_any_job_finishes() {
         assertThat(takeAll()).isEqualTo(2);
 
         setSlots(10);
@@ -22,7 +22,7 @@ class SlotLimitTest {
         assertThat(takeAll()).isEqualTo(8);
     }
 
-    @Test void after_a_member_has_left_no_line_is_read_until_the_surplus_has_finished() throws Exception {
+    @Test void losing_a_member_delays_new_jobs_until_the_excess_jobs_have_finished() throws Exception {
         takeAll();
         setSlots(1);
 

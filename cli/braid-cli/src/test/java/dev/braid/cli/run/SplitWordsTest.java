@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lines that {@code xargs} would split. In the tables, ¶ stands for a newline. */
+/** Tests input lines that {@code xargs} would split into words. In the tables, ¶ represents a newline. */
 class SplitWordsTest {
 
     private static final String SHOW = " sh -c 'printf \"<%s>\" \"$@\"; printf /' _ {}";
@@ -21,7 +21,7 @@ class SplitWordsTest {
     @TempDir
     private Path directory = Path.of("");
 
-    /** The outputs are those of GNU xargs 4.9. */
+    /** The expected outputs come from GNU xargs 4.9. */
     @ParameterizedTest
     @CsvSource(delimiter = '→', quoteCharacter = '´', textBlock = """
             -n1  → ´ a  b¶ ¶c´            → <a>/<b>/<c>/
@@ -38,14 +38,14 @@ class SplitWordsTest {
     }
 
     @Test
-    void errors_name_the_line_rather_than_the_word() throws Exception {
+    void errors_report_the_line_number_rather_than_the_word_number() throws Exception {
         assertThat(Command.reading("a a\nb\n").runLine("--split-words test a =").err()).contains("line 2 (\"b\"): exit status 1");
         assertThat(Command.reading("a a\nit's\n").runLine("--split-words true").err()).contains("line 2 (\"it's\") has an unmatched quote");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-n2", "-L2", "--max-args=2"})
-    void a_line_with_blanks_is_an_error_before_any_job_starts(String option) throws Exception {
+    void with_several_inputs_per_job_a_line_with_spaces_is_an_error_before_any_job_starts(String option) throws Exception {
         Result result = Command.reading("a\nb\nc\nd\nfrom to\n").runLine("-k -j1 " + option + " echo");
 
         assertThat(result.status()).isEqualTo(1);
@@ -55,7 +55,7 @@ class SplitWordsTest {
 
     @ParameterizedTest
     @CsvSource({"-n1, a b", "-L1, ' a'", "-n1, \"a\"", "-I{}, \"a\""})
-    void with_one_line_per_job_it_causes_one_warning(String option, String line) throws Exception {
+    void with_one_input_per_job_a_line_with_spaces_or_quotes_causes_one_warning(String option, String line) throws Exception {
         Result result = Command.reading((line + "\n").repeat(2)).runLine(option + " echo {}");
 
         assertThat(result.out()).isEqualTo((line + "\n").repeat(2));
@@ -64,12 +64,12 @@ class SplitWordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-n2 -0", "-n2 -d '\\n'", "-I{} -n2", "-L2 -C ,", "-N2", "-X", "-n1 -I{}", ""})
-    void other_options_leave_no_doubt(String options) throws Exception {
+    void unambiguous_options_keep_a_line_with_spaces_intact_without_a_warning(String options) throws Exception {
         assertThat(Command.reading("a b").runLine(options + SHOW)).isEqualTo(new Result(0, "<a b>/", ""));
     }
 
     @Test
-    void a_file_name_is_not_ambiguous_even_after_an_earlier_run_has_removed_it() throws Exception {
+    void a_file_name_with_spaces_is_accepted_even_after_an_earlier_run_deleted_the_file() throws Exception {
         Path file = Files.createFile(directory.resolve("a b"));
         String command = "-n2 --resume --joblog " + directory.resolve("log") + " --wd " + directory + " rm";
 
@@ -80,7 +80,7 @@ class SplitWordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-X", "-N2"})
-    void a_line_whose_words_all_name_files_causes_one_warning(String options) throws Exception {
+    void a_line_that_lists_several_existing_files_causes_one_warning(String options) throws Exception {
         Files.createFile(directory.resolve("a"));
         Files.createFile(directory.resolve("b"));
 
@@ -95,7 +95,7 @@ class SplitWordsTest {
         "true, a c", "true, a a", "true, ' '", "-0 true, a b", "-I% true %, a b", "-n0 true, a b", "true ::: \"a b\", unused",
         "sh -c \"cat $1\" _, a b", "\"echo {} | xargs cat\", a b"
     })
-    void other_lines_with_blanks_cause_no_warning(String args, String line) throws Exception {
+    void a_line_with_spaces_causes_no_warning_if_it_is_probably_meant_as_one_argument(String args, String line) throws Exception {
         for (String name : List.of("a", "b", "a a")) {
             Files.createFile(directory.resolve(name));
         }
@@ -105,7 +105,7 @@ class SplitWordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"top", "top/"})
-    void a_name_that_a_job_has_removed_along_with_its_directory_is_not_ambiguous(String top) throws Exception {
+    void a_file_name_with_spaces_is_accepted_after_an_earlier_job_deleted_its_directory(String top) throws Exception {
         Files.createFile(Files.createDirectory(directory.resolve("top")).resolve("my file"));
         Files.createFile(directory.resolve("top/other"));
 
@@ -113,7 +113,7 @@ class SplitWordsTest {
     }
 
     @Test
-    void once_a_line_with_blanks_has_named_a_file_later_ones_only_cause_a_warning() throws Exception {
+    void an_ambiguous_line_is_only_a_warning_if_an_earlier_file_name_contained_spaces() throws Exception {
         Files.createFile(directory.resolve("my file"));
 
         Result result = removeInTwoSteps("my file\nother\n", "my file\n");
@@ -124,7 +124,7 @@ class SplitWordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"top\ntop/a top/b\n", "my file\na b\n"})
-    void a_line_that_no_job_can_have_removed_is_still_an_error(String input) throws Exception {
+    void a_line_with_spaces_is_an_error_if_it_cannot_be_the_name_of_a_deleted_file(String input) throws Exception {
         for (String name : List.of("top", "my file", "a", "b")) {
             Files.createDirectory(directory.resolve(name));
         }
@@ -132,7 +132,7 @@ class SplitWordsTest {
         assertThat(Command.reading(input).runLine("-n2 --wd " + directory + " true").status()).isEqualTo(1);
     }
 
-    /** Provides the later lines only after the first job has run. */
+    /** Runs {@code rm -rf} on the inputs, holding back the lines in {@code later} until the first job has finished. */
     private Result removeInTwoSteps(String first, String later) throws Exception {
         Path removed = directory.resolve("removed");
         return new Command().in(new SequenceInputStream(Command.lines(first), Command.linesAfter(removed, later)))
@@ -141,7 +141,7 @@ class SplitWordsTest {
     }
 
     @Test
-    void a_later_I_overrides_the_count_as_in_xargs() throws Exception {
+    void the_I_option_overrides_an_earlier_n_option_as_in_xargs() throws Exception {
         Result result = Command.reading("a\nb\n").runLine("-n2 -I{}" + SHOW);
 
         assertThat(result.out()).isEqualTo("<a>/<b>/");

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Files written by earlier versions and by GNU parallel still open. Never regenerate a sample; add another. The input of the block logs is
- * {@code seq 1000}. The stored report lacks the page's own markup and scripts, which the reader skips.
+ * Tests that files written by earlier versions and by GNU parallel can still be read. Never regenerate a sample; add a new one instead. The
+ * input for the block logs was {@code seq 1000}. The sample report omits the HTML markup and scripts, which the parser skips anyway.
  */
 class StoredSamplesTest {
 
@@ -32,7 +32,7 @@ class StoredSamplesTest {
     private Path directory = Path.of("");
 
     @Test
-    void a_killed_run_resumes_with_its_waiting_outputs() throws Exception {
+    void resuming_a_killed_run_prints_its_saved_outputs() throws Exception {
         Files.createDirectory(directory.resolve("killed.log.waiting"));
         for (String file : List.of("2.out", "2.err", "3.out", "3.err")) {
             copy("killed.log.waiting/" + file);
@@ -43,18 +43,18 @@ class StoredSamplesTest {
     }
 
     @Test
-    void a_log_of_batches_resumes_with_another_concurrency() throws Exception {
+    void a_log_of_batches_can_be_resumed_at_a_different_concurrency() throws Exception {
         assertThat(Command.reading(numbers(1, 10)).run("--joblog", copy("batches.log"), "--resume-failed", "-j1", "-X", "echo"))
                 .isEqualTo(new Result(0, "4 5 6\n", ""));
     }
 
     @Test
-    void lines_that_were_logged_with_sh_resume_silently_in_bash() throws Exception {
+    void jobs_that_were_logged_with_sh_resume_in_bash_without_a_warning() throws Exception {
         assertThat(Command.reading("echo -e a\necho {1..3}\n").run("--joblog", copy("commands.log"), "--resume-failed"))
                 .isEqualTo(new Result(0, "1 2 3\n", ""));
     }
 
-    /** The logs are from a version that ran rows of only tabs as jobs. In each, only the job with {@code b} has failed. */
+    /** These logs come from a version that ran a job for each tab-only row. In each log, only the job with input {@code b} failed. */
     @ParameterizedTest
     @CsvSource(delimiter = '→', textBlock = """
             tab-rows.log       → -C '\\t' echo {1}      → a\\t1\\n\\t\\nb\\t2\\nc\\t3\\n\\t\\n\\t\\n → b
@@ -63,7 +63,7 @@ class StoredSamplesTest {
             csv-empty-rows.log → --csv echo {1}         → a,1\\n,\\n\\nb,2\\nc,3\\n                  → b
             linked.log         → --link echo :::: IN IN → a\\n\\nb\\nc\\n                            → b b
             """)
-    void a_log_of_an_input_with_empty_rows_resumes(String log, String args, String input, String out) throws Exception {
+    void a_log_can_be_resumed_if_its_input_has_empty_rows(String log, String args, String input, String out) throws Exception {
         Path file = Files.writeString(directory.resolve("input"), input.translateEscapes());
         String resume = "--joblog " + copy(log) + " --resume-failed ";
 
@@ -80,7 +80,7 @@ class StoredSamplesTest {
 
     @ParameterizedTest
     @CsvSource({"parts.log, -j2 --pipepart --block -1, 516", "pipe.log, --pipe -N100, 201", "gnu-pipe.log, --pipe -N100, 201"})
-    void a_log_that_describes_its_blocks_resumes_silently(String log, String options, int next) throws Exception {
+    void a_log_with_block_sizes_resumes_without_a_warning(String log, String options, int next) throws Exception {
         assertThat(resume(log, options, 1000)).isEqualTo(new Result(0, numbers(next, 1000), ""));
     }
 
@@ -110,7 +110,7 @@ class StoredSamplesTest {
     }
 
     @Test
-    void the_block_sizes_of_GNU_parallel_are_verified() throws Exception {
+    void the_block_sizes_in_a_GNU_parallel_log_are_verified() throws Exception {
         Result result = resume("gnu-pipe.log", "--pipe -N200", 1000);
 
         assertThat(result.status()).isEqualTo(1);
@@ -119,7 +119,7 @@ class StoredSamplesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"run.jsonl", "run.html"})
-    void a_stored_run_becomes_a_page(String sample) throws Exception {
+    void a_stored_run_can_be_converted_to_a_report(String sample) throws Exception {
         Path page = directory.resolve("page.html");
 
         assertThat(new Command().report(List.of(Bytes.of(copy(sample)), Bytes.of(page.toString()))))
@@ -129,7 +129,7 @@ class StoredSamplesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{\"member\":[\"a\",\"b\"]}", "{\"input\":[1]}", "{\"stdout\":[[]]}"})
-    void a_JSON_line_with_an_array_in_place_of_a_string_is_left_out(String damaged) throws Exception {
+    void a_JSON_line_with_an_array_in_place_of_a_string_is_skipped(String damaged) throws Exception {
         Path lines = Files.writeString(Path.of(copy("run.jsonl")), damaged + "\n", StandardOpenOption.APPEND);
 
         assertThat(new Command().report(List.of(Bytes.of(lines.toString()))).err()).contains("skipped 1 unreadable line");

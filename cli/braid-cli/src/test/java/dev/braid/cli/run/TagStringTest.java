@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The option {@code --tagstring}. */
+/** Tests the {@code --tagstring} option. */
 class TagStringTest {
 
     @ParameterizedTest
@@ -23,7 +23,7 @@ class TagStringTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--keep-order", "--line-buffer"})
-    void the_tag_has_the_slot_of_its_job(String option, @TempDir Path directory) throws UsageException {
+    void the_tag_can_contain_the_slot_number(String option, @TempDir Path directory) throws UsageException {
         String meet = "touch $1; until [ -e a ] && [ -e b ]; do sleep 0.01; done; echo $BRAID_SLOT";
 
         Result result = Command.reading("a\nb\n").run(option, "-j2", "--wd=" + directory, "--tagstring", "{%}", "sh", "-c", meet, "_");
@@ -32,7 +32,7 @@ class TagStringTest {
     }
 
     @Test
-    void control_characters_come_from_the_option_but_never_from_the_input() throws UsageException {
+    void control_characters_are_allowed_in_the_tag_string_but_escaped_in_the_input() throws UsageException {
         Result result = new Command().run("--tag-string", "\\033[1m{}\\t", "sh", "-c", "echo x", ":::", "a\n\033[2J\\t{#}");
 
         assertThat(result.out()).isEqualTo("\033[1ma\\n\\x1b[2J\\t{#}\t\tx\n");
@@ -55,7 +55,7 @@ class TagStringTest {
     }
 
     @Test
-    void an_ambiguous_placeholder_gets_one_warning() throws UsageException {
+    void an_ambiguous_placeholder_causes_one_warning() throws UsageException {
         assertThat(Command.reading("a\nb\n").run("--tagstring", "root@{1}", "true").err()).hasLineCount(1).contains("@{1}");
     }
 
@@ -65,7 +65,7 @@ class TagStringTest {
     }
 
     @Test
-    void a_block_has_a_number_but_no_text() throws UsageException {
+    void in_pipe_mode_the_job_number_is_expanded_but_the_input_placeholder_is_empty() throws UsageException {
         assertThat(Command.reading("a\nb\n").run("--pipe", "-N1", "--tagstring", "{#}{}", "cat").out()).isEqualTo("1\ta\n2\tb\n");
     }
 

@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The option {@code --tmpdir}. */
+/** Tests the {@code --tmpdir} option. */
 class TemporaryDirectoryTest {
 
     @TempDir
     private Path directory = Path.of("");
 
     @Test
-    void large_output_waits_in_the_directory_and_is_removed_afterwards() throws UsageException {
+    void large_output_is_buffered_in_the_directory_and_deleted_afterward() throws UsageException {
         Result result = new Command().run("--tmpdir=" + directory, "head -c 3000000 /dev/zero; ls {} >&2", ":::", directory.toString());
 
         assertThat(result.err()).startsWith("braid-run-");
@@ -24,7 +24,7 @@ class TemporaryDirectoryTest {
     }
 
     @Test
-    void jobs_get_it_as_TMPDIR() throws UsageException {
+    void jobs_receive_the_directory_as_TMPDIR() throws UsageException {
         assertThat(new Command().run("--tempdir=" + directory, "printenv", ":::", "TMPDIR").out()).isEqualTo(directory + "\n");
     }
 

@@ -18,20 +18,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Time-outs and signals. Processes report their progress through files, and the tests then advance the clock. */
+/** Tests timeouts and signals. Jobs report their progress through files, so that the tests know when to advance the clock. */
 class TerminationTest {
 
     private static final int SIGINT = 2;
 
-    /** Signals within this time count as one. */
+    /** A second signal within this interval is ignored as a duplicate. */
     private static final Duration DUPLICATE_TIME = Duration.ofMillis(200);
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Test
-    void P9_the_time_out_of_the_run_ends_all_and_counts_them() throws Exception {
-        Path pids = folder.resolve("pids");
+    void P9_a_run_timeout_cancels_all_running_jobs_and_prints_a_summary() throws Exception {
+        Path pids = directory.resolve("pids");
 
         Result result = Command.reading(numbers(1, 9)).advancingWhen(2, pids, ofSeconds(3)).run(
                 "-j", "2", "--timeout", "3s", "sh", "-c", "[ $1 = 1 ] || { echo $$ >> " + pids + "; sleep 1000 & sleep 1000; }", "_", "{}");
@@ -39,12 +39,12 @@ class TerminationTest {
         assertThat(result.status()).isEqualTo(124);
         assertThat(result.err())
                 .contains("the run timed out after 3 s (for a per-job timeout, use --task-timeout): 1 done, 2 cancelled, 6 not started");
-        assertAllEnded(pids);
+        assertAllExited(pids);
     }
 
     @Test
-    void a_timed_out_task_has_failed_and_its_output_is_shown() throws Exception {
-        Path pids = folder.resolve("pids");
+    void a_timed_out_job_fails_and_its_output_is_shown() throws Exception {
+        Path pids = directory.resolve("pids");
 
         Result result = Command.reading("1\n2\n3\n").advancingWhen(1, pids, ofSeconds(1)).run(
                 "-k", "-j", "1", "--task-timeout", "1s", "sh", "-c", "[ $1 != 2 ] || { echo why >&2; echo $$ >> " + pids + "; sleep 1000; }", "_", "{}");
@@ -52,12 +52,12 @@ class TerminationTest {
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.err()).containsPattern("why\nbraid run: line 2 \\(\"2\"\\): timed out after .*: sh -c")
                 .containsPattern("2 done, 1 timed out in .*: line 2 \\(\"2\"\\)\n");
-        assertAllEnded(pids);
+        assertAllExited(pids);
     }
 
     @Test
-    void a_timed_out_task_stops_the_rest() throws UsageException {
-        Path started = folder.resolve("started");
+    void a_timed_out_job_stops_the_run() throws UsageException {
+        Path started = directory.resolve("started");
 
         Result result = Command.reading("1\n2\n").advancingWhen(1, started, ofMillis(100)).run(
                 "-j", "1", "--task-timeout", "100ms", "sh", "-c", "echo $1 >> $0; exec sleep 1000", started.toString(), "{}");
@@ -66,13 +66,13 @@ class TerminationTest {
     }
 
     @Test
-    void tasks_stopped_by_another_tasks_time_out_are_cancelled() throws Exception {
-        Path pids = folder.resolve("pids");
-        Path go = folder.resolve("go");
+    void when_one_job_times_out_the_others_are_reported_as_cancelled() throws Exception {
+        Path pids = directory.resolve("pids");
+        Path go = directory.resolve("go");
         var command = Command.reading("1\n2\n3\n").withClock(clock -> {
             awaitLines(1, pids);
             clock.advance(ofSeconds(2));
-            Command.create(go); // line 3 starts 2 s after line 2
+            Command.create(go); // job 3 starts 2 s after job 2
             awaitLines(2, pids);
             clock.advance(ofSeconds(2));
         });
@@ -82,48 +82,48 @@ class TerminationTest {
 
         assertThat(result.err()).contains("line 2 (\"2\"): timed out after").doesNotContain("line 3 (")
                 .contains("stopped at the first failure, line 2 (\"2\"): 1 done, 1 timed out, 1 cancelled");
-        assertAllEnded(pids);
+        assertAllExited(pids);
     }
 
     @Test
     void a_process_that_ignores_TERM_is_killed_after_the_grace_period() throws Exception {
-        Path pids = folder.resolve("pids");
+        Path pids = directory.resolve("pids");
 
         Result result = new Command().advancingWhen(2, pids, ofSeconds(1)).run(
                 "--task-timeout", "1s", "--grace", "200ms", "sh", "-c",
                 "trap '' TERM; echo $$ > " + pids + "; sleep 1000 & echo $! >> " + pids + "; wait; sleep 1000", ":::", "a");
 
         assertThat(result.err()).contains("timed out after");
-        assertAllEnded(pids);
+        assertAllExited(pids);
     }
 
     @Test
-    void a_descendant_that_made_a_session_of_its_own_is_ended_too() throws Exception {
-        Path pids = folder.resolve("pids");
+    void a_timeout_also_terminates_a_descendant_in_a_separate_session() throws Exception {
+        Path pids = directory.resolve("pids");
 
         new Command().advancingWhen(1, pids, ofSeconds(1)).run(
                 "--task-timeout", "1s", "sh", "-c", "setsid sh -c 'echo $$ > " + pids + "; sleep 1000; true' & wait", ":::", "a");
 
-        assertAllEnded(pids);
+        assertAllExited(pids);
     }
 
     @Test
-    void processes_started_by_an_ending_descendant_are_ended_too() throws Exception {
-        Path pids = folder.resolve("pids");
+    void processes_that_a_descendant_starts_during_shutdown_are_terminated() throws Exception {
+        Path pids = directory.resolve("pids");
         String script = "trap 'sh -c \"echo \\$\\$ >> " + pids + "; exec sleep 1000\"; exit' TERM; echo $$ >> " + pids + "; sleep 1000 & wait";
-        var command = Command.reading("a\n").signalled(listener -> {
+        var command = Command.reading("a\n").signaled(listener -> {
             awaitLines(1, pids);
             listener.accept(15);
         });
 
         command.run("--grace", "2s", "sh", "-c", "setsid sh -c \"$0\" & wait", script);
 
-        assertAllEnded(pids);
+        assertAllExited(pids);
     }
 
     @Test
     void a_process_can_finish_within_the_grace_period() throws UsageException {
-        Path ready = folder.resolve("ready");
+        Path ready = directory.resolve("ready");
 
         Result result = new Command().advancingWhen(1, ready, ofSeconds(1)).run("-k", "--task-timeout", "1s", "--grace", "1h", "sh", "-c",
                 "trap 'sleep 0.1; echo peace; exit 0' TERM; sh -c 'echo > " + ready + "; exec sleep 1000' & wait", ":::", "a");
@@ -134,9 +134,9 @@ class TerminationTest {
 
     @ParameterizedTest
     @CsvSource({"2, 130, interrupted", "15, 143, terminated", "1, 129, 'stopped by a hangup (SIGHUP)'"})
-    void a_signal_ends_the_processes_and_reports(int signal, int status, String why) throws Exception {
-        Path pids = folder.resolve("pids");
-        var command = Command.reading(numbers(1, 9)).signalled(listener -> {
+    void a_signal_terminates_the_jobs_and_prints_a_summary(int signal, int status, String why) throws Exception {
+        Path pids = directory.resolve("pids");
+        var command = Command.reading(numbers(1, 9)).signaled(listener -> {
             awaitLines(2, pids);
             listener.accept(signal);
         });
@@ -149,15 +149,15 @@ class TerminationTest {
         assertThat(result.err())
                 .contains("braid run: stopping: waiting for 2 jobs to exit; ")
                 .contains("braid run: " + why + ": 1 done, 2 cancelled, 6 not started");
-        assertAllEnded(pids);
+        assertAllExited(pids);
     }
 
     @Test
-    void a_second_signal_kills_at_once() throws Exception {
-        Path pids = folder.resolve("pids");
-        Path killed = folder.resolve("killed");
+    void a_second_signal_kills_the_jobs_immediately() throws Exception {
+        Path pids = directory.resolve("pids");
+        Path killed = directory.resolve("killed");
         var command = Command.reading(numbers(1, 9)).createWhenPrinted(killed, "killed\n");
-        command.signalled(listener -> {
+        command.signaled(listener -> {
             awaitLines(2, pids);
             listener.accept(SIGINT);
             command.advance(DUPLICATE_TIME.plusNanos(1));
@@ -169,14 +169,14 @@ class TerminationTest {
 
         assertThat(command.death()).isCompletedWithValue(SIGINT);
         assertThat(result.err()).contains("braid run: killed\n");
-        assertAllEnded(pids);
+        assertAllExited(pids);
     }
 
     @Test
     void duplicate_signals_count_as_one() throws Exception {
-        Path pids = folder.resolve("pids");
+        Path pids = directory.resolve("pids");
         var command = Command.reading("1\n");
-        command.signalled(listener -> {
+        command.signaled(listener -> {
             awaitLines(1, pids);
             listener.accept(15);
             command.advance(DUPLICATE_TIME);
@@ -189,7 +189,7 @@ class TerminationTest {
         assertThat(command.death()).isNotDone();
     }
 
-    private static void assertAllEnded(Path pids) throws IOException {
+    private static void assertAllExited(Path pids) throws IOException {
         List<String> started = Files.readAllLines(pids);
         assertThat(started).isNotEmpty();
         for (String pid : started) {

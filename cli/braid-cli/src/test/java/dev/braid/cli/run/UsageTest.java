@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Messages about wrong command lines, printed before anything is read or run. */
+/** Tests the errors for invalid command lines, which are reported before any input is read or any job runs. */
 class UsageTest {
 
     @SuppressWarnings("InputStreamSlowMultibyteRead")
@@ -120,7 +120,7 @@ class UsageTest {
             echo {+/}                     | {+/}: unsupported placeholder
             echo {= $_=Q($_) =}           | {=: unsupported placeholder
             """)
-    void messages_name_the_mistake_and_what_is_allowed(String args, String message) {
+    void a_usage_error_explains_the_mistake_and_what_is_allowed(String args, String message) {
         assertThatThrownBy(() -> new Command().in(UNTOUCHED).run(args.split(" ")))
                 .isInstanceOf(UsageException.class)
                 .message().startsWith(message);
@@ -128,7 +128,7 @@ class UsageTest {
 
     @ParameterizedTest
     @CsvSource({"/no/such/file, ENOENT", "/tmp, EISDIR"})
-    void an_input_that_cannot_be_read_ends_with_status_1(String file, Errno reason) throws UsageException {
+    void an_unreadable_input_file_causes_exit_status_1(String file, Errno reason) throws UsageException {
         for (String option : new String[] {"--tag", "--pipe", "--pipe-part", "--dry-run"}) {
             assertThat(new Command().run(option, "-a", file, "echo"))
                     .isEqualTo(new Command.Result(1, "", "braid run: " + file + ": cannot be read: " + reason.message() + "\n"));
@@ -136,7 +136,7 @@ class UsageTest {
     }
 
     @Test
-    void the_last_of_several_values_counts() throws UsageException {
+    void the_last_value_of_a_repeated_option_wins() throws UsageException {
         assertThat(new Command().run("-j", "8", "-j", "1", "echo", "{%}", ":::", "a", "b").out()).isEqualTo("1\n1\n");
     }
 
@@ -165,17 +165,17 @@ class UsageTest {
     }
 
     @Test
-    void options_after_the_command_are_its_own() throws UsageException {
+    void options_after_the_command_are_passed_to_the_command() throws UsageException {
         assertThat(new Command().run("-j1", "echo", "-n", "--jobs", "-j", "0", "{}", ":::", "a").out()).isEqualTo("--jobs -j 0 a");
     }
 
     @Test
-    void a_command_beginning_with_a_dash_follows_two_dashes() throws UsageException {
+    void a_double_dash_allows_a_command_that_starts_with_a_dash() throws UsageException {
         assertThat(new Command().run("--", "-no-such", ":::", "a").err()).contains("-no-such: command not found");
     }
 
     @Test
-    void the_short_help_fits_one_screen_and_the_long_one_has_the_rest() throws UsageException {
+    void the_short_help_fits_on_one_screen_and_the_long_help_adds_the_remaining_options() throws UsageException {
         String summary = new Command().run("-h").out();
         String all = new Command().run("--help").out();
 

@@ -33,35 +33,35 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What shows a run to people: the page, the trace, and the page of an earlier run. */
+/** Tests the HTML report, the trace file, the live dashboard and {@code braid report}. */
 @Tag("slow")
 class ViewsTest {
 
-    /** Fails for each tenth line, at once. */
+    /** A command that fails immediately for every tenth input. */
     private static final String[] TENTH_FAILS = {"sh", "-c", "case $1 in *0) echo \"no $1\" >&2; exit 3;; esac", "_"};
 
     private static final Pattern END = Pattern.compile("\"end\":.*\"succeeded\":(\\d+),\"failed\":(\\d+),\"cancelled\":(\\d+),\"notStarted\":(\\d+)}");
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private Path page = Path.of("");
 
     @BeforeEach
     void setUp() {
-        page = folder.resolve("run.html");
+        page = directory.resolve("run.html");
     }
 
     private static String[] command(List<String> options, String... command) {
         return Stream.concat(options.stream(), Stream.of(command)).toArray(String[]::new);
     }
 
-    /** Returns how many tasks of the page's log ended in this way: 0 succeeded, 1 failed, 2 cancelled. */
-    private long tasks(int how) throws IOException {
-        return Pattern.compile("[\\[,]\\[\\d+,\\d+,\\d+,\\d+," + how + ",\"").matcher(log()).results().count();
+    /** Counts the jobs in the report that have the given outcome: 0 for succeeded, 1 for failed, or 2 for cancelled. */
+    private long jobs(int outcome) throws IOException {
+        return Pattern.compile("[\\[,]\\[\\d+,\\d+,\\d+,\\d+," + outcome + ",\"").matcher(log()).results().count();
     }
 
-    /** Returns the log of the page. */
+    /** Returns the event log that is embedded in the report. */
     private String log() throws IOException {
         String text = Files.readString(page);
         return text.substring(text.indexOf("{\"braid\""));
@@ -73,7 +73,7 @@ class ViewsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"never", "soon", "now"})
-    void page_JSON_lines_and_summary_agree_to_the_task(String halt) throws Exception {
+    void the_job_counts_in_the_report_match_the_JSON_lines_and_the_summary(String halt) throws Exception {
         var result = Command.reading(numbers(1, 200)).run(command(
                 List.of("--jsonl", "--halt", halt, "-j", "4", "--report", page.toString()), TENTH_FAILS));
 
@@ -86,12 +86,12 @@ class ViewsTest {
         assertThat(succeeded + failed + cancelled + skipped).isEqualTo(200);
         assertThat(failed).isPositive();
         assertThat(List.of(end.group(1), end.group(2), end.group(3), end.group(4))).containsExactly("" + succeeded, "" + failed, "" + cancelled, "" + skipped);
-        assertThat(List.of(tasks(0), tasks(1), tasks(2))).containsExactly(succeeded, failed, cancelled);
+        assertThat(List.of(jobs(0), jobs(1), jobs(2))).containsExactly(succeeded, failed, cancelled);
         assertThat(result.err()).contains(succeeded + " done", failed + " failed");
     }
 
     @Test
-    void failed_lines_that_print_alike_have_one_cause() throws Exception {
+    void failed_jobs_with_similar_output_are_grouped_under_one_cause() throws Exception {
         Command.reading(numbers(1, 30)).run(command(List.of("-k", "--report", page.toString()), TENTH_FAILS));
 
         assertThat(log())
@@ -100,7 +100,7 @@ class ViewsTest {
     }
 
     @Test
-    void a_failed_line_is_titled_by_its_exception_and_has_both_outputs_whole_without_colours() throws Exception {
+    void a_failed_job_shows_its_exception_as_the_title_and_its_full_output_without_colors() throws Exception {
         String script = "echo starting; { printf '\\033[31ma.DbException: locked\\033[0m\\n'; yes '\tat a.Db.run(Db.java:9)' | head -200; } >&2; exit 1";
         String lines = Command.reading("a\n").run("--jsonl", "--report", page.toString(), "sh", "-c", script).out();
         String expected = "\"text\":\"a.DbException: locked\",\"detail\":\"a.DbException: locked" + "\\n\\tat a.Db.run(Db.java:9)".repeat(200)
@@ -108,51 +108,51 @@ class ViewsTest {
 
         assertThat(log()).contains(expected);
         report(store(lines, StandardCharsets.UTF_8), page);
-        assertThat(log()).as("of the JSON lines").contains(expected);
+        assertThat(log()).as("the report built from JSON lines").contains(expected);
     }
 
     @Test
-    void a_line_that_was_killed_is_not_titled_by_what_it_last_printed() throws Exception {
+    void the_last_output_of_a_killed_job_is_not_used_as_its_title() throws Exception {
         String lines =
                 Command.reading("a\n").run("--jsonl", "--report", page.toString(), "sh", "-c", "echo connected; kill -KILL $$").out();
         String expected = "\"kind\":\"killed by SIGKILL\",\"text\":\"\",\"detail\":\"connected\"";
 
         assertThat(log()).contains(expected);
         report(store(lines, StandardCharsets.UTF_8), page);
-        assertThat(log()).as("from the JSON lines").contains(expected);
+        assertThat(log()).as("the report built from JSON lines").contains(expected);
     }
 
     @Test
-    void a_failed_line_has_the_command_that_runs_it_again() throws Exception {
+    void the_report_includes_a_command_to_rerun_a_failed_job() throws Exception {
         String lines = Command.reading("a $b\n").run("--jsonl", "--report", page.toString(), "false").out();
         assertThat(log()).contains("\"command\":\"false 'a $b'\"");
 
         report(store(lines, StandardCharsets.UTF_8), page);
-        assertThat(log()).as("of the JSON lines").contains("\"command\":\"false 'a $b'\"");
+        assertThat(log()).as("the report built from JSON lines").contains("\"command\":\"false 'a $b'\"");
 
-        Command.reading("a\n").run("--wd", folder + "/{}", "--report", page.toString(), "false");
-        assertThat(log()).contains("\"command\":\"(cd -- " + folder + "/a && false a)\"");
+        Command.reading("a\n").run("--wd", directory + "/{}", "--report", page.toString(), "false");
+        assertThat(log()).contains("\"command\":\"(cd -- " + directory + "/a && false a)\"");
     }
 
     @Test
-    void a_cancelled_line_has_what_it_had_printed() throws Exception {
+    void the_report_includes_the_partial_output_of_a_cancelled_job() throws Exception {
         String script = "if [ $1 = hangs ]; then echo locking; touch $2; exec sleep 1000; fi; until [ -e $2 ]; do sleep 0.01; done; exit 1";
 
-        Command.reading("hangs\nfails\n").run("-j", "2", "--report", page.toString(), "sh", "-c", script, "_", "{}", folder + "/begun");
+        Command.reading("hangs\nfails\n").run("-j", "2", "--report", page.toString(), "sh", "-c", script, "_", "{}", directory + "/begun");
 
         assertThat(log()).contains(",2,\"hangs\",{\"detail\":\"locking\",\"command\":\"sh -c ");
     }
 
     @Test
-    void a_retried_line_has_its_attempts_with_their_cause() throws Exception {
+    void the_report_lists_each_failed_attempt_with_its_cause() throws Exception {
         Command.reading("10\n").run(command(List.of("-k", "--retries", "3", "--report", page.toString()), TENTH_FAILS));
 
         assertThat(log()).containsPattern("\"attempts\":\\[(\\[\\d+,\\d+,1,0,1],?){3}]");
     }
 
     @Test
-    void only_the_owner_can_read_page_and_trace() throws Exception {
-        Path trace = folder.resolve("run.json");
+    void only_the_owner_can_read_the_report_and_the_trace() throws Exception {
+        Path trace = directory.resolve("run.json");
         Files.createFile(page);
 
         Command.reading("1\n").run("--report", page.toString(), "--trace", trace.toString(), "true");
@@ -162,12 +162,12 @@ class ViewsTest {
     }
 
     @Test
-    void a_file_or_a_port_that_cannot_be_used_is_named_before_anything_runs() throws Exception {
-        Path touched = folder.resolve("touched");
+    void an_unusable_file_or_port_is_reported_before_any_job_starts() throws Exception {
+        Path touched = directory.resolve("touched");
         for (String option : List.of("--report", "--trace")) {
-            assertThatThrownBy(() -> Command.reading("1\n").run(option, folder + "/missing/run", "touch", touched.toString()))
+            assertThatThrownBy(() -> Command.reading("1\n").run(option, directory + "/missing/run", "touch", touched.toString()))
                     .isInstanceOf(UsageException.class)
-                    .hasMessage(option + " " + folder + "/missing/run: cannot be written: " + Errno.ENOENT.message());
+                    .hasMessage(option + " " + directory + "/missing/run: cannot be written: " + Errno.ENOENT.message());
         }
         try (var taken = new ServerSocket(0)) {
             assertThatThrownBy(() -> Command.reading("1\n").run("--ui=" + taken.getLocalPort(), "touch", touched.toString()))
@@ -180,8 +180,8 @@ class ViewsTest {
 
     @Test
     void no_file_that_the_run_needs_is_overwritten() throws Exception {
-        Path lines = Files.writeString(folder.resolve("lines"), "a\n");
-        Path link = Files.createSymbolicLink(folder.resolve("link"), lines);
+        Path lines = Files.writeString(directory.resolve("lines"), "a\n");
+        Path link = Files.createSymbolicLink(directory.resolve("link"), lines);
 
         assertThatThrownBy(() -> Command.reading("").run("-a", lines.toString(), "--report", link.toString(), "echo"))
                 .isInstanceOf(UsageException.class)
@@ -194,11 +194,11 @@ class ViewsTest {
     }
 
     @Test
-    void a_line_that_waits_for_its_turn_does_not_run() throws Exception {
+    void a_job_waiting_for_the_rate_limit_is_not_shown_as_running() throws Exception {
         Command.reading("1\n2\n3\n").run("--rate", "1/h", "-j", "3", "--halt", "soon", "--report", page.toString(), "false");
 
         assertThat(log()).contains("\"succeeded\":0,\"failed\":1,\"cancelled\":0,\"notStarted\":2}");
-        assertThat(tasks(1)).isEqualTo(1);
+        assertThat(jobs(1)).isEqualTo(1);
         assertThat(log()).doesNotContain("\"running\"");
     }
 
@@ -214,7 +214,7 @@ class ViewsTest {
     }
 
     @Test
-    void a_user_of_the_live_page_sees_the_command_and_can_cancel_the_run() throws Exception {
+    void the_live_dashboard_shows_the_command_and_can_cancel_the_run() throws Exception {
         var address = new CompletableFuture<String>();
         var err = new ByteArrayOutputStream() {
             @Override
@@ -227,7 +227,7 @@ class ViewsTest {
             }
         };
         List<String> received = new ArrayList<>();
-        CompletableFuture<Integer> answer = address.thenApplyAsync(found -> {
+        CompletableFuture<Integer> responseStatus = address.thenApplyAsync(found -> {
             URI uri = URI.create(found);
             HttpRequest cancel = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + uri.getPort() + "/cancel/1?" + uri.getQuery())).POST(BodyPublishers.noBody()).build();
             try (HttpClient browser = HttpClient.newHttpClient()) {
@@ -243,17 +243,17 @@ class ViewsTest {
 
         var result = Command.reading("1000\n2\n").err(err).run("--ui", "-j", "1", "sleep");
 
-        assertThat(answer.get()).isEqualTo(200);
+        assertThat(responseStatus.get()).isEqualTo(200);
         assertThat(received).anyMatch(line -> line.contains("\"command\":\"braid run --ui -j 1 sleep\""));
         assertThat(result.status()).isEqualTo(ExitStatus.FAILED);
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .contains("braid run: cancelled from the dashboard: 0 done, 1 cancelled, 1 not started");
     }
 
-    // Of an earlier run
+    // Reports on earlier runs
 
     private Path store(String lines, Charset charset) throws IOException {
-        return Files.write(folder.resolve("run.jsonl"), lines.getBytes(charset));
+        return Files.write(directory.resolve("run.jsonl"), lines.getBytes(charset));
     }
 
     private static Command.Result report(Path... files) throws UsageException {
@@ -261,32 +261,32 @@ class ViewsTest {
     }
 
     @Test
-    void JSON_lines_become_a_page_with_the_same_numbers() throws Exception {
+    void a_report_built_from_JSON_lines_has_the_same_counts_as_the_run() throws Exception {
         String lines = Command.reading(numbers(1, 60)).run(command(List.of("--jsonl", "-k", "-j", "4"), TENTH_FAILS)).out();
 
         assertThat(report(store(lines, StandardCharsets.UTF_8)).out()).isEqualTo(page + "\n");
 
         assertThat(log()).contains("\"succeeded\":54,\"failed\":6,\"cancelled\":0,\"notStarted\":0}", "\"pattern\":\"no …\"");
-        assertThat(List.of(tasks(0), tasks(1))).containsExactly(54L, 6L);
-        assertThatThrownBy(() -> report(folder.resolve("run.jsonl")))
+        assertThat(List.of(jobs(0), jobs(1))).containsExactly(54L, 6L);
+        assertThatThrownBy(() -> report(directory.resolve("run.jsonl")))
                 .hasMessageContaining("run.html already exists; to replace it, use braid report");
-        assertThat(report(folder.resolve("run.jsonl"), page).status()).isZero();
+        assertThat(report(directory.resolve("run.jsonl"), page).status()).isZero();
     }
 
     @Test
-    void JSON_lines_are_read_however_they_were_saved() throws Exception {
+    void JSON_lines_are_read_regardless_of_encoding_and_line_endings() throws Exception {
         String lines = Command.reading("a\nb\n").run("--jsonl", "echo").out();
 
         for (String saved : List.of(lines.replace("\n", "\r\n"), "\ufeff" + lines, "\n" + lines + "\n\n", lines.strip())) {
             report(store(saved, StandardCharsets.UTF_8), page);
-            assertThat(tasks(0)).as(saved).isEqualTo(2);
+            assertThat(jobs(0)).as(saved).isEqualTo(2);
         }
         report(store("\ufeff" + lines, StandardCharsets.UTF_16LE), page);
-        assertThat(tasks(0)).as("UTF-16").isEqualTo(2);
+        assertThat(jobs(0)).as("UTF-16").isEqualTo(2);
     }
 
     @Test
-    void lines_of_several_runs_are_several_runs() throws Exception {
+    void concatenated_JSON_files_are_shown_as_separate_runs() throws Exception {
         String lines = Command.reading("a\nb\n").run("--jsonl", "echo").out();
 
         report(store(lines + lines, StandardCharsets.UTF_8));
@@ -295,17 +295,17 @@ class ViewsTest {
     }
 
     @Test
-    void a_line_that_was_cut_off_is_left_out_and_reported() throws Exception {
+    void a_truncated_last_line_is_skipped_with_a_warning() throws Exception {
         String lines = Command.reading("a\nb\n").run("--jsonl", "echo").out();
 
         Command.Result result = report(store(lines.substring(0, lines.length() - 20), StandardCharsets.UTF_8));
 
         assertThat(result.err()).contains("run.jsonl: skipped the last line, which is truncated");
-        assertThat(tasks(0)).isEqualTo(1);
+        assertThat(jobs(0)).isEqualTo(1);
     }
 
     @Test
-    void a_file_that_was_cut_off_in_its_first_line_is_a_run_without_tasks_and_without_an_end() throws Exception {
+    void a_file_truncated_in_its_first_line_yields_an_empty_unfinished_run() throws Exception {
         Command.Result result = report(store(Command.reading("a\n").run("--jsonl", "echo").out().substring(0, 20), StandardCharsets.UTF_8));
 
         assertThat(result.status()).isZero();
@@ -314,70 +314,73 @@ class ViewsTest {
     }
 
     @Test
-    void lines_that_cannot_be_read_are_left_out_and_counted() throws Exception {
+    void unreadable_lines_are_skipped_and_counted() throws Exception {
         String lines = Command.reading("a\nb\n").run("--jsonl", "echo").out();
 
         assertThat(report(store(lines + "braid run: failed\n", StandardCharsets.UTF_8), page).err())
                 .contains("run.jsonl: skipped 1 unreadable line");
         assertThat(report(store("a\nb\n" + lines, StandardCharsets.UTF_8), page).err()).contains("run.jsonl: skipped 2 unreadable lines");
-        assertThat(tasks(0)).isEqualTo(2);
+        assertThat(jobs(0)).isEqualTo(2);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"1\n2\n", "{\"a\":1}\n", "no JSON", "[1]", "{\"seq\":\"x\"}", "{\"seq\":1,\"outcome\":\"ok\",\"queued\":\"yesterday\"}"})
-    void a_file_that_holds_something_else_is_rejected(String content) throws Exception {
+    void a_file_that_is_not_braid_output_is_rejected(String content) throws Exception {
         Path file = store(content, StandardCharsets.UTF_8);
 
         assertThatThrownBy(() -> report(file)).hasMessage(file + ": cannot be read: not the output of braid run --jsonl");
         assertThat(page).doesNotExist();
     }
 
-    // Two runs side by side
+    // Comparing two runs
 
     private static Command.Result compare(Path... files) throws UsageException {
         return report(Stream.concat(Stream.of(Path.of("--compare")), Stream.of(files)).toArray(Path[]::new));
     }
 
     @Test
-    void a_comparison_has_the_data_of_both_runs_whether_they_are_JSON_lines_or_a_report() throws Exception {
+    void a_run_stored_as_JSON_lines_can_be_compared_with_a_run_stored_as_a_report() throws Exception {
         Path old = store(Command.reading("gone\n").run("--jsonl", "true").out(), StandardCharsets.UTF_8);
         Command.reading("comes\n").run("--report", page.toString(), "false");
         String reported = log().replace("</script>\n", "");
         Files.writeString(page, Files.readString(page).replace("\n", "\r\n") + "{\"run\":1,\"x\":\"</script><b>\"}\n");
-        Path compared = folder.resolve("run-compared.html");
+        Path compared = directory.resolve("run-compared.html");
 
         assertThat(compare(old, page).out()).isEqualTo(compared + "\n");
 
         String html = Files.readString(compared);
-        assertThat(html.substring(html.indexOf("{\"file\":\"" + old))) // containsSubsequence takes quadratic time in what it skips
+        // Search only the data, because containsSubsequence takes quadratic time in the length of the text that it skips.
+        assertThat(html.substring(html.indexOf("{\"file\":\"" + old)))
                 .containsSubsequence("{\"file\":\"" + old + "\"}\n{\"braid\":1", "\"gone\"", "{\"file\":\"" + page + "\"}\n" + reported);
         assertThat(html).doesNotContain("</script><b>");
         assertThat(Files.getPosixFilePermissions(compared)).hasToString("[OWNER_READ, OWNER_WRITE]");
         assertThatThrownBy(() -> compare(old, page))
                 .hasMessageEndingWith("to replace it, use braid report --compare " + old + " " + page + " " + compared);
-        assertThatThrownBy(() -> compare(old, compared, folder.resolve("x"))).hasMessage(compared + ": cannot be read: this HTML file is not a report of a single run");
+        assertThatThrownBy(() -> compare(old, compared, directory.resolve("x")))
+                .hasMessage(compared + ": cannot be read: this HTML file is not a report of a single run");
     }
 
     @Test
-    void a_comparison_names_a_wrong_file_before_it_replaces_its_page() throws Exception {
+    void a_comparison_rejects_an_invalid_input_without_overwriting_its_output_file() throws Exception {
         Path lines = store(Command.reading("a\n").run("--jsonl", "true").out(), StandardCharsets.UTF_8);
-        Path other = Files.writeString(folder.resolve("other.html"), "<!DOCTYPE html>\n<p>hello");
+        Path other = Files.writeString(directory.resolve("other.html"), "<!DOCTYPE html>\n<p>hello");
         Files.writeString(page, "earlier");
 
         assertThatThrownBy(() -> compare(lines)).hasMessageStartingWith("--compare: expected the old run, the new run");
-        assertThatThrownBy(() -> compare(lines, folder.resolve("missing"), page)).hasMessageStartingWith(folder + "/missing: cannot be read");
+        assertThatThrownBy(() -> compare(lines, directory.resolve("missing"), page))
+                .hasMessageStartingWith(directory + "/missing: cannot be read");
         assertThatThrownBy(() -> compare(other, lines, page)).hasMessageStartingWith(other + ": cannot be read: this HTML file is not a report");
         assertThatThrownBy(() -> compare(lines, lines, lines)).hasMessageStartingWith(lines + " is an input file");
         assertThat(page).hasContent("earlier");
     }
 
     @Test
-    void a_missing_or_empty_file_is_named() throws Exception {
+    void a_missing_or_empty_input_file_is_reported() throws Exception {
         Path empty = store("", StandardCharsets.UTF_8);
 
         assertThatThrownBy(() -> report(empty)).hasMessageStartingWith(empty + ": contains no jobs");
-        assertThatThrownBy(() -> report(folder.resolve("other")))
-                .hasMessage(folder + "/other: cannot be read: " + Errno.ENOENT.message());
+        assertThatThrownBy(() -> report(directory.resolve("other")))
+                .hasMessage(directory + "/other: cannot be read: " + Errno.ENOENT.message());
         assertThatThrownBy(ViewsTest::report).hasMessageStartingWith("expected a file written by braid run --jsonl");
     }
 }

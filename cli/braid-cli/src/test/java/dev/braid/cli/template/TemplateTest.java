@@ -13,10 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The placeholders of a command. */
+/** Tests placeholder expansion in commands. */
 class TemplateTest {
 
-    /** The results of GNU parallel 20221122. */
+    /** The expected values come from GNU parallel 20221122. */
     @ParameterizedTest
     @CsvSource(nullValues = "-", value = {
         "a.b.c,         a.b,        a.b.c,      .,      a.b",
@@ -33,14 +33,15 @@ class TemplateTest {
         "/a,            /a,         a,          /,      a",
         "a.,            a,          a.,         .,      a"
     })
-    void the_forms_of_a_path(String path, String withoutExtension, String file, String folder, String fileWithoutExtension) {
-        assertThat(fill(path, "{.}", "{/}", "{//}", "{/.}")).containsExactly(withoutExtension, file, folder, fileWithoutExtension);
+    void path_placeholders_expand_as_in_GNU_parallel(
+            String path, String withoutExtension, String file, String directory, String fileWithoutExtension) {
+        assertThat(fill(path, "{.}", "{/}", "{//}", "{/.}")).containsExactly(withoutExtension, file, directory, fileWithoutExtension);
         assertThat(fill(path, "x{.}y", "{1}", "{1.}", "{1/}", "{-1//}", "{1/.}"))
-                .containsExactly("x" + withoutExtension + "y", path, withoutExtension, file, folder, fileWithoutExtension);
+                .containsExactly("x" + withoutExtension + "y", path, withoutExtension, file, directory, fileWithoutExtension);
     }
 
     @Test
-    void path_forms_work_on_any_bytes() {
+    void path_placeholders_work_on_arbitrary_bytes() {
         Bytes name = new Bytes("a\nb/\u00ff\u00e4.x/c\n.\u00ff");
 
         assertThat(Template.of(bytes("{.}", "{/}", "{//}", "{/.}"), 1).fill(new Job(1, name, Instant.EPOCH), 1))
@@ -49,17 +50,17 @@ class TemplateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"${1}", "{{.Names}}", "HEAD@{1}", "[0-9]{2}", "(ab){1}", "x{2}", "{0}", "{name}", "{a,b}", "{1..3}", "{{.}}", "${.}", "{ }", "${#}", "{-2}"})
-    void other_braces_are_text(String text) {
+    void braces_that_are_not_placeholders_stay_literal(String text) {
         assertThat(fill("line", text, "{}")).containsExactly(text, "line");
     }
 
     @Test
-    void line_number_and_slot_replace_their_placeholders() {
+    void basic_placeholders_are_expanded_even_next_to_punctuation() {
         assertThat(fill("host", "user@{}", "${}", "{{}}", "{#}-{%}", "]{%}")).containsExactly("user@host", "$host", "{host}", "7-3", "]3");
     }
 
     @Test
-    void a_placeholder_that_is_a_whole_argument_expands_to_separate_arguments() {
+    void a_standalone_placeholder_expands_to_one_argument_per_input() {
         Template template = Template.of(bytes("cp", "{}", "to:{}", "{2}/{1/.}", "{3}", "{-1}", "{/}"), 2);
 
         assertThat(template.fill(job("a/b.c", "d e"), 1)).extracting(Bytes::latin1)
@@ -74,12 +75,12 @@ class TemplateTest {
 
     @ParameterizedTest
     @CsvSource({"mv {1} {2}, {2}", "mv {} {2}, {2}", "mv {1} x{-2/}, {-2/}", "grep -E x{2} {}, ''", "echo HEAD@{2} {1}, ''", "echo {1}, ''"})
-    void a_column_that_no_line_has_is_reported_unless_it_looks_like_text(String command, String missing) {
+    void an_out_of_range_column_number_is_reported_unless_it_looks_like_literal_text(String command, String missing) {
         assertThat(PlaceholderParser.missingColumn(bytes(command.split(" ")), 1).map(Bytes::latin1).orElse("")).isEqualTo(missing);
     }
 
     @Test
-    void columns_can_have_names() {
+    void placeholders_can_refer_to_columns_by_name() {
         List<Bytes> names = bytes("name", "unit price", "a.b");
         Template template = Template.of(bytes("x", "{name}", "{name.}.png", "{unit price}", "{a.b/}", "{3}", "${name}", "{other one} text"), 3);
 
@@ -112,7 +113,7 @@ class TemplateTest {
             {1} main@{1},     bob main@{1},    1
             file=@{/},        file=@{/},       1
             """)
-    void after_an_at_sign_a_column_is_replaced_unless_it_may_be_a_reflog_entry(String command, String filled, int warnings) {
+    void a_placeholder_after_an_at_sign_is_expanded_unless_it_may_be_Git_reflog_syntax(String command, String filled, int warnings) {
         Template template = Template.ofText(bytes(command.split(" ", -1)), Integer.MAX_VALUE);
         Job job = job(bytes("user", "host"), "bob", "h.org");
 
@@ -122,7 +123,7 @@ class TemplateTest {
     }
 
     @Test
-    void with_a_custom_placeholder_all_braces_are_text() {
+    void with_a_custom_placeholder_all_braces_stay_literal() {
         Template template = Template.withPlaceholder(Bytes.of("%"), bytes("mv", "%", "{}/%.%", "{.}{#}"));
 
         assertThat(template.fill(job("a.b"), 1)).extracting(Bytes::latin1).containsExactly("mv", "a.b", "{}/a.b.a.b", "{.}{#}");

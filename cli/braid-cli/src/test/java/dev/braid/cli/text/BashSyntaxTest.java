@@ -32,7 +32,7 @@ class BashSyntaxTest {
             echo $'a\\tb'                   ~ $'
             echo 'quoted' {1..3}           ~ {1..3}
             """)
-    void syntax_that_sh_lacks_is_found(String line, String syntax) {
+    void bash_specific_syntax_is_detected(String line, String syntax) {
         assertThat(BashSyntax.findIn(line)).contains(syntax);
     }
 
@@ -43,12 +43,12 @@ class BashSyntaxTest {
         "cat <<EOF", "cat <<EOF\nitem {a,b} [[ x ]]\nEOF", "echo \"$(printf \"%s\" \"{a,b}\")\"", "x=\"$(echo \"a &> b\")\"; echo \"$x\"", "echo \"${x:-\"a &> b\"}\"",
         "echo $((1<(2)))", "echo $(( 3 >(2) ))", "echo [[ ok", "echo ${x#{a,b}}", "echo ${HOME:+{a,b\\}}", "echo \"$(ls)\" | wc", "echo $#", "a&&>x b"
     })
-    void syntax_that_sh_has_is_not(String line) {
+    void POSIX_syntax_is_not_mistaken_for_bash_syntax(String line) {
         assertThat(BashSyntax.findIn(line)).isEmpty();
     }
 
     @Test
-    void any_text_can_be_read_also_if_its_quotes_have_no_end() {
+    void parsing_never_throws_even_on_unterminated_quotes() {
         var random = new Random(53);
         String characters = "\"'\\$(){}<a ,x7\n";
         for (int round = 0; round < 50_000; round++) {
@@ -60,7 +60,7 @@ class BashSyntaxTest {
     }
 
     @Test
-    void a_quoted_command_is_read_back_word_by_word() {
+    void unquoting_a_quoted_command_restores_its_arguments() {
         List<Bytes> command = Stream.of("printf", "", "a b", "it's", "tab\t", "\\n", "é\u00ff", "$x", "\"", "\u001b\r\n").map(Bytes::of).toList();
 
         assertThat(ShellQuoter.unquote(Bytes.of(ShellQuoter.quote(command)))).isEqualTo(command);

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Durations, quoting, spelling suggestions and byte strings. */
+/** Tests durations, shell quoting, spelling suggestions and byte strings. */
 class TextTest {
 
     @ParameterizedTest
@@ -42,12 +42,12 @@ class TextTest {
     }
 
     @Test
-    void empty_and_unprintable_arguments_are_quoted_too() {
+    void empty_and_unprintable_arguments_are_quoted() {
         assertThat(ShellQuoter.quote(List.of(Bytes.of(""), Bytes.of("a\nb\t'\\\033"), new Bytes("\u00ff")))).isEqualTo("'' $'a\\nb\\t\\'\\\\\\x1b' $'\\xff'");
     }
 
     @Test
-    void the_nearest_word_is_suggested_if_it_is_close() {
+    void a_similar_word_is_suggested_for_a_typo() {
         List<String> words = List.of("--jobs", "--keep-going", "--timeout", "--task-timeout");
 
         assertThat(SpellingSuggester.suggest("--jobz", words)).contains("--jobs");
@@ -59,7 +59,7 @@ class TextTest {
     }
 
     @Test
-    void bytes_preserve_invalid_text_and_escape_control_characters() {
+    void byte_strings_preserve_invalid_UTF_8_and_escape_control_characters() {
         Bytes bytes = new Bytes("a\u00ff");
 
         assertThat(bytes.toArray()).containsExactly('a', 0xff);

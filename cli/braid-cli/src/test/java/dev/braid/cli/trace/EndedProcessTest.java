@@ -12,7 +12,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** Removing the text of commands from a trace. */
+/** Tests removing command text from trace data. */
 class EndedProcessTest {
 
     @Test
@@ -26,7 +26,7 @@ class EndedProcessTest {
     }
 
     @Test
-    void details_of_an_ended_process_are_kept() {
+    void withoutCommand_keeps_failure_details_only_if_the_process_ran_and_exited() {
         EndedProcess started =
                 ended(Optional.of(new StartedProcess("/bin/sh", 12)), OptionalInt.of(127), "the job left background processes");
         EndedProcess unkept = ended(Optional.of(new StartedProcess("/bin/sh", 12)), OptionalInt.empty(), "its output could not be stored: s3cret/1/stdout: No space left on device");

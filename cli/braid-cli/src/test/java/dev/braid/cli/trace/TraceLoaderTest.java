@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When a run is traced, and how failures of the trace are contained. */
+/** Tests when tracing is enabled, and that tracing failures do not affect the run. */
 class TraceLoaderTest {
 
-    private static final EndedProcess ENDED =
+    private static final EndedProcess ENDED_PROCESS =
             new EndedProcess(1, List.of("true"), Optional.empty(), OptionalInt.of(0), Optional.empty(), Result.SUCCESS, Optional.empty());
-    private static final EndedRun OVER = new EndedRun(0, End.COMPLETED, "", 1, 0, 0, OptionalLong.of(0), Optional.empty());
+    private static final EndedRun ENDED_RUN = new EndedRun(0, End.COMPLETED, "", 1, 0, 0, OptionalLong.of(0), Optional.empty());
 
     private final List<String> messages = new ArrayList<>();
 
@@ -40,7 +40,7 @@ class TraceLoaderTest {
         "OTEL_TRACES_EXPORTER=otlp OTEL_SDK_DISABLED=true                              -> false",
         "OTEL_TRACES_EXPORTER=otlp OTEL_SDK_DISABLED=false                             -> true",
     })
-    void a_run_is_traced_if_the_environment_names_a_receiver(String environment, boolean isWanted) {
+    void a_run_is_traced_if_the_environment_sets_an_endpoint_or_exporter(String environment, boolean isWanted) {
         assertThat(TraceLoader.isWanted(variables(environment))).isEqualTo(isWanted);
     }
 
@@ -53,7 +53,7 @@ class TraceLoaderTest {
     }
 
     @Test
-    void the_reason_includes_the_causes() {
+    void the_error_message_includes_the_chain_of_causes() {
         var cause = new IllegalStateException("no such sampler: dice", new ClassNotFoundException());
 
         assertThat(TraceLoader.reason(new IllegalArgumentException("Unexpected configuration error", cause)))
@@ -69,19 +69,19 @@ class TraceLoaderTest {
         assertThat(TraceLoader.load(variables(""), List.of(), messages::add)).isSameAs(Trace.NONE);
         assertThat(Trace.NONE.observe(policy, "")).isSameAs(policy);
         assertThat(Trace.NONE.childVariables()).isEmpty();
-        assertThat(Trace.NONE.runEnded(OVER, Context.current())).isEmpty();
+        assertThat(Trace.NONE.runEnded(ENDED_RUN, Context.current())).isEmpty();
         assertThat(messages).isEmpty();
     }
 
     @Test
-    void exceptions_of_a_trace_are_reported_once_and_do_not_affect_the_run() {
+    void tracing_exceptions_are_reported_once_and_do_not_affect_the_run() {
         Trace trace = new GuardedTrace(new ThrowingTrace(), messages::add);
         FanOut policy = FanOut.limit(2);
 
         assertThat(trace.observe(policy, "")).isSameAs(policy);
         assertThat(trace.childVariables()).isEmpty();
-        trace.processEnded(ENDED);
-        assertThat(trace.runEnded(OVER, Context.current())).isEmpty();
+        trace.processEnded(ENDED_PROCESS);
+        assertThat(trace.runEnded(ENDED_RUN, Context.current())).isEmpty();
         assertThat(messages).containsExactly("braid run: the trace is incomplete: java.lang.IllegalStateException: on");
     }
 

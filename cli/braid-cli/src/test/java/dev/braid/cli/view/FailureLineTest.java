@@ -31,13 +31,13 @@ class FailureLineTest {
 
     @ParameterizedTest
     @MethodSource("outputs")
-    void the_line_that_says_what_went_wrong_is_chosen_on_either_stream(String output, String line) {
+    void the_line_that_explains_the_failure_is_found_in_either_stream(String output, String line) {
         assertThat(FailureLine.of(output, "")).isEqualTo(line);
         assertThat(FailureLine.of("", output)).isEqualTo(line);
     }
 
     @Test
-    void standard_output_counts_only_if_it_has_an_error_and_standard_error_has_none() {
+    void standard_error_is_preferred_unless_only_standard_output_contains_an_error() {
         assertThat(FailureLine.of("Picked up JAVA_TOOL_OPTIONS", "[INFO] a\n[ERROR] tests fail\n[ERROR] see the log")).isEqualTo("[ERROR] tests fail");
         assertThat(FailureLine.of("cannot connect", "ERROR in the data")).isEqualTo("cannot connect");
         assertThat(FailureLine.of("the door is shut", "0 failed")).isEqualTo("the door is shut");

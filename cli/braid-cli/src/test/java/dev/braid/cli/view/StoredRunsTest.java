@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class StoredRunsTest {
 
-    /** What {@code braid run --jsonl} printed: successes, a failure, a line that was ended, and one that was not started. */
+    /** Sample output of {@code braid run --jsonl} with four jobs: successful, failed, cancelled and not started. */
     private static final List<String> LINES =
             """
             {"seq":1,"input":"é 😀","queued":"2026-12-21T23:52:56.603094828Z","argv":["sh","-c","é 😀"],"slot":1,"start":"2026-12-21T23:52:56.625653023Z","end":"2026-12-21T23:52:56.648941588Z","exit":0,"signal":null,"outcome":"ok","stdout":"\\"a\\"\\n","stderr":""}
@@ -29,7 +29,7 @@ class StoredRunsTest {
             {"seq":4,"input":"d","queued":"2026-12-21T23:52:56.603094828Z","argv":null,"slot":null,"start":null,"end":null,"exit":null,"signal":null,"outcome":"skipped","stdout":null,"stderr":null}
             """.lines().toList();
 
-    /** The end of a run's log. */
+    /** Matches the final entry in a run's event log. */
     private static final Pattern END =
             Pattern.compile("\\{\"run\":\\d+,\"end\":.*\"succeeded\":(\\d+),\"failed\":(\\d+),\"cancelled\":(\\d+),\"notStarted\":(\\d+)}");
 
@@ -58,7 +58,7 @@ class StoredRunsTest {
         return runs;
     }
 
-    /** Returns how many lines each run has, by their outcomes. */
+    /** Returns the numbers of succeeded, failed, cancelled and unstarted jobs, as one string per run. */
     private List<String> counts() {
         return log.stream().map(END::matcher).filter(end -> end.matches()).map(end -> end.replaceFirst("$1 $2 $3 $4")).toList();
     }
@@ -72,10 +72,10 @@ class StoredRunsTest {
     }
 
     @Test
-    void a_file_that_was_cut_off_anywhere_has_all_whole_lines() throws Exception {
+    void all_complete_lines_are_read_wherever_the_file_is_truncated() throws Exception {
         byte[] whole = (String.join("\n", LINES) + "\n").getBytes(StandardCharsets.UTF_8);
         List<String> expected = List.of("", "1 0 0 0", "1 1 0 0", "1 1 1 0", "1 1 1 1");
-        List<String> tasks = List.of("[1,0,", "[2,1,", "[3,0,");
+        List<String> jobs = List.of("[1,0,", "[2,1,", "[3,0,");
 
         for (int length = 0; length <= whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);
@@ -85,57 +85,60 @@ class StoredRunsTest {
 
             StoredRuns runs = read(cut);
 
-            assertThat(String.join("", counts())).as(text).isEqualTo(isBetweenLines ? expected.get(lines) : ""); // a run that was cut off has no end
-            assertThat(tasks.stream().filter(String.join("", log)::contains)).as(text).hasSize(Math.min(lines, tasks.size()));
+            // A truncated run has no final entry, so it has no counts.
+            assertThat(String.join("", counts())).as(text).isEqualTo(isBetweenLines ? expected.get(lines) : "");
+            assertThat(jobs.stream().filter(String.join("", log)::contains)).as(text).hasSize(Math.min(lines, jobs.size()));
             assertThat(runs.isCutOff()).as(text).isEqualTo(!isBetweenLines);
             assertThat(runs.leftOut()).as(text).isZero();
         }
     }
 
     @Test
-    void what_is_no_line_is_left_out() throws Exception {
+    void lines_that_are_not_valid_job_records_are_skipped() throws Exception {
         String cut = line(3).substring(0, 99);
 
-        assertThat(read(lines(1, 2) + cut + lines(1, 2, 3)).leftOut()).as("another run after one that was killed").isEqualTo(1);
+        assertThat(read(lines(1, 2) + cut + lines(1, 2, 3)).leftOut()).as("a killed run followed by another run").isEqualTo(1);
         assertThat(counts()).containsExactly("2 0 0 0", "2 0 0 0");
 
-        assertThat(read(cut.substring(50) + "\n" + line(1) + "braid run: exit status 3\n" + line(2)).leftOut()).as("the end of a file, with messages").isEqualTo(2);
+        assertThat(read(cut.substring(50) + "\n" + line(1) + "braid run: exit status 3\n" + line(2)).leftOut())
+                .as("the tail of a file, mixed with error messages").isEqualTo(2);
         assertThat(counts()).containsExactly("2 0 0 0");
 
-        assertThat(read(line(1) + line(2).replace("2026-12", "2026-13") + line(3).replace("2026", "+999999999")).leftOut()).as("times").isEqualTo(2);
+        assertThat(read(line(1) + line(2).replace("2026-12", "2026-13") + line(3).replace("2026", "+999999999")).leftOut())
+                .as("invalid timestamps").isEqualTo(2);
         assertThat(counts()).containsExactly("1 0 0 0");
     }
 
     @Test
-    void a_file_of_something_else_is_not_read_to_its_end() {
+    void a_file_in_the_wrong_format_is_rejected_without_reading_all_of_it() {
         InputStream endless = textOf(() -> "y\n");
 
         assertThatThrownBy(() -> new StoredRuns(endless)).hasMessage("not the output of braid run --jsonl");
     }
 
     @Test
-    void a_number_that_comes_again_begins_another_run() throws Exception {
+    void a_repeated_job_number_starts_a_new_run() throws Exception {
         read(lines(2, 3, 1, 5, 4) + lines(2, 1, 3) + lines(1) + lines(1, 7, 9));
 
         assertThat(counts()).containsExactly("5 0 0 0", "3 0 0 0", "1 0 0 0", "3 0 0 0");
     }
 
     @Test
-    void lines_that_were_picked_from_a_long_run_are_one_run() throws Exception {
+    void a_sparse_subset_of_a_long_run_is_read_as_one_run() throws Exception {
         read(String.join("", IntStream.range(0, 11_000).mapToObj(i -> line(10L * i)).toList()) + line(109_985));
 
         assertThat(counts()).containsExactly("11001 0 0 0");
     }
 
     @Test
-    void tasks_keep_their_slots_as_lanes_in_any_order() throws Exception {
+    void the_slot_of_a_job_determines_its_lane_regardless_of_line_order() throws Exception {
         read(LINES.get(2) + "\n" + LINES.get(0) + "\n" + LINES.get(1));
 
         assertThat(log).anyMatch(line -> line.contains("\"ended\":[[3,0,46352,0,2,\"c\",{\"command\":\"sh\"}],[1,0,22558,23288,0,\"é 😀\"],[2,1,24998,20906,1,\"\\\\x1b[1m\",{\"cause\":1,\"command\":\"sh\"}]]"));
     }
 
     @Test
-    void the_output_of_a_failed_line_may_be_longer_than_a_JSON_string() throws Exception {
+    void the_output_of_a_failed_job_may_exceed_the_string_limit_of_the_JSON_parser() throws Exception {
         String output = ("1234567890".repeat(10) + "~~~u00e9~n").replace('~', '\\').repeat(200_000);
 
         read(LINES.get(1).replace("not \\u0007 found €", output + "the end") + "\n" + line(3));
@@ -145,7 +148,7 @@ class StoredRunsTest {
     }
 
     @Test
-    void lines_are_passed_on_while_more_are_read() throws Exception {
+    void jobs_are_streamed_to_the_sink_while_the_file_is_being_read() throws Exception {
         int lines = 20_000;
         var read = new AtomicInteger();
         InputStream text = textOf(() -> read.incrementAndGet() > lines ? "" : line(read.get()));
@@ -167,7 +170,7 @@ class StoredRunsTest {
         assertThat(waiting).hasSizeGreaterThan(10).allMatch(count -> count < 2_000);
     }
 
-    /** Returns a stream of texts, up to an empty one. */
+    /** Returns a stream that concatenates the supplied strings. An empty string marks the end of the stream. */
     private static InputStream textOf(Supplier<String> texts) {
         return new InputStream() {
             @Override

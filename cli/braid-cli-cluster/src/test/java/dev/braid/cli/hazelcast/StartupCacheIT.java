@@ -15,19 +15,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which start-up cache a run uses. A JVM that refuses one says nothing, so the tests look at the files in its memory. */
+/** Tests which startup cache a run uses. The JVM rejects a cache silently, so the tests inspect its memory-mapped files. */
 @Tag("slow")
-class StartUpCacheIT {
+class StartupCacheIT {
 
-    /** Prints the folder of the cache that the process {@code $1} has mapped, by default its parent. */
+    /** A job that prints the directory name of the cache that process {@code $1} has mapped. The default is the job's parent process. */
     private static final String SHOW_CACHE = "sh -c 'basename \"$(dirname \"$(grep -om1 \"/.*[.]aot\" /proc/${1:-$PPID}/maps)\")\"' _ ";
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
-    @Test void a_run_on_a_cluster_uses_the_cache_for_clusters() throws Exception {
+    @Test void a_run_on_a_cluster_uses_the_cluster_cache() throws Exception {
         List<String> addresses = FreeAddresses.find(1);
-        MemberProcess member = MemberProcess.start(folder, addresses.getFirst(), addresses);
+        MemberProcess member = MemberProcess.start(directory, addresses.getFirst(), addresses);
         try {
             member.awaitPrinted("ready at");
 
@@ -41,11 +41,11 @@ class StartUpCacheIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "--cluster production", "--cluster-name=a:1"})
-    void other_runs_use_the_ordinary_cache_also_if_their_program_has_such_an_option(String option) throws Exception {
+    void a_local_run_uses_the_default_cache_even_if_its_program_has_a_cluster_option(String option) throws Exception {
         assertThat(run("braid run " + SHOW_CACHE + "'' " + option + " ::: a")).isEqualTo(new Result(0, "cache\n", ""));
     }
 
     private Result run(String script) throws IOException, InterruptedException {
-        return new Shell(folder).run(Map.of(), script);
+        return new Shell(directory).run(Map.of(), script);
     }
 }
