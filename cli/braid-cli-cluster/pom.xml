@@ -22,7 +22,7 @@
   </properties>
 
   <dependencies>
-    <!-- Part of the application. -->
+    <!-- The command provides these two modules at runtime. -->
     <dependency>
       <groupId>dev.braid</groupId>
       <artifactId>braid-core</artifactId>
@@ -42,7 +42,7 @@
 
   <build>
     <plugins>
-      <!-- Copies dependencies beside this module's jar (jar.directory): the class path for clusters. -->
+      <!-- Copies the dependencies next to this module's jar. Together they form the class path for cluster support. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -22,7 +22,7 @@
   </properties>
 
   <dependencies>
-    <!-- Part of the application. -->
+    <!-- The command provides these two modules at runtime. -->
     <dependency>
       <groupId>dev.braid</groupId>
       <artifactId>braid-core</artifactId>
@@ -46,7 +46,7 @@
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-exporter-otlp</artifactId>
       <exclusions>
-        <!-- Not needed: the sender of the JDK replaces it. -->
+        <!-- The exporter uses the JDK's HTTP client instead of OkHttp. -->
         <exclusion>
           <groupId>io.opentelemetry</groupId>
           <artifactId>opentelemetry-exporter-sender-okhttp</artifactId>
@@ -67,7 +67,7 @@
 
   <build>
     <plugins>
-      <!-- Copies dependencies beside this module's jar (jar.directory): the class path for traces. -->
+      <!-- Copies the dependencies next to this module's jar. Together they form the class path for tracing. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -16,7 +16,8 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- Source and target instead of release: with release, the warning about sun.misc.Signal (supported module jdk.unsupported) cannot be disabled. -->
+    <!-- Use source and target, because release makes it impossible to suppress the warning about sun.misc.Signal, even though the JDK
+         officially exports that class from jdk.unsupported. -->
     <maven.compiler.release/>
     <maven.compiler.source>25</maven.compiler.source>
     <maven.compiler.target>25</maven.compiler.target>
@@ -61,7 +62,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The commit that the command prints with its version. Nothing if this is no checkout of git. -->
+            <!-- Records the commit that the command prints with its version. The file is empty outside a Git checkout. -->
             <id>commit</id>
             <phase>process-resources</phase>
             <goals>
@@ -78,7 +79,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Copies dependencies beside this module's jar (jar.directory): the module path of the launcher. -->
+      <!-- Copies the dependencies next to this module's jar. Together they form the launcher's module path. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -130,7 +131,7 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <!-- Creates the application and its start-up cache, as a user's first run does, for the integration tests. -->
+                <!-- Marks the command as built and creates its startup cache for the integration tests, as a user's first run would. -->
                 <id>prepare-launcher</id>
                 <phase>pre-integration-test</phase>
                 <goals>

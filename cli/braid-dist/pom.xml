@@ -16,10 +16,10 @@
   <description>The braid command as a tarball and a Debian package, with a bundled Java runtime</description>
 
   <properties>
-    <!-- The jars of the run-time image, and the jars that are loaded for clusters. All others are loaded for traces. -->
+    <!-- app.jars go into the runtime image, and cluster.jars are loaded for cluster support. All other jars are loaded for tracing. -->
     <app.jars>braid-cli,braid-core,braid-view,jackson-core</app.jars>
     <cluster.jars>braid-cli-cluster,braid-hazelcast,hazelcast</cluster.jars>
-    <!-- The whole module belongs to the slow tier. -->
+    <!-- All tests in this module belong to the slow tier. -->
     <test.tags>${all.tags}</test.tags>
   </properties>
 
@@ -83,8 +83,8 @@
             </configuration>
           </execution>
           <execution>
-            <!-- The chart library is part of braid-view's jar. -->
-            <id>licence-of-charts</id>
+            <!-- Extracts the license of the uPlot chart library, which is bundled in the braid-view jar. -->
+            <id>chart-license</id>
             <phase>package</phase>
             <goals>
               <goal>unpack-dependencies</goal>
@@ -96,7 +96,7 @@
             </configuration>
           </execution>
           <execution>
-            <id>licences</id>
+            <id>licenses</id>
             <phase>package</phase>
             <goals>
               <goal>unpack-dependencies</goal>
@@ -131,7 +131,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- By the JDK that has compiled the command. -->
+            <!-- Builds the runtime image with the same JDK that compiled the command. -->
             <id>image</id>
             <phase>package</phase>
             <goals>
@@ -163,7 +163,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- This module has no jar. -->
+            <!-- Disables the inherited execution, because this module has no jar. -->
             <id>module-descriptor</id>
             <phase>none</phase>
           </execution>
@@ -205,7 +205,7 @@
                 </goals>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-Xlint:-path</arg> <!-- there are no classes but those of tests -->
+                    <arg>-Xlint:-path</arg> <!-- this module has no main classes to put on the class path -->
                   </compilerArgs>
                 </configuration>
               </execution>

@@ -1,14 +1,14 @@
-# Part of the launcher ../../../../braid in a checkout: finds a JDK, and builds the command on first use or when a source has changed.
+# Sourced by the ./braid launcher in a checkout. Finds a JDK, and builds the command on first use or when a source file has changed.
 # Sets `java`, `modules`, `trace`, `cluster`, `cache`, `cluster_cache` and `cache_size`.
 
-least=25
+min_jdk_major=25
 app=$home/cli/braid-cli/target/app
 built=$home/cli/braid-cli/target/app.built
 trace=$home/cli/braid-cli-otlp/target/lib
 cluster=$home/cli/braid-cli-cluster/target/lib
 modules=(-p "$app")
 
-# Sets `major` to the version of the JDK in $1 and `runtime` to its build, read without starting it; 0 if there is none.
+# Sets `major` and `runtime` to the major and full version of the JDK in $1, without starting it. `major` is 0 if $1 is not a JDK.
 version_of() {
   major=0
   runtime=
@@ -20,38 +20,38 @@ version_of() {
   done <"$1/release"
 }
 
-# Sets `jdk` to a JDK that is new enough: the one that the environment names, else the first on the path, else one in a usual folder.
+# Sets `jdk` to the first JDK that is new enough. Searches BRAID_JAVA_HOME, JAVA_HOME, PATH, and then the usual installation directories.
 find_jdk() {
   local candidate on_path
   for candidate in "${BRAID_JAVA_HOME:-}" "${JAVA_HOME:-}"; do
     if [ -n "$candidate" ]; then
       version_of "$candidate"
-      [ "$major" -ge $least ] && jdk=$candidate && return
+      [ "$major" -ge $min_jdk_major ] && jdk=$candidate && return
     fi
   done
   if on_path=$(type -P java); then
     while [ -L "$on_path" ]; do on_path=$(readlink -f "$on_path"); done
     candidate=${on_path%/bin/java}
     version_of "$candidate"
-    [ "$major" -ge $least ] && jdk=$candidate && return
+    [ "$major" -ge $min_jdk_major ] && jdk=$candidate && return
   fi
   for candidate in /usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* /opt/*jdk* /opt/java/* "${HOME:-}"/.sdkman/candidates/java/* \
     "${HOME:-}"/.jdks/*; do
     version_of "$candidate"
-    [ "$major" -ge $least ] && jdk=$candidate && return
+    [ "$major" -ge $min_jdk_major ] && jdk=$candidate && return
   done
-  die "JDK $least or newer is required, but none was found in BRAID_JAVA_HOME, JAVA_HOME, PATH" \
+  die "JDK $min_jdk_major or newer is required, but none was found in BRAID_JAVA_HOME, JAVA_HOME, PATH" \
     "or the usual directories (/usr/lib/jvm, /opt, ~/.sdkman, ~/.jdks, …). Install one, or set its location:" \
-    "  export BRAID_JAVA_HOME=/path/to/a/jdk-$least"
+    "  export BRAID_JAVA_HOME=/path/to/a/jdk-$min_jdk_major"
 }
 
-# Returns whether the Maven build that ran --prepare is still running. It tests the command before it builds the other modules.
+# Succeeds if the Maven build that ran --prepare is still running. Maven tests the command before building the tracing and cluster modules.
 is_being_built() {
   local maven
   read -r maven <"$built" && [ -d "/proc/$maven" ]
 }
 
-# Returns whether the command has been built from these sources. The same process finds the size of the start-up cache, to start sooner.
+# Succeeds if the build is up to date. The same find call also sets `cache_size`, which saves a process at startup.
 is_built() {
   [ -e "$built" ] && { [[ -d $trace && -d $cluster ]] || is_being_built; } || return
   local files=("$home/pom.xml" "$home"/{braid-{core,view,opentelemetry,hazelcast},cli/braid-cli{,-otlp,-cluster}}/{pom.xml,src/main}) found
@@ -67,7 +67,7 @@ build() {
     die "cannot build the command: $home/cli/braid-cli/target is not writable; as a user with write access, run: $self --version"
   if type -P flock >/dev/null; then
     flock "$lock"
-    if is_built; then # another braid has built it meanwhile
+    if is_built; then # another launcher built the command while this one waited for the lock
       exec {lock}>&-
       return
     fi
@@ -88,17 +88,18 @@ build() {
 
 find_jdk
 [[ $jdk = /* ]] || jdk=$PWD/$jdk
-# For other scripts of this repository: only prints where the JDK is.
+# Other scripts in this repository use --jdk to locate the JDK.
 if [ "${1:-}" = --jdk ]; then
   printf '%s\n' "$jdk"
   exit
 fi
 java=$jdk/bin/java
-# A cache is valid for one build of the JDK.
+# A cache works only with the JDK build that created it.
 cache=$home/cli/braid-cli/target/cache/$runtime${jdk//\//_}.aot
 cluster_cache=${cache%/*}/cluster/${cache##*/}
 
-if [ "${1:-}" = --prepare ]; then # for Maven, once the jars are there: makes the cache
+# Maven passes --prepare after building the jars, to create a fresh cache.
+if [ "${1:-}" = --prepare ]; then
   rm -rf "${cache%/*}"
   echo "$PPID" >"$built"
   set -- --version
@@ -106,7 +107,7 @@ fi
 
 is_built || build
 for jar in "$app"/*.jar; do
-  if [ "$jar" -nt "$cache" ] && [ -e "$cache" ]; then # made for another build
+  if [ "$jar" -nt "$cache" ] && [ -e "$cache" ]; then # the cache is from an earlier build
     rm -f "$cache"
     cache_size=
   fi

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- For builds by ../../../../braid: the JDK that it has found, which is 25 or newer, compiles the command too. -->
+<!-- Makes Maven compile the command with the JDK that the ./braid launcher found, which may be newer than 25. -->
 <toolchains>
   <toolchain>
     <type>jdk</type>
