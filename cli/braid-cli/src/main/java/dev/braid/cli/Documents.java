@@ -7,12 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Writes the manual page and the completions, for packages. */
+/** Generates the man page and the shell completions for the distribution packages. */
 public final class Documents {
 
     private Documents() {}
 
-    /** Writes the files into the folder that the first argument names, in the places where {@code /usr/share} has them. */
+    /** Writes the files in the layout of {@code /usr/share}. The arguments are the target directory, the version and its date. */
     public static void main(String[] args) throws IOException {
         Path share = Path.of(args[0]);
         write(share.resolve("man/man1/braid.1"), ManualPage.text(args[1], args[2]));

@@ -24,7 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Runs the sub-command and exits with its status. */
+/** The entry point, which dispatches to a subcommand and exits with its status. */
 public final class Main {
 
     private static final int IN = 0;
@@ -58,7 +58,8 @@ public final class Main {
         SystemSignals signals = new SystemSignals();
         int status = run(CommandLine.arguments(args), console(signals));
         if (status > ExitStatus.SIGNAL_BASE) {
-            signals.die(status - ExitStatus.SIGNAL_BASE); // a shell that waits for this process then ends its script too
+            // Re-raise the signal, so that a calling shell aborts its script too.
+            signals.die(status - ExitStatus.SIGNAL_BASE);
         }
         Runtime.getRuntime().halt(status);
     }
@@ -109,7 +110,7 @@ public final class Main {
         return "braid " + Version.number() + " (" + (commit.isEmpty() ? "" : "commit " + commit + ", ") + "JDK " + Runtime.version() + ")\n";
     }
 
-    /** Returns the commit that this was built from; empty if the build did not know it. */
+    /** Returns the commit that the command was built from, or an empty string if it is unknown. */
     private static String commit() {
         try (InputStream commit = Main.class.getResourceAsStream("commit")) {
             return commit == null ? "" : new String(commit.readAllBytes(), StandardCharsets.UTF_8).strip();

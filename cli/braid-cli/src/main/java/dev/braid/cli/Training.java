@@ -55,18 +55,19 @@ public final class Training {
             "run --no-such-option",
             "--version");
 
-    /** Enough tasks for results to wait for each other. */
+    /** Enough jobs that some finish out of order and their results have to be buffered. */
     private static final int TASK_COUNT = 200;
 
     private Training() {}
 
-    /** Runs all examples; with the argument {@code cluster}, also one on a cluster. */
+    /** Performs the training runs. The argument {@code cluster} adds a run on a simulated cluster. */
     public static void main(String[] args) throws SpawnException, InterruptedException, IOException {
         Environment.restore();
         Main.run(Stream.of("run", "-j", "8", "true").map(Bytes::of).toList(), console("x\n".repeat(TASK_COUNT), false));
         for (String run : RUNS) {
             List<Bytes> words = Stream.of(run.split(" ")).map(word -> Bytes.of(word.replace('_', ' '))).toList();
-            Main.run(new ArrayList<>(words), console("a\nb c\n", true)); // the class of the real arguments
+            // Pass an ArrayList, because the real arguments are backed by that class.
+            Main.run(new ArrayList<>(words), console("a\nb c\n", true));
         }
         Main.run(Stream.of("run", "-j1", "-X", "printf", "%999s").map(Bytes::of).toList(), console("x\n".repeat(TASK_COUNT), false));
         runWithJobLog();
@@ -74,7 +75,8 @@ public final class Training {
         if (args.length > 0 && args[0].equals("cluster")) {
             // Loads the classes that read a secret. A dry run never connects.
             Main.run(Stream.of("run", "--dry-run", "--cluster=a:1", "--secret-file=/dev/null").map(Bytes::of).toList(), console("", false));
-            ClusterTraining.run(Bytes.of("/tmp")); // its output is too small to be stored there
+            // The job's output fits in memory, so nothing is written to this directory.
+            ClusterTraining.run(Bytes.of("/tmp"));
         }
     }
 
@@ -83,7 +85,7 @@ public final class Training {
         try {
             directory = Folder.createTemporary(Bytes.of("/tmp"), "braid-");
         } catch (IOException e) {
-            return; // runs with a job log then start more slowly
+            return; // harmless: runs with a job log just start more slowly
         }
         String log = directory.text() + "/log";
         for (String lines : List.of("a\n", "a\nb\n")) {

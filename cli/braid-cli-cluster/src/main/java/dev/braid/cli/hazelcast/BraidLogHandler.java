@@ -7,13 +7,13 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/** Prints the warnings of the library, such as the loss of a member, like other messages of the command. */
+/** Prints the library's warnings, such as the loss of a member, in the same way as the command's own messages. */
 final class BraidLogHandler extends Handler {
 
-    /** A strong reference: the JDK would otherwise discard the logger with its handler. */
+    /** Held strongly, because otherwise the logger and its handler could be garbage-collected. */
     private static final Logger LOGGER = Logger.getLogger("dev.braid");
 
-    /** The library's warning about a missing secret recommends its API, so the command prints its own instead. */
+    /** Silenced because its warning about a missing secret refers to the Java API. The command prints its own warning instead. */
     private static final Logger NO_SECRET = Logger.getLogger("dev.braid.hazelcast.secret");
 
     private final Consumer<String> printError;

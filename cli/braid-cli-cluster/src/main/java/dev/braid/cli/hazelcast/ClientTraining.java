@@ -13,7 +13,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 
-/** Starts and ends a client, for the start-up cache. It connects to a port of this process that never answers. */
+/** Starts and shuts down a client to train the startup cache. The client connects to a local port that never responds. */
 final class ClientTraining {
 
     private static final int TIMEOUT_MILLIS = 30_000;
@@ -32,14 +32,15 @@ final class ClientTraining {
             try (Socket connection = port.accept();
                     HazelcastCluster cluster = HazelcastCluster.of(HazelcastEngine.of(client, secret), secret)) {
                 connection.setSoTimeout(TIMEOUT_MILLIS);
-                connection.getInputStream().read(); // the client has begun to introduce itself
+                connection.getInputStream().read(); // waits for the client's handshake to start
                 cluster.members();
             } finally {
                 client.shutdown();
             }
         }
         try (ObjectOutputStream out = new ObjectOutputStream(OutputStream.nullOutputStream())) {
-            out.writeObject(new byte[0]); // as in each request: the version of its class is a digest, which loads the security providers
+            // Every request serializes a byte array. Computing its serialVersionUID needs a digest, which loads the security providers.
+            out.writeObject(new byte[0]);
         }
     }
 

@@ -6,9 +6,9 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * The classes that a member with a secret accepts from Java serialization before authentication: Braid's envelopes, which hold only bytes,
- * and the exceptions that Hazelcast members send each other. Without the exceptions, an operation that should be retried after a
- * membership change would hang instead.
+ * Restricts the classes that a member with a secret deserializes before authentication. It allows Braid's envelopes, which hold only bytes,
+ * and the exceptions that Hazelcast members send each other. If those exceptions were rejected, an operation would hang after a membership
+ * change instead of being retried.
  */
 final class EnvelopeFilter extends ClassFilter {
 
@@ -24,7 +24,7 @@ final class EnvelopeFilter extends ClassFilter {
     /** @param onRejected receives the name of each rejected class, which is untrusted input */
     EnvelopeFilter(Consumer<String> onRejected) {
         this.onRejected = onRejected;
-        // Listed in the superclass, because Hazelcast ignores a filter that is empty.
+        // Register these with the superclass, because Hazelcast ignores a filter whose own lists are empty.
         addClasses("dev.braid.hazelcast.MemberCall", SignedOutputCall.class.getName(), byte[].class.getName());
     }
 

@@ -12,14 +12,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A client of a cluster. Members that {@code braid member} has started say what they are in their attributes. */
+/** A Hazelcast client connection. Members started by {@code braid member} publish their slots, version and tags as attributes. */
 record HazelcastCluster(HazelcastEngine engine, SignedOutput.Transport<OutputRequest> outputs) implements Cluster {
 
     static final String SLOTS = "braid.slots";
     static final String VERSION = "braid.version";
     static final String TAGS = "braid.tags";
 
-    /** Not the executor of the library's tasks, so that those never keep outputs from being fetched. */
+    /** Separate from the executor that runs the library's tasks, so that tasks cannot starve output requests. */
     private static final String EXECUTOR = "dev.braid.cli";
 
     private static final int MAX_WAIT_SECONDS = 10;
@@ -76,7 +76,7 @@ record HazelcastCluster(HazelcastEngine engine, SignedOutput.Transport<OutputReq
         } catch (TimeoutException e) {
             throw new IOException("no response within " + MAX_WAIT_SECONDS + " s", e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // callers are in a shield
+            Thread.currentThread().interrupt(); // unexpected, because callers are shielded from cancellation
             throw new IOException("interrupted", e);
         } catch (RuntimeException e) {
             throw new IOException(e.toString(), e);

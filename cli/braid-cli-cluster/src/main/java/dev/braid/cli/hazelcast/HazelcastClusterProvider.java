@@ -11,10 +11,10 @@ import dev.braid.hazelcast.HazelcastEngine;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/** Uses Hazelcast. Its own log is not printed; Braid's is. */
+/** Provides clusters based on Hazelcast. Braid's warnings are printed, but Hazelcast's own log is suppressed. */
 public final class HazelcastClusterProvider implements ClusterProvider {
 
-    /** Loaded as a service. */
+    /** Called by the service loader. */
     public HazelcastClusterProvider() {
         System.setProperty("hazelcast.logging.type", "none");
         System.setProperty("hazelcast.phone.home.enabled", "false");
@@ -30,7 +30,7 @@ public final class HazelcastClusterProvider implements ClusterProvider {
                     ? HazelcastCluster.of(HazelcastEngine.connect(present.secret(), addresses), present.secret())
                     : HazelcastCluster.of(HazelcastEngine.connect(addresses));
         } catch (EngineException e) {
-            // The port is open, so a mismatch is the likely cause. The client does not reveal whether it was rejected or ignored.
+            // The port is open, so the secrets probably differ. The client does not reveal whether it was rejected or ignored.
             String remedy = options.secret() instanceof SecretSetting.Present
                     ? "if the member has a different secret or none, restart it with this one, or use --secret-file or --no-secret"
                     : "if the member has a secret, copy its file to this machine, and pass it with --secret-file";

@@ -23,12 +23,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A member in this process. */
+/** A Hazelcast member that runs in this process. */
 record HazelcastMember(HazelcastEngine engine) implements RunningMember {
 
     private static final int FIRST_PORT = 5701;
 
-    /** @throws EngineException if it cannot be started; the message says why */
+    /** @throws EngineException if the member cannot be started */
     static HazelcastMember start(MemberSettings settings, Consumer<String> printError) {
         String host = localAddress(settings, printError);
         Hazelcast.setOutOfMemoryHandler(new OutOfMemoryExit());
@@ -55,7 +55,7 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
         return member;
     }
 
-    /** Returns the address of this machine that was asked for, and warns about the risks of listening there. */
+    /** Resolves the bind address, checks that it is local, and warns about the risks of listening on it. */
     private static String localAddress(MemberSettings settings, Consumer<String> printError) {
         try {
             InetAddress address = InetAddress.getByName(settings.host());
@@ -64,7 +64,7 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
                 return address.getHostAddress();
             }
         } catch (IOException e) {
-            // unknown
+            // reported below, like any other address that is not local
         }
         throw new EngineException("--bind " + settings.host() + ": not an address of this machine; run ip addr to list its addresses");
     }
@@ -80,7 +80,7 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
                 + (address.isLoopbackAddress() ? "" : "; " + unencrypted));
     }
 
-    /** Returns the complete configuration. Anything set after the start would not apply to the first requests. */
+    /** Builds the complete configuration up front, because settings applied after startup would miss the first requests. */
     static Config config(MemberSettings settings, String host, Consumer<String> onRejectedClass) {
         TaskClasses classes = TaskClasses.of(settings.classPath());
         Config config = MemberConfigs.setProfile(new Config(), settings.profile());
@@ -107,13 +107,15 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
                 .setAttribute(HazelcastCluster.TAGS, String.join(",", settings.profile().tags()));
         config.getMetricsConfig().setEnabled(false);
         config.setProperty("hazelcast.socket.bind.any", "false");
-        config.setProperty("hazelcast.shutdownhook.enabled", "false"); // it would end the member before its tasks
+        // Hazelcast's shutdown hook would stop the member before its tasks have finished.
+        config.setProperty("hazelcast.shutdownhook.enabled", "false");
         config.setProperty("hazelcast.wait.seconds.before.join", "0");
-        // A killed member is noticed when messages to it fail, so the interval decides how soon, and the time-out does not.
+        // A killed member is detected when a message to it fails, so detection time depends on the heartbeat interval, not the timeout.
         config.setProperty("hazelcast.heartbeat.interval.seconds", "1");
-        // Longer than the 12 s after which callers give a silent member up; not much, as each new call waits for it until it is expelled.
+        // This timeout must exceed the 12 s after which callers give up on an unresponsive member. It should not be much longer, because
+        // every new call waits for that member until it is expelled.
         config.setProperty("hazelcast.max.no.heartbeat.seconds", "20");
-        // An expelled member returns only when the clusters look for each other: by default after 300 s, and then every 120 s.
+        // An expelled member rejoins only during a split-brain merge check, which by default runs after 300 s and then every 120 s.
         config.setProperty("hazelcast.merge.first.run.delay.seconds", "15");
         config.setProperty("hazelcast.merge.next.run.delay.seconds", "10");
         return config;
@@ -148,7 +150,7 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
         engine.drain(timeout);
     }
 
-    /** Asks for the state, because listeners get no event when Hazelcast shuts a member down by itself. */
+    /** Polls the lifecycle state, because listeners are not notified when Hazelcast shuts a member down on its own. */
     @Override
     public Optional<String> failure() {
         return engine.hazelcast().getLifecycleService().isRunning()
@@ -158,7 +160,8 @@ record HazelcastMember(HazelcastEngine engine) implements RunningMember {
 
     @Override
     public void close() {
-        if (failure().isEmpty()) { // otherwise this would wait for Hazelcast's own shutdown, which may never end
+        // After a failure, shutdown() would wait for Hazelcast's own shutdown, which may never finish.
+        if (failure().isEmpty()) {
             engine.hazelcast().shutdown();
         }
     }

@@ -8,13 +8,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Ends this process with status 1 when Hazelcast meets an {@link OutOfMemoryError}. Its default handler ignores the error if the heap has room
- * again; but a thread that reads connections may have died of it, and the member would not hear some of the others any more.
+ * Exits with status 1 when Hazelcast encounters an {@link OutOfMemoryError}. The default handler ignores the error if the heap has
+ * recovered. However, the error may have killed an I/O thread, in which case the member no longer receives messages from some peers.
  */
 final class OutOfMemoryExit extends OutOfMemoryHandler {
 
-    // The heap is full, and may stay so. The command's usual way out needs memory, to print and to kill, and would fail halfway. So all
-    // that is needed here exists beforehand, and the member's watchdog ends its processes, as after kill -9.
+    // The heap may stay full, and a normal exit would fail halfway because it needs memory to print messages and kill processes. This
+    // handler therefore allocates everything in advance, and lets the watchdog terminate the child processes, as after kill -9.
 
     private final byte[] message = "braid member: out of memory, exiting; restart the member with fewer --slots or smaller tasks\n"
             .getBytes(StandardCharsets.UTF_8);
@@ -27,7 +27,7 @@ final class OutOfMemoryExit extends OutOfMemoryHandler {
         try {
             standardError.write(message);
         } catch (IOException e) {
-            // no other place to report this
+            // there is nowhere else to report the failure
         } finally {
             runtime.halt(1);
         }

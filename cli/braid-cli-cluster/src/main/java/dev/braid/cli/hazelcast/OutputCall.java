@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.util.concurrent.Callable;
 
-/** Carries a request to a member without a secret. A member with one refuses to deserialize this; see {@link SignedOutputCall}. */
+/** Carries an unsigned output request. A member that has a secret rejects this class and requires {@link SignedOutputCall}. */
 record OutputCall(OutputRequest request) implements Callable<byte[]>, Serializable {
 
     @Override
@@ -13,7 +13,8 @@ record OutputCall(OutputRequest request) implements Callable<byte[]>, Serializab
         try {
             return request.answer();
         } catch (IOException e) {
-            throw new IllegalStateException(e.getMessage()); // Hazelcast takes an IOException for a broken connection, and repeats the request
+            // Hazelcast would mistake an IOException for a broken connection and retry the request.
+            throw new IllegalStateException(e.getMessage());
         }
     }
 }

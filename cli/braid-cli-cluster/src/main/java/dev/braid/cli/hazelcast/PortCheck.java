@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Finds wrong addresses sooner than a client does, which waits for a cluster. */
+/** Detects unreachable addresses quickly, whereas a Hazelcast client would keep waiting for the cluster to appear. */
 final class PortCheck {
 
     private static final int TIMEOUT_MILLIS = 3_000;
 
     private PortCheck() {}
 
-    /** @throws EngineException if nobody listens at any of the addresses; the message says why */
+    /** @throws EngineException if none of the addresses accepts a connection */
     static void requireListener(List<String> addresses) {
         List<String> problems = new ArrayList<>();
         for (String address : addresses) {

@@ -15,14 +15,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reports what Hazelcast rejects before it reaches Braid, each kind at most once a minute. Thread-safe.
+ * Reports the peers and objects that Hazelcast rejects before they reach Braid. Each kind of rejection is reported at most once a minute.
+ * Thread-safe.
  *
- * <p>A peer with another secret has another cluster name, and Hazelcast reports that only in its log. This handler reads that log but
- * prints only addresses from it, because the rest may contain the cluster name, or text that the peer chose.
+ * <p>A peer with a different secret has a different cluster name, and Hazelcast reports the mismatch only in its log. This handler prints
+ * only the addresses from that log, because the rest may contain the cluster name or text controlled by the peer.
  */
 final class RejectionLog extends Handler {
 
-    // Strong references, because the JDK would otherwise discard the loggers with their settings.
+    // Held strongly, because otherwise the loggers and their settings could be garbage-collected.
     private static final Logger HAZELCAST = Logger.getLogger("com.hazelcast");
     private static final Logger AUTHENTICATION = Logger.getLogger("com.hazelcast.client.impl.protocol.task.AuthenticationMessageTask");
 
@@ -46,7 +47,7 @@ final class RejectionLog extends Handler {
         this.nanoTime = nanoTime;
     }
 
-    /** Sends the log of the member that starts with {@code config} here, and nowhere else. */
+    /** Configures a member to send its log to this handler only. */
     void install(Config config) {
         HAZELCAST.setUseParentHandlers(false);
         HAZELCAST.setLevel(Level.WARNING);

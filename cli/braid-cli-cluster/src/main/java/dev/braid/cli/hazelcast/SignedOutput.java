@@ -16,8 +16,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Authenticates output requests and their responses. A request is valid only for one member until it restarts, and a response only for its
- * request. Errors are part of the response, because an exception would not be signed.
+ * Authenticates output requests and their responses. A request is valid for a single member, and only until that member restarts. A
+ * response is valid only for its request. Errors are encoded in the response, because an exception would not be signed.
  */
 final class SignedOutput {
 
@@ -32,7 +32,7 @@ final class SignedOutput {
 
     private SignedOutput() {}
 
-    /** Sends a message to a member, and blocks until it has the response. */
+    /** Sends a message to a member and blocks until the response arrives. */
     interface Transport<M> {
 
         byte[] send(String member, M message) throws IOException;
@@ -44,7 +44,7 @@ final class SignedOutput {
         byte[] answer(OutputRequest request) throws IOException;
     }
 
-    /** The caller's side. Thread-safe. */
+    /** Signs requests and verifies responses on the caller. Thread-safe. */
     static final class Client implements Transport<OutputRequest> {
 
         private final BiFunction<String, byte[], CompletionStage<byte[]>> signer;
@@ -76,7 +76,7 @@ final class SignedOutput {
         }
     }
 
-    /** The member's side. Thread-safe. */
+    /** Verifies requests and signs responses on the member. Thread-safe. */
     static final class Server {
 
         private final Function<byte[], CompletionStage<byte[]>> verifier;

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces {@link OutputCall} in a cluster with a secret. It holds only bytes, so that the member can authenticate them first. */
+/** Replaces {@link OutputCall} in a cluster with a secret. It holds only bytes, which the member authenticates before decoding. */
 final class SignedOutputCall implements Callable<byte[]>, HazelcastInstanceAware, Serializable {
 
     private static final long serialVersionUID = 1;
@@ -17,14 +17,14 @@ final class SignedOutputCall implements Callable<byte[]>, HazelcastInstanceAware
 
     private final byte[] message;
 
-    /** Set by Hazelcast at the member, before the call. */
+    /** Injected by Hazelcast on the member, before the call runs. */
     private transient @Nullable HazelcastInstance member;
 
     SignedOutputCall(byte[] message) {
         this.message = message;
     }
 
-    /** Makes {@code server} answer the calls to the member that starts with {@code config}. */
+    /** Configures a member to pass these calls to {@code server}. */
     static void register(Config config, SignedOutput.Server server) {
         config.getUserContext().put(SERVER, server);
     }

@@ -13,9 +13,9 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
- * The classes of users' tasks.
+ * The user's task classes, loaded from the member's {@code --classpath}.
  *
- * @param filter accepts them, for members to deserialise
+ * @param filter allows the member to deserialize these classes
  */
 record TaskClasses(ClassLoader loader, ClassFilter filter) {
 

@@ -1,4 +1,4 @@
-/** Connects the command to a cluster of Hazelcast, and starts members. */
+/** Connects the command to a Hazelcast cluster, and starts members. */
 @NullMarked
 package dev.braid.cli.hazelcast;
 

@@ -10,7 +10,7 @@ import java.util.List;
 /** The names of span attributes. {@code docs/observability/command-tracing.md} explains them. */
 final class AttributeNames {
 
-    // From the semantic conventions
+    // Defined by OpenTelemetry's semantic conventions
     static final AttributeKey<String> ERROR_TYPE = stringKey("error.type");
     static final AttributeKey<Long> PID = longKey("process.pid");
     static final AttributeKey<String> EXECUTABLE_NAME = stringKey("process.executable.name");
@@ -18,7 +18,7 @@ final class AttributeNames {
     static final AttributeKey<List<String>> COMMAND_ARGS = stringArrayKey("process.command_args");
     static final AttributeKey<Long> EXIT_CODE = longKey("process.exit.code");
 
-    // Braid's own, because the conventions have none for these
+    // Defined by Braid, because the semantic conventions have no equivalent
     static final AttributeKey<Long> LINE = longKey("braid.line.number");
     static final AttributeKey<String> SIGNAL = stringKey("braid.process.signal");
 

@@ -3,7 +3,7 @@ package dev.braid.cli.otlp;
 import dev.braid.cli.trace.EndedProcess.Failure;
 import java.util.List;
 
-/** The failure of a line or of the run. Has no stack trace; the message contains the last output of the process instead. */
+/** The failure of a job or of the whole run. Instead of a stack trace, it carries the job's last output in its message. */
 final class CommandFailure extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -16,13 +16,13 @@ final class CommandFailure extends Exception {
         this.type = type;
     }
 
-    /** Returns the failure of a line. */
+    /** Creates the exception for a failed job. */
     static CommandFailure ofLine(long number, Failure failure) {
         String location = failure.location().orElse("line " + number);
         return new CommandFailure(failure.type(), location + ": " + describe(failure) + format(failure.lastLines()));
     }
 
-    /** Returns a failure of the run that no line has caused. */
+    /** Creates the exception for a run failure that is not attributed to a single job. */
     static CommandFailure ofRun(String type, String reason) {
         return new CommandFailure(type, reason);
     }

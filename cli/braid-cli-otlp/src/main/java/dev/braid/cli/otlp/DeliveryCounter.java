@@ -10,16 +10,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Counts created and delivered spans or log records. The difference was lost by the limits of the SDK or on the network. */
+/** Counts how many spans or log records were created and delivered. The rest were dropped by the SDK or lost on the network. */
 final class DeliveryCounter {
 
     /** The result of the last flush. */
     enum FlushResult {
         /** The SDK tried to send everything. */
         COMPLETE,
-        /** The flush took too long. */
+        /** The flush did not finish within its timeout. */
         TIMED_OUT,
-        /** A signal ended the flush. */
+        /** A signal interrupted the flush. */
         INTERRUPTED
     }
 
@@ -31,10 +31,10 @@ final class DeliveryCounter {
     /** The address of the receiver; written when the exporter is configured. */
     private volatile String endpoint = "";
 
-    /** The last exception of the exporter; written by the exporting thread. */
+    /** The exporter's most recent exception; written by the exporting thread. */
     private final AtomicReference<@Nullable Throwable> lastException = new AtomicReference<>();
 
-    /** The reason of the last failure in the words of the SDK's log; written by the exporting thread. */
+    /** The reason that the SDK logged for the most recent failure; written by the exporting thread. */
     private volatile String loggedReason = "";
 
     /** Whether any export has failed; set by the exporting thread. */
@@ -54,7 +54,7 @@ final class DeliveryCounter {
         created.incrementAndGet();
     }
 
-    /** Counts the items of one export when it succeeds. */
+    /** Counts the items of an export as delivered once it succeeds, or records its failure. */
     CompletableResultCode countExport(int count, CompletableResultCode result) {
         return result.whenComplete(() -> {
             if (result.isSuccess()) {
@@ -66,7 +66,7 @@ final class DeliveryCounter {
         });
     }
 
-    /** Returns a message about items that were not delivered; empty if all were. */
+    /** Returns a message about undelivered items, or empty if everything was delivered. */
     Optional<String> describeLoss(FlushResult flush) {
         long all = created.get();
         long missing = all - received.get();
@@ -74,7 +74,6 @@ final class DeliveryCounter {
                 Locale.ROOT, "%,d of %,d %s were not delivered to %s: %s", missing, all, items, endpoint, reason(flush)));
     }
 
-    /** Sets the reason that the SDK has logged. */
     void setLoggedReason(String reason) {
         loggedReason = reason;
     }

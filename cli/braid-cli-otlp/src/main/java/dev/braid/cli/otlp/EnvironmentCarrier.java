@@ -24,8 +24,8 @@ final class EnvironmentCarrier {
     private final TextMapPropagator propagator;
 
     /**
-     * All variables that may hold a parent: those that the propagator writes, and those that it only reads, which a child must not inherit.
-     * {@code b3multi}, for example, writes {@code X_B3_TRACEID} and others, but reads {@code B3} first.
+     * The names of all variables that can identify a parent span. This includes variables that the propagator reads but never writes,
+     * because a child process must not inherit them. For example, {@code b3multi} writes {@code X_B3_TRACEID}, but reads {@code B3} first.
      */
     private final Set<String> names = new HashSet<>();
 
@@ -39,14 +39,14 @@ final class EnvironmentCarrier {
         names.remove(BAGGAGE);
     }
 
-    /** Returns the context in the variables of this process. {@code variables} returns an empty text for a variable that is not set. */
+    /** Extracts the trace context from the environment. {@code variables} must return an empty string for an unset variable. */
     Context read(UnaryOperator<String> variables) {
         return propagator.extract(Context.root(), variables, new Getter());
     }
 
     /**
-     * Returns values for all variables that may hold a parent; an empty value removes the variable. The baggage is left out: children
-     * inherit it unchanged, whereas a propagator would shorten it.
+     * Returns the environment changes that pass {@code context} to a child process; an empty value removes the variable. Baggage is omitted
+     * so that the child inherits it unchanged, because a propagator would truncate it.
      */
     Map<String, String> write(Context context) {
         Map<String, String> variables = new HashMap<>();

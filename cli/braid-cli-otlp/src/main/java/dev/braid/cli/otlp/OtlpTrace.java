@@ -21,8 +21,8 @@ import java.util.function.UnaryOperator;
 final class OtlpTrace implements Trace {
 
     /**
-     * How many lines always have a span. Half as many failures of further lines have one too, and so do the slowest lines and a sample.
-     * Together they fit into the SDK's queue.
+     * The number of jobs that always get a span. After that, spans are created only for failed jobs (up to half this number), the slowest
+     * jobs and a sample of the rest. The total fits in the SDK's queue.
      */
     static final int TASK_SPANS = 10_000;
 
@@ -30,7 +30,7 @@ final class OtlpTrace implements Trace {
 
     private static final String COMMAND_ARGS = "BRAID_TRACE_COMMAND_ARGS";
 
-    /** The maximum length of a command in a span, because thousands of spans may wait to be sent. */
+    /** Limits the length of the command in a span, because thousands of spans may be queued for export. */
     private static final int MAX_COMMAND_LENGTH = 1_000;
 
     private final Sdk sdk;
@@ -65,7 +65,10 @@ final class OtlpTrace implements Trace {
         return policy.withName(NAME).withObserver(observer);
     }
 
-    /** Uses the context of the run while the line has no span: asking for the span's id would create one for each of a million lines. */
+    /**
+     * Propagates the run's span if the job has no span yet. Asking for the job's span ID would force a span to be created for every job,
+     * and there may be millions.
+     */
     @Override
     public Map<String, String> childVariables() {
         Context current = Context.current();
@@ -76,7 +79,8 @@ final class OtlpTrace implements Trace {
     @Override
     public void processEnded(EndedProcess process) {
         EndedProcess reported = includesCommand ? process : process.withoutCommand();
-        observer.processEnded(reported); // first, so that the outcome is known even if an attribute cannot be set
+        // Record the outcome first, so that it is not lost if setting an attribute fails.
+        observer.processEnded(reported);
         Span.current().setAllAttributes(attributes(reported));
     }
 
@@ -94,7 +98,7 @@ final class OtlpTrace implements Trace {
         return attributes.build();
     }
 
-    /** Works on text, because {@link java.nio.file.Path} cannot represent every name in every locale. */
+    /** Resolves the path as a string, because {@link java.nio.file.Path} cannot represent every file name in every locale. */
     static String absolutePath(String file) {
         if (file.startsWith("/")) {
             return file;
@@ -103,7 +107,7 @@ final class OtlpTrace implements Trace {
         return System.getProperty("user.dir") + "/" + relative;
     }
 
-    /** Returns the command, cut off at the maximum length. */
+    /** Truncates the command to {@link #MAX_COMMAND_LENGTH} characters. */
     static List<String> truncate(List<String> command) {
         List<String> shown = new ArrayList<>();
         int remaining = MAX_COMMAND_LENGTH;

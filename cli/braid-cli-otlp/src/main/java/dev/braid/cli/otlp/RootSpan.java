@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Captures the span of the run, which is the first one to start. */
+/** Captures the run's span, which is always the first span to start. */
 final class RootSpan implements SpanProcessor {
 
     private final AtomicReference<@Nullable ReadWriteSpan> first = new AtomicReference<>();

@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Traces the run of this command below the parent span from the environment. Reports what the command reports, not what the library does: a
- * line fails if its process failed, even if the run continues, and the run lasts until its exit status is known.
+ * Traces the run as a child of the span given in the environment. The trace reflects the command's view rather than the library's: a job
+ * fails if its process fails, even if the run continues, and the run lasts until its exit status is known.
  */
 final class RunObserver implements Observer {
 
@@ -28,7 +28,7 @@ final class RunObserver implements Observer {
     private final Tracing tracing;
     private final Context parent;
 
-    /** Why lines were cancelled if the run's time-out cancels them; written before the run starts. */
+    /** The reason reported for jobs that the run's timeout cancels; written before the run starts. */
     private volatile String timeoutReason = "";
 
     /** Set when the run starts. */
@@ -39,7 +39,7 @@ final class RunObserver implements Observer {
         this.parent = parent;
     }
 
-    /** Sets the reason for lines that the run's time-out cancels. Must be called before the run. */
+    /** Sets the reason to report for jobs that the run's timeout cancels. Must be called before the run starts. */
     void setTimeoutReason(String reason) {
         timeoutReason = reason;
     }
@@ -53,7 +53,7 @@ final class RunObserver implements Observer {
         }
     }
 
-    /** Records the end of the current line's process. */
+    /** Records the result of the current job's process. */
     void processEnded(EndedProcess process) {
         TracedLine line = Context.current().get(LINE);
         if (line != null) {
@@ -61,7 +61,7 @@ final class RunObserver implements Observer {
         }
     }
 
-    /** Records the end of the command. */
+    /** Records the command's result and ends the run's span. */
     void runEnded(EndedRun endedRun, Optional<? extends Span> span) {
         TracedRun lines = run.get();
         if (lines != null) {
@@ -69,13 +69,13 @@ final class RunObserver implements Observer {
         }
     }
 
-    /** Observes the run. */
+    /** Keeps the run's span open until the command's result is known. */
     private static final class TracedRun implements OfRun {
 
         private final OfRun traced;
         private final String timeoutReason;
 
-        /** Set when the library's run has ended. */
+        /** Set when the library reports that the run has finished. */
         private final AtomicReference<@Nullable Summary> ended = new AtomicReference<>();
 
         TracedRun(OfRun traced, String timeoutReason) {
@@ -104,7 +104,10 @@ final class RunObserver implements Observer {
                     endedRun.succeeded(), endedRun.failed(), endedRun.cancelled(), endedRun.notStarted(), summary.elapsed(), endedRun.end(), cause(endedRun)));
         }
 
-        /** Returns the failure of the run if it needs no exception of its own, because the failed line's span has one already. */
+        /**
+         * Returns the run's failure if failed jobs caused it. Their spans already record the exceptions, so the run's span needs only an
+         * error status.
+         */
         private static Optional<CommandFailure> failureOfLines(EndedRun endedRun) {
             return switch (endedRun.end()) {
                 case COMPLETED -> Optional.of(String.valueOf(endedRun.status()))
@@ -115,7 +118,7 @@ final class RunObserver implements Observer {
             };
         }
 
-        /** Returns why the run was stopped, unless a line's failure was the reason. */
+        /** Returns the reason why the run was stopped, or empty if it completed or a failed job stopped it. */
         private static Optional<Throwable> cause(EndedRun endedRun) {
             return switch (endedRun.end()) {
                 case COMPLETED, SATISFIED -> Optional.empty();
@@ -128,13 +131,13 @@ final class RunObserver implements Observer {
         }
     }
 
-    /** Observes a line. */
+    /** Traces one job, and takes its outcome from its process. */
     private static final class TracedLine implements OfTask {
 
         private final TracedRun run;
         private final OfTask traced;
 
-        /** The last process of the line, null until it has ended. Used by the task's thread only. */
+        /** The job's most recently finished process, or null if there is none yet. Accessed only by the job's thread. */
         private @Nullable EndedProcess process;
 
         TracedLine(TracedRun run, OfTask traced) {
@@ -153,7 +156,7 @@ final class RunObserver implements Observer {
             };
         }
 
-        /** Runs all attempts within the span of the line, whose attributes describe the last one. */
+        /** Runs all attempts within the job's span, whose attributes describe the last attempt. */
         @Override
         public OfAttempt attemptStarted(Attempt attempt) {
             return new OfAttempt() {
@@ -175,8 +178,8 @@ final class RunObserver implements Observer {
         }
 
         /**
-         * Returns the outcome as the command reports it. The library may see another one, for example if it cancels the task after the
-         * process has ended.
+         * Returns the outcome as the command reports it. The library's outcome can differ, for example if the task is cancelled after its
+         * process has exited.
          */
         private Outcome<?> toReportedOutcome(Outcome<?> outcome) {
             EndedProcess endedProcess = process;
@@ -191,7 +194,7 @@ final class RunObserver implements Observer {
             };
         }
 
-        /** Uses its own message, because the library's may quote the line that failed. */
+        /** Replaces the library's cancellation message, which may quote the input of the failed job. */
         private Outcome<?> cancelled(@Nullable Throwable cause, int attempts) {
             String reason = cause instanceof DeadlineExceededException ? run.timeoutReason : "the run was stopped";
             return new Outcome.Cancelled<>(new Stopped(reason), Optional.empty(), attempts);

@@ -26,10 +26,10 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** OpenTelemetry's SDK, configured by the variables {@code OTEL_…} with defaults that suit a command. */
+/** The OpenTelemetry SDK, configured from the {@code OTEL_*} variables with defaults that suit a command-line tool. */
 final class Sdk {
 
-    /** The variable for the maximum duration of the flush at the end of the run, in seconds. */
+    /** The environment variable that sets the timeout of the final flush, in seconds. */
     private static final String FLUSH_TIMEOUT = "BRAID_TRACE_FLUSH_TIMEOUT";
 
     private static final int DEFAULT_FLUSH_SECONDS = 5;
@@ -42,7 +42,7 @@ final class Sdk {
     private final DeliveryCounter spans;
     private final DeliveryCounter logs;
 
-    /** Whether the run is over; set by the thread that flushes. Connection failures are not retried after that. */
+    /** Set by the thread that starts the final flush. From then on, connection failures are not retried. */
     private final AtomicBoolean isRunOver = new AtomicBoolean();
 
     private final OpenTelemetrySdk sdk;
@@ -71,7 +71,7 @@ final class Sdk {
                 .getOpenTelemetrySdk();
     }
 
-    /** @param printError prints a message for the user if the configuration differs from the variables */
+    /** @param printError warns the user about variables that cannot be honored */
     static Sdk start(Consumer<String> printError) {
         return new Sdk(printError);
     }
@@ -90,7 +90,8 @@ final class Sdk {
     private static Map<String, @Nullable String> settings(ConfigProperties config, Consumer<String> printError) {
         Map<String, @Nullable String> changes = SdkSettings.changes(config, System.getenv(), printError);
         if (SdkSettings.NONE.equals(changes.get(SdkSettings.LOGS)) && config.getString(EXCEPTIONS, "").isBlank()) {
-            System.setProperty(EXCEPTIONS, "logs/dup"); // spans then contain what log records would
+            // Log records are not exported, so record exceptions as span events too.
+            System.setProperty(EXCEPTIONS, "logs/dup");
         }
         return changes;
     }
@@ -138,8 +139,8 @@ final class Sdk {
     }
 
     /**
-     * Sends the remaining data. Blocking, for the flush timeout at most or until {@code until} is cancelled. Returns a message about data that
-     * was not delivered; empty if all was.
+     * Sends the remaining data, and blocks until that is done, the flush times out or {@code until} is cancelled. Returns a message about
+     * undelivered data, or empty if everything was delivered.
      */
     Optional<String> flush(Context until) {
         isRunOver.set(true);

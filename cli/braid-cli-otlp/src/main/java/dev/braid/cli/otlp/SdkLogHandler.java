@@ -6,22 +6,22 @@ import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Receives the log of the SDK, which is not printed, and extracts the reasons of failed exports. */
+/** Extracts the reasons for failed exports from the SDK's log, which is not printed. */
 final class SdkLogHandler extends Handler {
 
-    /** A strong reference: the JDK would otherwise discard the logger with its handlers. */
+    /** Held strongly, because otherwise the logger and its handlers could be garbage-collected. */
     private static final Logger LOGGER = Logger.getLogger("io.opentelemetry");
 
     private final Pattern failure;
     private final DeliveryCounter delivery;
 
-    /** @param kind the beginning of the word by which the SDK's log calls the exported items */
+    /** @param kind the type of exported item as it appears in the SDK's messages: {@code span} or {@code log} */
     private SdkLogHandler(String kind, DeliveryCounter delivery) {
         this.failure = Pattern.compile("Failed to export (?:\\d+ )?" + kind + "[a-z ]*\\.\\s+(.*)", Pattern.DOTALL);
         this.delivery = delivery;
     }
 
-    /** Keeps the log from standard error. */
+    /** Prevents the SDK from logging to standard error. */
     static void silence() {
         LOGGER.setUseParentHandlers(false);
     }

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of the SDK: the variables {@code OTEL_…} and defaults that suit a command. The variables may be meant for the agent of a
- * service, which has more exporters, samplers and propagators than this SDK. Missing ones are replaced, and the user is informed of each
- * difference in the trace. It is an error only if spans cannot be sent as the variables say.
+ * Derives the SDK's settings from the {@code OTEL_*} variables and the command's defaults. The variables may be intended for a service's
+ * agent, which supports more exporters, samplers and propagators than this SDK. Unsupported values are replaced, with a warning if that
+ * affects the trace. Configuration fails only if spans cannot be exported as requested.
  */
 final class SdkSettings {
 
@@ -27,16 +27,16 @@ final class SdkSettings {
     private static final String METRICS = "otel.metrics.exporter";
     private static final String OTLP = "otlp";
 
-    /** The common name of the exporter, and its name in Python. */
+    /** The standard name of the OTLP exporter, and its name in the Python SDK. */
     private static final Set<String> OTLP_NAMES = Set.of(OTLP, "otlp_proto_http");
 
     private static final String PROTOCOL = "otel.exporter.otlp.protocol";
     private static final String HTTP = "http/protobuf";
 
-    /** Uses the same addresses as {@link #HTTP}; receivers accept both formats there. */
+    /** Treated as {@link #HTTP}, because receivers accept both formats at the same endpoints. */
     private static final String HTTP_JSON = "http/json";
 
-    /** Large enough for the spans of a run, see {@link OtlpTrace#TASK_SPANS}. */
+    /** A queue size that holds all spans of a run; see {@link OtlpTrace#TASK_SPANS}. */
     private static final String QUEUE = "16384";
 
     static final Map<String, String> DEFAULTS = Map.of(
@@ -59,7 +59,7 @@ final class SdkSettings {
     private final ConfigProperties config;
     private final Consumer<String> printError;
 
-    /** Changes to {@link #config}; null stands for the SDK's own default. */
+    /** Overrides for {@link #config}. A null value selects the SDK's own default. */
     private final Map<String, @Nullable String> changes = new HashMap<>();
 
     private SdkSettings(ConfigProperties config, Consumer<String> printError) {
@@ -68,8 +68,8 @@ final class SdkSettings {
     }
 
     /**
-     * Disables the configuration file. Must be called before the SDK starts, which would fail because the library that reads the file is
-     * not included.
+     * Disables the configuration file, because the library that parses it is not bundled and the SDK would fail to start. Must be called
+     * before the SDK starts.
      */
     static void ignoreConfigFile(Map<String, String> variables, Consumer<String> printError) {
         if (!variables.getOrDefault("OTEL_CONFIG_FILE", "").isBlank()) {
@@ -80,11 +80,11 @@ final class SdkSettings {
     }
 
     /**
-     * Returns changes to {@code config}, which contains the variables and the defaults.
+     * Returns the overrides to apply to {@code config}, which already combines the variables and the defaults.
      *
      * @param variables the environment of this process
      * @param printError prints a message for the user
-     * @throws ConfigurationException if spans cannot be sent as the variables say
+     * @throws ConfigurationException if spans cannot be exported as the variables request
      */
     static Map<String, @Nullable String> changes(ConfigProperties config, Map<String, String> variables, Consumer<String> printError) {
         SdkSettings settings = new SdkSettings(config, printError);
@@ -133,7 +133,7 @@ final class SdkSettings {
         changes.put("otel.exporter.otlp.logs.protocol", HTTP);
     }
 
-    /** Returns the name of the setting for the protocol of a signal. */
+    /** Returns the name of the property that selects the protocol for {@code traces} or {@code logs}. */
     private String protocol(String signal) {
         String special = "otel.exporter.otlp." + signal + ".protocol";
         return isSet(special) ? special : PROTOCOL;
@@ -173,7 +173,7 @@ final class SdkSettings {
         return value != null && !value.isBlank();
     }
 
-    /** Returns the variable with its value, as the user has set it. */
+    /** Formats a property as {@code VARIABLE=value}, the way the user set it. */
     private String describe(String name) {
         return variable(name) + "=" + config.getString(name);
     }

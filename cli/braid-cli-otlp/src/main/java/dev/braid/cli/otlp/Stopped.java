@@ -1,8 +1,8 @@
 package dev.braid.cli.otlp;
 
 /**
- * Why a line or the run was stopped without a failure. Traces contain the name of this class as the type of the cause, so it must not
- * change.
+ * Indicates that a job or the run was stopped without having failed. Do not rename this class, because its name appears in traces as the
+ * type of the cause.
  */
 final class Stopped extends Exception {
 

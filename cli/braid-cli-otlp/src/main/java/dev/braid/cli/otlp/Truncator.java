@@ -1,11 +1,11 @@
 package dev.braid.cli.otlp;
 
-/** Truncates texts without splitting surrogate pairs. */
+/** Truncates strings without splitting surrogate pairs. */
 final class Truncator {
 
     private Truncator() {}
 
-    /** Returns the first {@code maxLength} chars, or one less. */
+    /** Returns the first {@code maxLength} chars, or one fewer to avoid splitting a surrogate pair. */
     static String keepStart(String text, int maxLength) {
         if (text.length() <= maxLength) {
             return text;
@@ -13,7 +13,7 @@ final class Truncator {
         return text.substring(0, isWithinPair(text, maxLength) ? maxLength - 1 : maxLength);
     }
 
-    /** Returns the last {@code maxLength} chars, or one less. */
+    /** Returns the last {@code maxLength} chars, or one fewer to avoid splitting a surrogate pair. */
     static String keepEnd(String text, int maxLength) {
         if (text.length() <= maxLength) {
             return text;

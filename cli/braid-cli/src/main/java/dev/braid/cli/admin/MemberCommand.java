@@ -34,7 +34,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Implements {@code braid member}: runs a member of a cluster until a signal ends it, or it fails. */
+/** Implements {@code braid member}, which runs a cluster member until it receives a signal or fails. */
 public final class MemberCommand {
 
     private static final Pattern BIND = Pattern.compile("([^\\s:]+)(?::(\\d{1,5}))?");
@@ -43,13 +43,13 @@ public final class MemberCommand {
     private static final Pattern RESOURCE = Pattern.compile("([^\\s,=]+)=([1-9]\\d{0,17})");
     private static final int MAX_PORT = 65_535;
 
-    /** How long processes may take to end when the member is killed. */
+    /** The grace period that child processes get if the member is killed. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private static final Duration FOREVER = Duration.ofDays(10_000);
     private static final Duration MAX_FETCH = Duration.ofSeconds(10);
 
-    /** How often the member is checked for a failure, of which there is no event. */
+    /** How often to poll the member for a failure, since no event reports it. */
     private static final long CHECK_MILLIS = 500;
 
     private final Console console;
@@ -61,7 +61,7 @@ public final class MemberCommand {
         this.signalCounter = new SignalCounter(console.signals());
     }
 
-    /** Runs the command and returns its exit status. Blocking; signals end it. */
+    /** Runs the command and returns its exit status. Blocks until a signal stops the member or the member fails. */
     public static int run(List<Bytes> args, Console console) throws UsageException {
         if (OptionValues.isHelp(args)) {
             return console.print(Help.text(Subcommand.MEMBER));
@@ -103,7 +103,7 @@ public final class MemberCommand {
         return profile;
     }
 
-    /** Returns the items of a list with commas, each matched by {@code item}. */
+    /** Splits an option's comma-separated value, and matches each element against {@code item}. */
     private static List<Matcher> items(OptionValues options, OptionSpec option, Pattern item, String description) throws UsageException {
         List<Matcher> items = options.get(option).stream()
                 .flatMap(list -> Stream.of(list.split(",", -1)))
@@ -116,7 +116,7 @@ public final class MemberCommand {
         return items;
     }
 
-    /** Returns the number of slots that was asked for, or fewer if the limit of open files is lower. */
+    /** Returns the requested number of slots, reduced if necessary to fit the open file limit. */
     private int slots(String text) throws UsageException {
         if (!SLOTS.matcher(text).matches()) {
             throw new UsageException("--slots " + text + ": must be a number from 1 to 99999");
@@ -168,12 +168,12 @@ public final class MemberCommand {
             printError(String.valueOf(e.getMessage()));
             return ExitStatus.FAILED;
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // nobody does that
+            Thread.currentThread().interrupt(); // unexpected, because nothing interrupts this thread
             return ExitStatus.FAILED;
         }
     }
 
-    /** Kills the processes of a member that has failed, as their lines run elsewhere, and throws its message. */
+    /** Throws if the member has failed. Its processes are killed first, because other members rerun their jobs. */
     private static void requireAlive(RunningMember member, ProcessHost host) {
         Optional<String> failure = member.failure();
         if (failure.isPresent()) {

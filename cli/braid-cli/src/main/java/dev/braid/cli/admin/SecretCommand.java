@@ -55,7 +55,7 @@ public final class SecretCommand {
 
     private static void create(Bytes file) throws IOException {
         byte[] content = Bytes.of(ClusterSecret.generateText() + "\n").toArray();
-        FdFile out = FdFile.create(file); // atomically fails on an existing file or link
+        FdFile out = FdFile.create(file); // fails if a file or link already exists; the check is atomic
         try (out) {
             out.write(content);
         } catch (IOException e) {

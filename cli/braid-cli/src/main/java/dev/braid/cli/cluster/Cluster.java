@@ -6,32 +6,32 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** A connection to a cluster. Safe for use by many threads. */
+/** A connection to a cluster. Thread-safe. */
 public interface Cluster extends AutoCloseable {
 
     /**
-     * A member.
+     * A cluster member.
      *
-     * @param address as {@code host:port}
-     * @param slots how many processes it runs at a time; 0 if it was not started by {@code braid member}
-     * @param version of Braid; empty if it was not started by {@code braid member}
+     * @param address the member's address, as {@code host:port}
+     * @param slots the maximum number of concurrent jobs, or 0 if the member was not started by {@code braid member}
+     * @param version the member's Braid version, or empty if it was not started by {@code braid member}
      */
     record Member(String address, int slots, String version, List<String> tags) {}
 
-    /** Returns the members that are there now. */
+    /** Returns the current members. */
     List<Member> members();
 
-    /** Returns the members that are there now and have {@code tag}; all of them if it is empty. */
+    /** Returns the current members that have {@code tag}, or all members if no tag is given. */
     default List<Member> members(Optional<String> tag) {
         return members().stream().filter(member -> tag.isEmpty() || member.tags().contains(tag.get())).toList();
     }
 
     /**
-     * Checks that the members can run processes.
+     * Checks that the members can run jobs.
      *
-     * @param version of Braid that they must have
-     * @param tag of the members that count; empty for all
-     * @throws EngineException if a member cannot run processes; the message says why
+     * @param version the Braid version that the members must run
+     * @param tag restricts the check to members with this tag, if present
+     * @throws EngineException if no member has the tag, or a member cannot run jobs or runs a different version
      */
     default void requireSlots(String version, Optional<String> tag) {
         List<Member> members = members(tag);
@@ -50,18 +50,18 @@ public interface Cluster extends AutoCloseable {
         }
     }
 
-    /** Returns the engine that runs tasks at the members. */
+    /** Returns the engine that runs tasks on the members. */
     Engine engine();
 
     /**
-     * Sends a request to a member and returns the answer. It is no task, so a member answers also when it takes no more tasks. Blocking, for
-     * a few seconds at most.
+     * Sends a request to a member and returns the response, blocking for at most a few seconds. The request is not sent as a task, so a
+     * member responds even after it has stopped accepting tasks.
      *
-     * @throws IOException if there is no answer
+     * @throws IOException if the request fails or times out
      */
     byte[] ask(String member, OutputRequest request) throws IOException;
 
-    /** Ends the connection. */
+    /** Closes the connection. */
     @Override
     void close();
 }

@@ -4,15 +4,15 @@ import dev.braid.EngineException;
 import dev.braid.cli.os.JarFolder;
 import java.io.IOException;
 
-/** Loads the module for clusters, which is in a folder that the launcher names. */
+/** Loads the cluster module from a directory specified by the launcher. */
 public final class ClusterLoader {
 
     private ClusterLoader() {}
 
     /**
-     * Returns the connection to clusters.
+     * Loads and returns the cluster provider.
      *
-     * @throws EngineException if the module is missing; the message says where it belongs
+     * @throws EngineException if the module is missing; the message gives its expected location
      */
     public static ClusterProvider provider() {
         try {

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The members that run the processes of a run.
+ * Selects the cluster and the members that run the jobs.
  *
- * @param addresses of some members of their cluster, as {@code host:port}
- * @param tag that they must have; empty for all members
+ * @param addresses the addresses of one or more members, as {@code host:port}
+ * @param tag restricts the jobs to members with this tag, if present
  */
 public record ClusterOptions(List<String> addresses, Optional<String> tag, SecretSetting secret) {}

@@ -11,7 +11,7 @@ public interface ClusterProvider {
      * Connects to an existing cluster.
      *
      * @param printError prints a message for the user, such as the loss of a member
-     * @throws EngineException if nobody answers within a few seconds; the message says where, and what to do
+     * @throws EngineException if no member accepts the connection within a few seconds; the message gives the addresses and a remedy
      */
     Cluster connect(ClusterOptions options, Consumer<String> printError);
 
@@ -19,10 +19,10 @@ public interface ClusterProvider {
      * Starts a member in this process.
      *
      * @param printError prints a message for the user
-     * @throws EngineException if it cannot be started; the message says why
+     * @throws EngineException if the member cannot be started
      */
     RunningMember start(MemberSettings settings, Consumer<String> printError);
 
-    /** Uses the classes that {@link #connect} needs, as far as that is possible without a cluster, for the start-up cache. Blocking. */
+    /** Trains the startup cache by exercising as much of {@link #connect} as is possible without a cluster. Blocks until done. */
     default void train() throws IOException {}
 }

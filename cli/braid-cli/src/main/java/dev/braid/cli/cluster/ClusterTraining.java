@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Exercises a run on a cluster, for the start-up cache. Its member is an object in this process: a real one would take seconds to start,
- * and all users of this machine could run anything at its port.
+ * Simulates a cluster run to train the startup cache. The member is an in-process fake, because a real member would take seconds to start,
+ * and any local user could run commands through its port.
  */
 public final class ClusterTraining {
 
@@ -27,7 +27,7 @@ public final class ClusterTraining {
 
     private ClusterTraining() {}
 
-    /** Runs a process by way of the library's protocol, and trains the provider. Blocking. */
+    /** Runs one process through the library's remote protocol, then trains the provider. Blocks until done. */
     public static void run(Bytes temporaryFolder) throws SpawnException, InterruptedException, IOException {
         try (ProcessHost host = ProcessHost.start(MEMBER.slots(), temporaryFolder, GRACE);
                 ProcessRunner runner = RemoteProcessRunner.of(
@@ -42,7 +42,7 @@ public final class ClusterTraining {
     /** A cluster whose only member is this process. */
     private static final class LocalCluster implements Cluster {
 
-        /** Never the user's own secret, because other users can read the cache. */
+        /** A throwaway secret. The user's real secret must not be used, because other users can read the cache. */
         private final ClusterSecret secret = ClusterSecret.of(ClusterSecret.generateText());
 
         private final TaskServer server =

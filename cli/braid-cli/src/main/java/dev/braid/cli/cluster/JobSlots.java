@@ -7,7 +7,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** The slots of a member, which all runs share. A job may reserve one before it starts; see {@link StartPacer}. Thread-safe. */
+/** A member's job slots, shared by all runs. A job may reserve a slot before it starts; see {@link StartPacer}. Thread-safe. */
 final class JobSlots {
 
     private final Semaphore free;
@@ -27,7 +27,7 @@ final class JobSlots {
         if (reservations.add(reservation)) {
             expiry.execute(() -> expire(reservation));
         } else {
-            release(); // the request was rerun
+            release(); // a duplicate request: the reservation already holds a slot
         }
         return true;
     }

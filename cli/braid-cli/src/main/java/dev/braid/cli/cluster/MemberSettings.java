@@ -8,12 +8,12 @@ import java.util.OptionalInt;
 /**
  * The settings of a member.
  *
- * @param host the address of this machine at which it listens
- * @param port empty for the first free one from the usual port on
- * @param join the addresses of other members, as {@code host:port}; empty for the first one
- * @param profile has how many tasks it runs at a time
- * @param version of Braid
- * @param classPath jars and folders with the classes of tasks
+ * @param host the local address to listen on
+ * @param port the port to listen on, or empty to use the first free port starting at the default
+ * @param join the addresses of other members, as {@code host:port}, or empty to start a new cluster
+ * @param profile the member's slots, tags and resources
+ * @param version the Braid version that the member advertises
+ * @param classPath the JARs and directories that contain task classes
  */
 public record MemberSettings(
         String host,

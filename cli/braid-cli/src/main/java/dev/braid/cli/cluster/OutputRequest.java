@@ -3,16 +3,16 @@ package dev.braid.cli.cluster;
 import java.io.IOException;
 import java.io.Serializable;
 
-/** Asks a member for a part of the output that it has stored for a process. May be repeated. */
+/** Asks a member to read or delete the output that it has stored for a process. Requests are idempotent. */
 public sealed interface OutputRequest extends Serializable {
 
-    /** Answers at the member. */
+    /** Executes this request on the member and returns the response. */
     byte[] answer() throws IOException;
 
     /**
-     * Returns the next bytes from {@code offset} on.
+     * Reads a chunk of output, starting at {@code offset}.
      *
-     * @param isError whether standard error is asked for, not standard output
+     * @param isError whether to read standard error instead of standard output
      */
     record Read(long output, boolean isError, long offset) implements OutputRequest {
 
@@ -22,7 +22,7 @@ public sealed interface OutputRequest extends Serializable {
         }
     }
 
-    /** Deletes the output of the process. Returns nothing. */
+    /** Deletes the stored output. The response is empty. */
     record Delete(long output) implements OutputRequest {
 
         @Override

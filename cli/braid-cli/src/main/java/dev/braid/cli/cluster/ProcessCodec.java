@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes bytes of requests and replies, and reads them. Java's serialisation of these records would take longer than the start of a process.
- * The format has no version, because callers refuse members with another version of Braid. Builds of one version can still differ, so a
- * request or reply grows only at its end, which older builds ignore.
+ * Encodes and decodes requests and replies. Java serialization of these records would take longer than starting a process. The format is
+ * unversioned, because callers reject members that run a different Braid version. Builds of the same version can still differ, so new
+ * fields must be added at the end, where older builds ignore them.
  */
 final class ProcessCodec {
 
@@ -120,7 +120,7 @@ final class ProcessCodec {
         return Bytes.of(bytes, 0, bytes.length);
     }
 
-    /** Writes values as a {@link ByteBuffer} reads them, and grows. */
+    /** A growable buffer that writes values in the format that {@link ByteBuffer} reads. */
     private static final class Output {
 
         private final ByteArrayOutputStream out = new ByteArrayOutputStream(256);

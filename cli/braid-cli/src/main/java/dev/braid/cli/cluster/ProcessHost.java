@@ -23,20 +23,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Runs processes for callers on other machines. A member has one. Safe for use by many threads. */
+/** Runs processes on behalf of remote callers. Each member has one instance. Thread-safe. */
 public final class ProcessHost implements AutoCloseable {
 
-    /** How much of each stream comes with the reply, and how much with each further piece. */
+    /** The maximum number of bytes per stream in the initial reply, and in each chunk that is fetched later. */
     static final int PIECE_BYTES = 65_536;
 
-    /** Callers fetch output at once. One that has not done so for this long is lost. */
+    /** How long unread output is kept. Callers fetch output immediately, so after this time the caller is presumed dead. */
     private static final Duration MAX_UNREAD = Duration.ofMinutes(1);
 
     private static final long RESERVATION_MILLIS = 500;
 
     private static final long POLL_MILLIS = 10;
 
-    /** Set once, when the member starts. Requests arrive as objects, which find this process's host here. */
+    /** Set once, when the member starts. It is static so that deserialized requests can find the host. */
     private static final AtomicReference<@Nullable ProcessHost> CURRENT = new AtomicReference<>();
 
     private final CompletableFuture<String> address = new CompletableFuture<>();
@@ -46,18 +46,18 @@ public final class ProcessHost implements AutoCloseable {
     private final AtomicLong outputCount = new AtomicLong();
     private final Map<Long, StoredOutput> outputs = new ConcurrentHashMap<>();
 
-    /** Whether all processes were killed, so that their ends mean nothing; written before that. */
+    /** Set by {@link #kill} before it kills the processes, so that their exit statuses are not reported as job results. */
     private volatile boolean isKilled;
 
-    /** The output of a process that has ended, with the time of the last request for it. */
+    /** The output of a finished process, and the time when it was last requested. */
     private record StoredOutput(Spool out, Spool err, AtomicLong lastUse) {}
 
     /**
-     * Creates the host of this process. Must happen before it has connections, which a helper process would inherit.
+     * Creates the host for this JVM. Must be called before any connection is opened, because the watchdog process would inherit it.
      *
-     * @param slots how many processes run at a time, whatever callers want
-     * @param temporaryFolder where large outputs are stored
-     * @param grace how long processes may take to end when this process is killed
+     * @param slots the maximum number of concurrent processes across all callers
+     * @param temporaryFolder the directory in which large outputs are stored
+     * @param grace the grace period that child processes get if this process is killed
      */
     public static ProcessHost start(int slots, Bytes temporaryFolder, Duration grace) {
         ProcessHost host = new ProcessHost(slots, temporaryFolder, grace);
@@ -79,7 +79,7 @@ public final class ProcessHost implements AutoCloseable {
         return host;
     }
 
-    /** Sets the address of the member, which replies contain. */
+    /** Sets the member address to include in replies. */
     public void setAddress(String member) {
         address.complete(member);
     }
@@ -88,7 +88,7 @@ public final class ProcessHost implements AutoCloseable {
         return slots.tryReserve(request.reservation(), request.slotWait());
     }
 
-    /** Runs a process until it has ended, by itself, by its timeout, or because the calling task was cancelled. */
+    /** Runs a process, and blocks until it exits or is terminated by its timeout or by cancellation of the calling task. */
     ProcessReply run(ProcessRequest request) throws InterruptedException {
         if (request.command().isEmpty()) {
             return new ProcessReply.NotStarted(0, "the command is empty", false);
@@ -112,7 +112,8 @@ public final class ProcessHost implements AutoCloseable {
             ProcessRunner.ProcessEnd end =
                     new LocalProcessRunner(processes, request.grace()).run(request.toSpec(), out, err, started);
             if (isKilled) {
-                new CountDownLatch(1).await(); // this process ends now, and the task runs elsewhere
+                // Never reply: this member is about to exit, and the job will be rerun on another member.
+                new CountDownLatch(1).await();
             }
             out.finish();
             err.finish();
@@ -153,7 +154,7 @@ public final class ProcessHost implements AutoCloseable {
         }
     }
 
-    /** Remembers the event of a process's start. */
+    /** Records the executable and the PID of a process when it starts. */
     static final class StartedProcess implements ProcessRunner.Listener {
 
         private Bytes file = Bytes.of("");
@@ -183,7 +184,7 @@ public final class ProcessHost implements AutoCloseable {
                 left = output.lastUse().get() + MAX_UNREAD.toNanos() - System.nanoTime();
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // nobody does that
+            Thread.currentThread().interrupt(); // unexpected, because nothing interrupts this thread
         }
         delete(id);
     }
@@ -205,14 +206,14 @@ public final class ProcessHost implements AutoCloseable {
         }
     }
 
-    // Ending
+    // Shutdown
 
-    /** Returns the number of processes that have not ended. */
+    /** Returns the number of running processes. */
     public int runningCount() {
         return processes.runningCount();
     }
 
-    /** Waits until callers have fetched all outputs, at most for {@code timeout}. */
+    /** Waits up to {@code timeout} for callers to fetch all stored output. */
     public void awaitFetched(Duration timeout) throws InterruptedException {
         long end = System.nanoTime() + timeout.toNanos();
         while (!outputs.isEmpty() && System.nanoTime() - end < 0) {
@@ -220,7 +221,7 @@ public final class ProcessHost implements AutoCloseable {
         }
     }
 
-    /** Kills all processes and deletes all outputs. This process must end then. */
+    /** Kills all child processes and deletes their output. The JVM must exit afterward. */
     public void kill() {
         isKilled = true;
         processes.killAll();

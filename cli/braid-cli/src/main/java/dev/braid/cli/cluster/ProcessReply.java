@@ -3,20 +3,20 @@ package dev.braid.cli.cluster;
 import dev.braid.cli.task.ProcessRunner.ProcessEnd;
 import dev.braid.cli.text.Bytes;
 
-/** What a member has done with a {@link ProcessRequest}. */
+/** A member's reply to a {@link ProcessRequest}. */
 sealed interface ProcessReply {
 
-    /** Returns the end of a reply's message, from which older callers learn the member. */
+    /** Returns the suffix that identifies the member in an error message. Older callers rely on it. */
     static String memberSuffix(String member) {
         return " (at " + member + ")";
     }
 
     /**
-     * The process has ended.
+     * The process has exited or was killed.
      *
-     * @param member its address
+     * @param member the address of the member that ran the process
      * @param file the executed file
-     * @param output identifies the rest of the output, which the member has stored
+     * @param output the ID under which the member stores the rest of the output
      */
     record Ended(
             String member,
@@ -33,9 +33,9 @@ sealed interface ProcessReply {
     }
 
     /**
-     * The beginning of a stream.
+     * The first chunk of an output stream.
      *
-     * @param size of the whole stream
+     * @param size the size of the whole stream, in bytes
      */
     record StreamStart(Bytes bytes, long size) {
 
@@ -44,16 +44,16 @@ sealed interface ProcessReply {
         }
     }
 
-    /** All slots are taken, so the process was not started. Another member may have a free one. */
+    /** The process was not started because all of this member's slots are in use. The caller can try another member. */
     record Busy() implements ProcessReply {}
 
     /**
-     * The program could not be started; {@code exitStatus} is the one of a shell.
+     * The program could not be started. {@code exitStatus} is the status that a shell would report.
      *
      * @param isShortage whether the member lacked a resource; always false from older members
      */
     record NotStarted(int exitStatus, String message, boolean isShortage) implements ProcessReply {}
 
-    /** The output could not be stored, so the process was ended. */
+    /** The process was terminated because its output could not be stored. */
     record NotStored(String message) implements ProcessReply {}
 }

@@ -11,13 +11,13 @@ import java.util.Optional;
 /**
  * Asks a member to run a process.
  *
- * @param variables changes to the environment of the member; an empty value removes the variable
- * @param grace how long processes may take to end before they are killed
+ * @param variables changes to the member's environment; an empty value removes the variable
+ * @param grace the time between {@code SIGTERM} and {@code SIGKILL}
  * @param timeout how long the process may run once it has a slot
  * @param failures how the caller wants to receive the reply for a failed job
  * @param slotWait how long the process waits for a slot before its caller looks for another member
- * @param fallback the command to run instead if the member lacks the program; empty for none
- * @param reservation identifies the slot to use or, if the command is empty, to reserve; older members ignore it
+ * @param fallback the command to run instead if the member lacks the program; may be empty
+ * @param reservation the ID of the slot reservation to use, or to create if the command is empty; older members ignore it
  */
 record ProcessRequest(
         List<Bytes> command, Map<String, String> variables, Duration grace,

@@ -3,7 +3,7 @@ package dev.braid.cli.cluster;
 import dev.braid.Context;
 import dev.braid.engine.RemoteFunction;
 
-/** Runs a process at the member that this is called at. Takes and returns the bytes of {@link ProcessCodec}. */
+/** The task that runs a process on a member. Its argument and result are encoded by {@link ProcessCodec}. */
 final class RemoteProcess implements RemoteFunction<byte[], byte[], RuntimeException> {
 
     private static final long serialVersionUID = 1;

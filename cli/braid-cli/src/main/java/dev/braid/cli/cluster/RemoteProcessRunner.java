@@ -31,22 +31,25 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs processes at the members of a cluster. The output of a process arrives when it has ended. */
+/** Runs processes on cluster members. A process's output is delivered only after it has exited. */
 public final class RemoteProcessRunner implements ProcessRunner {
 
-    /** How many outputs are fetched at a time, which bounds the memory that they take. */
+    /** Limits the number of concurrent output transfers, to bound their memory use. */
     private static final int MAX_FETCHES = 16;
 
-    /** The library's own time-out for silent members comes first. */
+    /** Disables the warning about tasks that ignore cancellation, because the library already times out unresponsive members. */
     private static final Duration NO_WARNING = Duration.ofDays(10_000);
 
     /**
-     * Older members ignore the timeout in a request, so the library's task timeout stops their processes. It includes the wait for a slot,
-     * and is longer by this margin so that it does not fire first.
+     * Added to the job's timeout to get the library's task timeout. The task timeout is a fallback for older members, which ignore the
+     * timeout in a request. It includes the wait for a slot, so without a margin it would fire before the job's timeout.
      */
     private static final Duration TIMEOUT_MARGIN = Duration.ofSeconds(2);
 
-    /** Short, because another member may be idle. It doubles with each busy member, so that a full cluster is not flooded. */
+    /**
+     * The initial wait for a slot, which is short because another member may be idle. The wait doubles after each rejection, so that a busy
+     * cluster is not flooded with requests.
+     */
     private static final Duration FIRST_SLOT_WAIT = Duration.ofMillis(10);
 
     /** How many keys are tried in order to find one that a given member owns. */
@@ -54,10 +57,10 @@ public final class RemoteProcessRunner implements ProcessRunner {
 
     private static final String RUN_NAME = "cluster";
 
-    /** Matches the library's name for the only task of a call, which means nothing to the user. */
+    /** Matches the library's task name in an error message. The name is replaced because it means nothing to the user. */
     private static final Pattern TASK_NAME = Pattern.compile("(?<!\\S)" + RUN_NAME + "/0\\b");
 
-    /** The class that the library suppresses in the exception of a poison task. It is internal, so only its name is available here. */
+    /** The type of the suppressed exception that marks a poison task. The class is internal to the library, so it is matched by name. */
     private static final String POISON_NOTE = "dev.braid.internal.remote.PoisonTaskNote";
 
     private static final RemoteProcess PROCESS = new RemoteProcess();
@@ -85,13 +88,13 @@ public final class RemoteProcessRunner implements ProcessRunner {
     /**
      * Connects to a cluster.
      *
-     * @param version of Braid that the members must have
-     * @param timeout for each process; its member measures it, from when the process has a slot
-     * @param grace how long processes may take to end before they are killed
-     * @param pacer empty without a rate limit
+     * @param version the Braid version that the members must run
+     * @param timeout the timeout for each process, measured by the member from the time the process gets a slot
+     * @param grace the time between {@code SIGTERM} and {@code SIGKILL}
+     * @param pacer paces the job starts; empty if there is no rate limit
      * @param printError prints a message for the user, such as the loss of a member
-     * @param onMember receives the address of the member that has run a process, on the thread of its task
-     * @throws EngineException if the cluster cannot run processes; the message says why
+     * @param onMember called on each job's thread with the address of the member that ran the job
+     * @throws EngineException if the cluster is unreachable or cannot run jobs
      */
     public static RemoteProcessRunner connect(
             ClusterOptions options, String version, Optional<Duration> timeout, Duration grace, Optional<StartPacer> pacer,
@@ -114,7 +117,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
         }
     }
 
-    /** Sends one empty request, so that a cluster that rejects this caller fails the run once, before any job. */
+    /** Sends an empty request, so that if the cluster rejects this caller, the run fails up front instead of once per job. */
     private void checkAccess() {
         byte[] request =
                 ProcessCodec.write(new ProcessRequest(List.of(), Map.of(), grace, Optional.empty(), Failures.RETURNED, Duration.ZERO));
@@ -158,7 +161,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
         };
     }
 
-    /** A finished call. */
+    /** The result of a remote call: the member that handled it, and its reply. */
     private record Call(String member, ProcessReply reply) {
 
         boolean isBusy() {
@@ -170,7 +173,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
         }
     }
 
-    /** A reserved slot, and a key that its member owns. */
+    /** A reserved slot, and an affinity key that routes the job to the member that holds the slot. */
     private record Reservation(long id, Optional<Integer> affinity) {
 
         static final Reservation NONE = new Reservation(ProcessRequest.NO_RESERVATION, Optional.empty());
@@ -210,7 +213,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
         }
     }
 
-    /** Waits for a slot at any member. */
+    /** Reserves a slot on any member, waiting until one is free. */
     private Reservation reserveSlot(Listener listener) throws InterruptedException, IOException {
         long id = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
         for (Duration wait = FIRST_SLOT_WAIT; ; wait = nextSlotWait(wait)) {
@@ -218,7 +221,8 @@ public final class RemoteProcessRunner implements ProcessRunner {
             var observer = new CallObserver();
             try {
                 if (!(call(ProcessRequest.toReserve(id, wait), Optional.empty(), observer) instanceof ProcessReply.Busy)) {
-                    return new Reservation(id, Optional.empty()); // an older member, which has rejected the empty command
+                    // Older members do not support reservations, and reject the request as an empty command.
+                    return new Reservation(id, Optional.empty());
                 }
             } catch (SlotReservedException _) {
                 return new Reservation(id, keyOwnedBy(observer.member));
@@ -226,13 +230,13 @@ public final class RemoteProcessRunner implements ProcessRunner {
         }
     }
 
-    /** The library cannot address a member by name, only as the owner of a key. */
+    /** Finds an affinity key that routes to {@code member}, because the library cannot address a member directly. */
     private Optional<Integer> keyOwnedBy(String member) {
         Engine engine = cluster.engine();
         try {
             return IntStream.range(0, AFFINITY_KEYS).boxed().filter(key -> engine.groupByOwner(List.of(key)).containsKey(member)).findAny();
         } catch (EngineException _) {
-            return Optional.empty(); // no member is left, which the next call reports
+            return Optional.empty(); // no members are left; the next call will report that
         }
     }
 
@@ -251,7 +255,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
         return new Call(observer.member, reply);
     }
 
-    /** Returns the reply of the member that has run the process, also if the current context was cancelled meanwhile. */
+    /** Sends a request and returns the member's reply, even if the current context was cancelled in the meantime. */
     private ProcessReply call(ProcessRequest request, Optional<Integer> affinity, CallObserver observer)
             throws InterruptedException, IOException {
         FanOut policy = FanOut.limit(1).withName(RUN_NAME).withGrace(NO_WARNING).withObserver(observer);
@@ -273,12 +277,12 @@ public final class RemoteProcessRunner implements ProcessRunner {
             return observer.reply().orElseThrow(InterruptedException::new);
         } catch (InterruptedException e) {
             ProcessReply reply = observer.reply().orElseThrow(() -> e);
-            Thread.currentThread().interrupt(); // the line's task still has to notice it
+            Thread.currentThread().interrupt(); // restore the interrupt for the job's own task
             return reply;
         }
     }
 
-    /** Records what a call of one task does not return: its member, and a reply that arrived after cancellation. */
+    /** Captures details that a remote call does not return: the member that ran it, and any reply that arrived after cancellation. */
     private static final class CallObserver implements Observer, Observer.OfTask {
 
         // Written by the task's thread, and read when the call has returned.
@@ -361,11 +365,11 @@ public final class RemoteProcessRunner implements ProcessRunner {
         try {
             cluster.ask(ended.member(), new OutputRequest.Delete(ended.output()));
         } catch (IOException e) {
-            // the member deletes it by itself
+            // the member eventually deletes unread output anyway
         }
     }
 
-    /** Returns how many slots the members have now. */
+    /** Returns the current total number of slots on the eligible members. */
     public int slots() {
         long slots = cluster.members(tag).stream().mapToLong(Cluster.Member::slots).sum();
         return Math.clamp(slots, 0, Integer.MAX_VALUE);

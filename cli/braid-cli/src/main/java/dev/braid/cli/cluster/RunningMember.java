@@ -3,19 +3,19 @@ package dev.braid.cli.cluster;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A member in this process. */
+/** A cluster member that runs in this process. */
 public interface RunningMember extends AutoCloseable {
 
-    /** Returns its address, as {@code host:port}. */
+    /** Returns this member's address, as {@code host:port}. */
     String address();
 
-    /** Returns the number of members in its cluster. */
+    /** Returns the number of members in the cluster. */
     int memberCount();
 
-    /** Takes no more tasks, and waits until those that run have ended, at most for {@code timeout}. */
+    /** Stops accepting tasks, and waits up to {@code timeout} for running tasks to finish. */
     void drain(Duration timeout) throws InterruptedException;
 
-    /** Returns a message for the user if the member has ended by itself. It then never takes tasks again. */
+    /** Returns an error message if the member has shut down unexpectedly. A failed member never accepts tasks again. */
     Optional<String> failure();
 
     /** Leaves the cluster. */

@@ -8,14 +8,15 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Spaces out the starts of rate-limited jobs that have to wait for the slots of other runs. Thread-safe.
+ * Paces the starts of rate-limited jobs that have to wait for slots held by other runs. Thread-safe.
  *
- * <p>The rate admits a job before the job looks for a slot, so the waiting jobs would start together when slots become free. Therefore,
- * each start also needs a token here. A job that finds its member full returns the token, reserves a slot somewhere, and only then takes
- * another token. Charging the rate for each try instead would waste its tokens, and leave most slots to the other runs.
+ * <p>A job passes the rate limiter before it looks for a slot, so waiting jobs would start in a burst when slots become free. To prevent
+ * that, each start also needs a token from this pacer. If the member is busy, the job returns its token, reserves a slot on any member, and
+ * only then takes a new token. Going through the rate limiter on every try instead would waste its tokens, and other runs would get most of
+ * the slots.
  *
- * <p>The library paces tasks that wait for a cluster resource, but job slots are not one: reserving a resource would add a round trip to
- * every job, even on an idle cluster, and older members would not offer it.
+ * <p>The library already paces tasks that wait for a cluster resource. Job slots are not modeled as a resource, because reserving it would
+ * add a round trip to every job, even on an idle cluster, and older members would not offer it.
  */
 public final class StartPacer {
 
@@ -31,10 +32,13 @@ public final class StartPacer {
         }
     }
 
-    /** How early a token may be taken, so that the jobs that the rate has just admitted need not wait again. */
+    /** How early a token may be taken, so that a job that has just passed the rate limiter does not have to wait again. */
     private static final long JITTER_NANOS = 20_000_000;
 
-    /** For this many tokens after a job has found a full member, the queue is not drained, so that enough jobs compete for slots. */
+    /**
+     * After a busy member rejects a job, this many tokens are issued without pausing the rate limiter. That keeps enough jobs queued to
+     * compete for slots.
+     */
     private static final int CONTENDED_TOKENS = 10;
 
     private final Rate rate;
@@ -71,7 +75,7 @@ public final class StartPacer {
         return takeToken();
     }
 
-    /** Like {@link #awaitToken}, but goes first, so that the job's reservation does not expire. */
+    /** Like {@link #awaitToken}, but jumps the queue so that the job's reservation does not expire. */
     synchronized long awaitPriorityToken() throws InterruptedException {
         queue.addFirst(Thread.currentThread());
         return takeToken();

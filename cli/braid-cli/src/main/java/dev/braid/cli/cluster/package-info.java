@@ -1,9 +1,9 @@
 /**
- * Runs the processes of lines at the members of a cluster.
+ * Runs jobs on the members of a cluster.
  *
- * <p>At the caller, {@code RemoteProcessRunner} sends a {@code ProcessRequest} as a task of the library. At the member, the {@code
- * ProcessHost} runs the process like the command itself does, and keeps its output until the caller has fetched it. The cluster is a {@code
- * ClusterProvider}: a separate module, loaded only if a cluster is wanted.
+ * <p>On the caller, {@code RemoteProcessRunner} sends a {@code ProcessRequest} as a library task. On the member, {@code ProcessHost} runs
+ * the process just as a local run would, and keeps its output until the caller has fetched it. The {@code ClusterProvider} implementation
+ * is in a separate module, which is loaded only when a cluster is used.
  */
 @NullMarked
 package dev.braid.cli.cluster;

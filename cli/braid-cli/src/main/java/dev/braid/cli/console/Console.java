@@ -17,10 +17,10 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 
 /**
- * The streams, terminal, environment, signals and machine of a run.
+ * The command's access to its standard streams, terminal, environment variables, signals and machine status.
  *
- * @param outDescriptor the descriptor of standard output, to notice when its reader closes it; empty if there is none to watch
- * @param columns the width of the terminal at standard error; 0 while another program uses that terminal
+ * @param outDescriptor the file descriptor of standard output, used to detect a closed pipe; empty if it cannot be watched
+ * @param columns supplies the width of the terminal attached to standard error, or 0 while another program is using that terminal
  */
 public record Console(
         InputStream in,
@@ -33,7 +33,7 @@ public record Console(
         Signals signals,
         MachineStatus machine) {
 
-    /** Tells which streams are terminals. */
+    /** Indicates which standard streams are attached to a terminal. */
     public record Terminals(boolean in, boolean out, boolean err) {}
 
     /** Writes a line to standard error and ignores failures. */
@@ -41,11 +41,11 @@ public record Console(
         try {
             err.write((line + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // no other place to report this
+            // there is nowhere else to report the failure
         }
     }
 
-    /** Writes a text to standard output and returns the exit status. */
+    /** Writes text to standard output, and returns an exit status that reflects whether the write succeeded. */
     public int print(String text) {
         try {
             out.write(text.getBytes(StandardCharsets.UTF_8));
@@ -58,7 +58,7 @@ public record Console(
         }
     }
 
-    /** Lets writes to standard output and standard error fail once their reader has taken nothing for {@code timeout}. */
+    /** Makes writes to standard output and standard error fail once the reader has been stalled for {@code timeout}. */
     public void setStallTimeout(Duration timeout) {
         for (OutputStream stream : List.of(out, err)) {
             if (stream instanceof FdOutput descriptor) {
@@ -67,7 +67,7 @@ public record Console(
         }
     }
 
-    /** Returns what the environment says about the terminal. */
+    /** Returns the environment variables that describe the terminal. */
     public TerminalVariables terminalVariables() {
         return new TerminalVariables(name -> variable(name).text());
     }
@@ -76,18 +76,18 @@ public record Console(
         return terminals.err() ? terminalVariables().style() : Style.PLAIN;
     }
 
-    /** Returns whether a status line can be redrawn in place and a person sees it. */
+    /** Returns whether standard error is an interactive terminal on which a status line can be redrawn in place. */
     public boolean canDraw() {
         return terminals.err() && terminalVariables().canRedraw();
     }
 
-    /** Returns where temporary files belong. */
+    /** Returns the directory for temporary files. */
     public Bytes temporaryFolder() {
         Bytes named = variable("TMPDIR");
         return named.latin1().isEmpty() ? Bytes.of("/tmp") : named;
     }
 
-    /** Returns this console with another directory for temporary files. */
+    /** Returns a copy of this console that uses {@code directory} for temporary files. */
     public Console withTemporaryFolder(Bytes directory) {
         Function<String, Bytes> changed = name -> name.equals("TMPDIR") ? directory : variable(name);
         return new Console(in, out, err, terminals, outDescriptor, columns, changed, signals, machine);

@@ -4,17 +4,17 @@ package dev.braid.cli.console;
 public final class ExitStatus {
 
     public static final int OK = 0;
-    /** A task failed, the input could not be read or the output could not be written. */
+    /** A job failed, the input could not be read, or the output could not be written. */
     public static final int FAILED = 1;
-    /** The command line is wrong. */
+    /** The command line is invalid. */
     public static final int USAGE = 2;
-    /** The run's time-out passed; {@code timeout} returns the same. */
+    /** The run timed out. The {@code timeout} utility uses the same status. */
     public static final int TIMED_OUT = 124;
-    /** The command itself could not run, as its launcher says too: a limit of the system was too low. */
+    /** Braid itself could not run because a resource limit was too low. The launcher uses the same status. */
     public static final int NOT_STARTED = 125;
-    /** Added to the number of the signal that ended the run, as shells do. */
+    /** If a signal stops the run, the exit status is this value plus the signal number, as in a shell. */
     public static final int SIGNAL_BASE = 128;
-    /** The reader of standard output closed it: {@link #SIGNAL_BASE} plus {@code SIGPIPE}, as shells report it. */
+    /** The output pipe was closed by its reader. This is {@link #SIGNAL_BASE} plus {@code SIGPIPE}, as in a shell. */
     public static final int BROKEN_PIPE = 141;
 
     private ExitStatus() {}

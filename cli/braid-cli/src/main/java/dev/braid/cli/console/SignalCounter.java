@@ -2,10 +2,10 @@ package dev.braid.cli.console;
 
 import java.util.concurrent.TimeUnit;
 
-/** Counts the signals that ask this process to end. Safe for use by many threads. */
+/** Counts the termination signals that this process receives. Thread-safe. */
 public final class SignalCounter {
 
-    /** {@code timeout} sends its signal twice, to the process and to its group. Signals within this time count as one. */
+    /** Signals within this interval count as one, because the {@code timeout} utility signals both the process and its group. */
     private static final long DUPLICATE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final Signals signals;
@@ -18,7 +18,7 @@ public final class SignalCounter {
         this.signals = signals;
     }
 
-    /** Counts a signal that has just arrived. Returns its number, from 1 on, or 0 if it is a duplicate. */
+    /** Counts a signal that has just arrived. Returns the number of signals so far, or 0 if this signal is a duplicate. */
     public synchronized int next() {
         long now = signals.nanoTime();
         if (count > 0 && now - lastNanos <= DUPLICATE_NANOS) {

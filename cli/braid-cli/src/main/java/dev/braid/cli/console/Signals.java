@@ -2,18 +2,18 @@ package dev.braid.cli.console;
 
 import java.util.function.IntConsumer;
 
-/** Signals to this process: Ctrl-C, {@code kill}, a closed terminal. */
+/** Handles the signals that this process receives, for example from Ctrl-C, {@code kill} or a closed terminal. */
 public interface Signals {
 
-    /** Calls {@code action} with the number of each signal from now on, possibly from several threads at once. */
+    /** Registers an action that receives the number of each termination signal. It may be called from several threads at once. */
     void onSignal(IntConsumer action);
 
-    /** Calls {@code before} when this process is about to be suspended, as by Ctrl-Z, and {@code after} when it continues. */
+    /** Calls {@code before} when this process is about to be suspended (Ctrl-Z), and {@code after} when it resumes. */
     void onSuspend(Runnable before, Runnable after);
 
-    /** Returns the current time in nanoseconds, as {@link System#nanoTime} does, to tell a second signal from a duplicate. */
+    /** Returns the current time, like {@link System#nanoTime}. Used to detect duplicate signals. */
     long nanoTime();
 
-    /** Ends this process at once by the default action of the signal. */
+    /** Terminates this process immediately, using the signal's default action. */
     void die(int signal);
 }

@@ -7,9 +7,9 @@ import sun.misc.Signal;
 import sun.misc.SignalHandler;
 
 /**
- * The signals of this process, handled by {@code sun.misc.Signal} of the supported module {@code jdk.unsupported}. A shutdown hook would
- * come too late, because nothing can continue after it, and cannot tell a second Ctrl-C from the first. Signals that were ignored at the
- * start of this process, as under {@code nohup}, stay ignored.
+ * Handles signals with {@code sun.misc.Signal}, which the JDK officially exports from {@code jdk.unsupported}. A shutdown hook would not
+ * work: it runs when the JVM is already exiting, and it cannot distinguish a second Ctrl-C from the first. Signals that were ignored at
+ * startup, as under {@code nohup}, stay ignored.
  */
 public final class SystemSignals implements Signals {
 

@@ -2,7 +2,7 @@ package dev.braid.cli.console;
 
 import dev.braid.cli.text.Bytes;
 
-/** The command line is wrong. The message says what is wrong and what is allowed. */
+/** Thrown if the command line is invalid. The message explains what is wrong and what is allowed. */
 public final class UsageException extends Exception {
 
     private static final long serialVersionUID = 1;

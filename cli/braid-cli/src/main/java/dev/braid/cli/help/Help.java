@@ -10,7 +10,7 @@ public final class Help {
     private static final int WIDTH = 80;
     private static final int GAP = 2;
 
-    /** The columns at which explanations start: the narrow one if all terms of a list fit before it. */
+    /** The column at which descriptions start if all terms in a list are short enough. Other lists use {@link #WIDE_COLUMN}. */
     private static final int NARROW_COLUMN = 8;
 
     private static final int WIDE_COLUMN = 24;
@@ -70,7 +70,7 @@ public final class Help {
         return list.toString();
     }
 
-    /** Aligns long options, whether or not a short one precedes them. */
+    /** Indents a term so that long options line up, whether or not they have a short form. */
     private static String indentedTerm(Definition entry) {
         return (entry.term().startsWith("--") ? "      " : "  ") + entry.term();
     }

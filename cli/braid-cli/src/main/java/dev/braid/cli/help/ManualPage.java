@@ -13,10 +13,10 @@ public final class ManualPage {
     private ManualPage() {}
 
     /**
-     * Returns the page.
+     * Returns the roff source of the man page.
      *
-     * @param version of the command
-     * @param date of the version, as in 2026-01-31
+     * @param version the command's version
+     * @param date the date of that version, such as 2026-01-31
      */
     public static String text(String version, String date) {
         StringBuilder page = new StringBuilder();
@@ -62,7 +62,7 @@ public final class ManualPage {
         return text.lines().map(line -> escape(line) + "\n").collect(Collectors.joining());
     }
 
-    /** Returns text in which no character is a command, or is printed as its typographic relative. */
+    /** Escapes the characters that roff would interpret as markup or replace with typographic variants. */
     static String escape(String text) {
         StringBuilder escaped = new StringBuilder(text.startsWith(".") || text.startsWith("…") ? "\\&" : "");
         text.replace("…", "...").codePoints().forEach(character -> {

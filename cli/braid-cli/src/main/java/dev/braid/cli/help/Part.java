@@ -8,7 +8,7 @@ sealed interface Part {
 
     record Heading(String text) implements Part {}
 
-    /** Running text, which the output format wraps. */
+    /** Prose that the formatter wraps to fit the line width. */
     record Paragraph(String text) implements Part {}
 
     /** Command lines, which are never wrapped. */

@@ -55,14 +55,17 @@ public final class ZshCompletion {
                 .collect(joining("", "  " + command.word() + ") _arguments -s -S", " ;;"));
     }
 
-    /** Returns an argument of {@code _arguments}, in which * allows repetition and ! hides an alias. */
+    /** Returns an option spec for zsh's {@code _arguments}. The prefix {@code *} allows repetition, and {@code !} hides an alias. */
     private static String spec(OptionSpec option, String spelling) {
         String name = (option.aliases().contains(spelling) ? "!*" : "*") + spelling;
         String summary = "[" + option.summary().replaceAll("[\\\\\\]:]", "\\\\$0") + "]";
         return quote(name) + valuePosition(option, spelling) + quote(summary + value(option.value()));
     }
 
-    /** Returns where the value stands: + is attached or in the next word, = is after = or in the next word, and =- is only after =. */
+    /**
+     * Returns the suffix that tells zsh where to expect the option's value. {@code +} means attached or in the next word, {@code =} means
+     * after an equals sign or in the next word, and {@code =-} means only after an equals sign.
+     */
     private static String valuePosition(OptionSpec option, String spelling) {
         if (!option.takesValue()) {
             return "";

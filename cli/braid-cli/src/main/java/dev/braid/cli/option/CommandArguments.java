@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Splits a command line into options and operands, like {@code getopt}. Libraries cannot tell {@code -n 1 gzip} (one argument per process)
- * from {@code -n gzip} (a dry run).
+ * Splits a command line into options and operands, like {@code getopt}. The parser is handwritten because option libraries cannot
+ * distinguish {@code -n 1 gzip} (one argument per job) from {@code -n gzip} (a dry run).
  */
 public final class CommandArguments {
 
@@ -19,12 +19,12 @@ public final class CommandArguments {
     /**
      * An option on the command line.
      *
-     * @param name as typed, with its dashes
-     * @param value one character per byte; empty if the option takes none
+     * @param name the name as typed, including its dashes
+     * @param value the value, with one character per byte; empty if the option takes no value
      */
     public record GivenOption(RunOption option, String name, String value) {
 
-        /** Returns arguments that set this option again. */
+        /** Converts this option back to command-line arguments. */
         public Stream<Bytes> words() {
             if (!option.spec().takesValue()) {
                 return Stream.of(new Bytes(name));
@@ -36,7 +36,7 @@ public final class CommandArguments {
             return new UsageException(name + " " + (value.isEmpty() ? "''" : new Bytes(value)) + ": " + reason);
         }
 
-        /** Like {@link #invalid}, and suggests the choice that the value resembles. */
+        /** Like {@link #invalid}, but also suggests a valid choice if the value looks like a typo. */
         public UsageException invalidChoice(String reason) {
             Optional<String> similar = SpellingSuggester.suggest(value, option.spec().value().choices());
             return invalid(reason + similar.map(choice -> "; did you mean " + choice + "?").orElse(""));
@@ -69,7 +69,7 @@ public final class CommandArguments {
         return arg.length() > 1 && arg.charAt(0) == '-';
     }
 
-    /** Matches {@code -halt soon}, which is not a group of short options. */
+    /** Detects a long option typed with a single dash, as in {@code -halt soon}, so that it is not parsed as short options. */
     private static boolean isLongOptionWithOneDash(String arg) {
         String name = arg.substring(1).replaceFirst("=.*", "");
         return name.length() > 2 && RunOption.spelled("--" + name).isPresent();
@@ -100,13 +100,13 @@ public final class CommandArguments {
         }
     }
 
-    /** Drops the = of {@code -j=4}. For other options it may be the value itself, as in {@code -d=}. */
+    /** Drops the equals sign in {@code -j=4} and {@code -a=FILE}. For other options, it may be the value itself, as in {@code -d=}. */
     private static String attachedValue(RunOption option, String rest) {
         boolean hasEqualsSign = rest.startsWith("=") && (option == RunOption.JOBS || option == RunOption.ARG_FILE);
         return hasEqualsSign ? rest.substring(1) : rest;
     }
 
-    /** Tells {@code xargs -n 1} from a dry run. */
+    /** Returns whether this is {@code -n} followed by a number, which means {@code --max-args} as in xargs, rather than a dry run. */
     private boolean isMaxArgs(String typed, String rest) {
         return typed.equals("-n") && isNumber(rest.isEmpty() && index < args.size() ? args.get(index).latin1() : rest);
     }

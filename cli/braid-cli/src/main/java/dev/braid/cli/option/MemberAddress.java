@@ -13,9 +13,9 @@ public final class MemberAddress {
     private MemberAddress() {}
 
     /**
-     * Returns the addresses of a list that is separated by commas.
+     * Parses a comma-separated list of addresses.
      *
-     * @param prefix of messages, such as {@code "--join "}; empty for an operand
+     * @param prefix the prefix for error messages, such as {@code "--join "}; empty for an operand
      */
     public static List<String> parseAll(String prefix, String list) throws UsageException {
         List<String> addresses = List.of(list.split(",", -1));

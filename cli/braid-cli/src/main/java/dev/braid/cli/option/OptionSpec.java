@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 /**
  * A row of an option table. The parsers, the help, the manual page and the completions all read these rows.
  *
- * @param names the spellings that the help shows and shells complete, with dashes, short ones first
+ * @param names the spellings shown in the help and in completions, including dashes, with short options first
  * @param aliases further accepted spellings, which only the manual page lists
- * @param implicitValues the spellings that may be typed without a value, each with the value that it then has
+ * @param implicitValues maps each spelling whose value may be omitted to its default value
  * @param summary a phrase that can stand alone in a completion menu
  * @param description the summary followed by its details
  */
@@ -56,7 +56,7 @@ public record OptionSpec(
         return value.kind() != ValueSpec.Kind.NONE;
     }
 
-    /** Returns whether the value may be omitted. It then has to follow an equals sign, unless it is one of the choices. */
+    /** Returns whether the value may be omitted. An optional value must follow an equals sign, unless it is one of the choices. */
     public boolean isValueOptional(String spelling) {
         return implicitValues.containsKey(spelling);
     }

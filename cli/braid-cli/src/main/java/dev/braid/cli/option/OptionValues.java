@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The command line of a command with few options.
+ * The parsed command line of a subcommand other than {@code run}.
  *
- * @param values by the name of the option, with its dashes
+ * @param values the option values, keyed by option name including dashes
  * @param operands the other arguments
  */
 public record OptionValues(Map<String, Bytes> values, List<String> operands) {
 
-    /** Returns whether the help is asked for. */
+    /** Returns whether the arguments include {@code -h} or {@code --help}. */
     public static boolean isHelp(List<Bytes> args) {
         return args.stream().anyMatch(arg -> SubcommandOptions.HELP.isSpelled(arg.latin1()));
     }

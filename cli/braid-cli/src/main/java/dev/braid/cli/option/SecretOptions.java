@@ -24,7 +24,7 @@ public record SecretOptions(Optional<Bytes> file, boolean isDisabled) {
     static final String NONE = "--no-secret";
     static final String EXAMPLE = "/run/secrets/braid";
 
-    /** More than any valid secret has. Bounds the read from a device or a wrong file. */
+    /** Larger than any valid secret. Limits how much is read if the path refers to a device or the wrong file. */
     private static final int MAX_BYTES = 65_536;
 
     public static SecretOptions of(OptionValues options) {
@@ -37,14 +37,17 @@ public record SecretOptions(Optional<Bytes> file, boolean isDisabled) {
         if (config.startsWith("/")) {
             return Optional.of(new Bytes(config + "/braid/cluster-secret"));
         }
-        // A service often has no HOME, or still has root's after it dropped its privileges. The account's own directory applies then.
+        // A service often has no HOME, or keeps root's HOME after dropping privileges. Fall back to the account's home directory.
         return Stream.of(console.variable("HOME"), Bytes.of(System.getProperty("user.home", "")))
                 .filter(home -> home.latin1().startsWith("/") && !FileStatus.isForbidden(home))
                 .findFirst()
                 .map(home -> new Bytes(home.latin1() + "/.config/braid/cluster-secret"));
     }
 
-    /** Returns the named file, if any. An empty name usually comes from an unset shell variable, and must not select the default. */
+    /**
+     * Returns the value of {@code --secret-file}, if given. An empty value is an error rather than the default, because it usually comes
+     * from an unset shell variable.
+     */
     public Optional<Bytes> namedFile() throws UsageException {
         if (file.isPresent() && file.get().latin1().isEmpty()) {
             throw new UsageException(FILE + " '': the file name is empty; specify a file, as in " + FILE + " " + EXAMPLE);
@@ -53,7 +56,7 @@ public record SecretOptions(Optional<Bytes> file, boolean isDisabled) {
     }
 
     /**
-     * Reads the secret. Only {@code --no-secret} or an absent default file means that there is none.
+     * Reads the secret. The result is absent only if {@code --no-secret} was given or the default file does not exist.
      *
      * @throws UsageException if the secret cannot be used
      */

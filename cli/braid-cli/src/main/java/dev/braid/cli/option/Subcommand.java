@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The subcommands of {@code braid}, and the options of each. */
+/** The subcommands of {@code braid} and their options. */
 public enum Subcommand {
     RUN,
     REPORT,
@@ -31,7 +31,7 @@ public enum Subcommand {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the options in the order of the help. */
+    /** Returns the options in the order in which the help lists them. */
     public List<OptionSpec> options() {
         return switch (this) {
             case RUN -> Arrays.stream(RunOption.values()).map(RunOption::spec).toList();
@@ -42,7 +42,7 @@ public enum Subcommand {
         };
     }
 
-    /** Returns the long option that a misspelled one probably means. */
+    /** Suggests a correction for a misspelled long option. */
     Optional<String> similarOption(String typed) {
         List<String> spellings = options().stream().flatMap(OptionSpec::spellings).filter(name -> name.startsWith("--")).toList();
         return SpellingSuggester.suggest(typed, spellings);

@@ -7,7 +7,7 @@ import static dev.braid.cli.option.ValueSpec.text;
 
 import java.util.List;
 
-/** The option table of the subcommands other than {@code run}. {@link Subcommand} assigns the options to them. */
+/** The options of all subcommands except {@code run}. {@link Subcommand} defines which subcommand accepts which options. */
 public final class SubcommandOptions {
 
     public static final OptionSpec COMPARE = flag("--compare", "show what changed between two runs")

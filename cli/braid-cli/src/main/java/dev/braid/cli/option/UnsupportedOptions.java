@@ -60,7 +60,7 @@ final class UnsupportedOptions {
         }
     }
 
-    /** Returns advice on what to use instead of an option, by its name without dashes. */
+    /** Returns advice on what to use instead of an unsupported option. {@code name} excludes the leading dashes. */
     static Optional<String> alternative(String name) {
         return Optional.ofNullable(ALTERNATIVES.get(name));
     }

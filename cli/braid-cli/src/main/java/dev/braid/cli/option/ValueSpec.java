@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Describes the value that an option takes.
  *
- * @param label stands for the value in the help, such as FILE
+ * @param label the value's name in the help, such as FILE
  * @param example a valid value for error messages, quoted for a shell
  * @param choices the words to complete if the kind is {@link Kind#CHOICE}
  */

@@ -1,4 +1,4 @@
-/** The option tables, and the splitting of a command line into options and operands. */
+/** Defines the option tables, and splits command lines into options and operands. */
 @NullMarked
 package dev.braid.cli.option;
 

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 /** Random-access storage outside the Java heap. Threads may use it concurrently, as long as none reads a range that is being written. */
 public sealed interface ByteStore extends AutoCloseable permits NativeMemory, TemporaryFile {
 
-    /** Stores {@code length} bytes of the array, starting with index {@code from}, at {@code position}. */
+    /** Copies {@code length} bytes, starting at index {@code from} of the array, to {@code position} in this store. */
     void put(long position, byte[] bytes, int from, int length) throws IOException;
 
     /** Writes the {@code length} bytes at {@code position} to a stream. */

@@ -6,15 +6,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The arguments of this process as bytes. The JVM decodes them by the locale and loses bytes that do not fit. */
+/** Reads this process's arguments as raw bytes, because the JVM loses bytes that are invalid in the locale's charset. */
 public final class CommandLine {
 
     private CommandLine() {}
 
     /**
-     * Returns the last arguments of this process, as many as {@code decoded} has.
+     * Returns the raw bytes of the arguments to {@code main}, which are the last words of the JVM's command line.
      *
-     * @param decoded the arguments of {@code main}
+     * @param decoded the arguments as decoded by the JVM
      */
     public static List<Bytes> arguments(String[] decoded) {
         try (FdInput line = FdInput.open(Bytes.of("/proc/self/cmdline"))) {
@@ -23,7 +23,7 @@ public final class CommandLine {
                 return all.subList(all.size() - decoded.length, all.size());
             }
         } catch (IOException e) {
-            // no /proc: use the decoded arguments
+            // /proc is unavailable, so fall back to the decoded arguments
         }
         return Arrays.stream(decoded).map(Bytes::of).toList();
     }

@@ -18,19 +18,17 @@ public final class Environment {
 
     private static final int MAX_VALUE_BYTES = 2 << 20;
 
-    /**
-     * Variables that the launcher hides from this JVM or changes for it. Child processes must receive them as they were.
-     */
+    /** The variables that the launcher hides or overrides for this JVM. Child processes must receive the original values. */
     private static final List<String> HIDDEN = List.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS", "LC_ALL", "MALLOC_ARENA_MAX");
 
     private static final String KEPT_PREFIX = "BRAID_KEPT_";
 
-    /** The kept value of a variable that did not exist. */
+    /** The marker that the launcher saves for a variable that was originally unset. */
     private static final String UNSET = "unset";
 
     /**
-     * Pointers to all variables except the changed ones. Reusable, because all children change the same variables and this process does not
-     * change its own while it has children.
+     * Pointers to the variables that a child inherits unchanged. They can be cached because all children override the same variables, and
+     * this process does not modify its environment while it has children.
      */
     private record UnchangedVariables(Set<String> changedNames, List<Long> pointers) {}
 
@@ -40,7 +38,8 @@ public final class Environment {
     private Environment() {}
 
     /**
-     * Restores the names of variables that the launcher has renamed, so that children receive them. Must be called before any child starts.
+     * Restores the variables that the launcher hid or overrode, so that children inherit the original values. Must be called before any
+     * child starts.
      */
     public static void restore() {
         for (String name : HIDDEN) {
@@ -59,16 +58,16 @@ public final class Environment {
         }
     }
 
-    /** Returns the address of this process's variables, for children without changes. */
+    /** Returns the address of this process's {@code environ} array, for children that inherit the environment unchanged. */
     public static long address() {
         return Libc.environment();
     }
 
     /**
-     * Returns the variables of this process with changes, in the form of C. Unchanged variables are passed by their original pointers, byte
-     * for byte.
+     * Returns a C {@code envp} array that holds this process's environment with {@code changes} applied. Unchanged variables keep their
+     * original pointers, so their bytes are preserved exactly.
      *
-     * @param changes values by name; an empty value removes the variable
+     * @param changes the new values, keyed by name; an empty value removes the variable
      * @param arena determines how long the result is valid
      */
     public static MemorySegment withChanges(Map<String, String> changes, Arena arena) {
@@ -77,7 +76,8 @@ public final class Environment {
             unchanged = new UnchangedVariables(Set.copyOf(changes.keySet()), findUnchanged(changes.keySet()));
             latestUnchanged = unchanged;
         }
-        MemorySegment pointers = arena.allocate(JAVA_LONG, unchanged.pointers().size() + changes.size() + 1L); // ends with a null pointer
+        // The extra element is the terminating null pointer.
+        MemorySegment pointers = arena.allocate(JAVA_LONG, unchanged.pointers().size() + changes.size() + 1L);
         int count = 0;
         for (long pointer : unchanged.pointers()) {
             pointers.setAtIndex(JAVA_LONG, count++, pointer);
@@ -105,7 +105,7 @@ public final class Environment {
         return pointers;
     }
 
-    /** Reads no further than the terminating NUL. */
+    /** Returns whether a C string starts with {@code prefix}. Never reads past the terminating NUL. */
     private static boolean startsWith(MemorySegment string, byte[] prefix) {
         for (int i = 0; i < prefix.length; i++) {
             if (string.get(JAVA_BYTE, i) != prefix[i]) {
@@ -128,7 +128,7 @@ public final class Environment {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns how many bytes of the system's {@code ARG_MAX} this environment leaves for a child's arguments and their pointers. */
+    /** Returns the number of bytes available for a child's arguments and their pointers: {@code ARG_MAX} minus the environment's size. */
     public static long argumentSpace() {
         try (Arena arena = Arena.ofConfined()) {
             return new Libc(arena).argumentLimit() - variables().mapToLong(variable -> variable.length() + 1L + Long.BYTES).sum();

@@ -14,13 +14,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Writes a file that children do not inherit, unlike files that the JDK opens. For use by one thread at a time. */
+/** An output file that child processes do not inherit, unlike files opened by the JDK. Not thread-safe. */
 public final class FdFile extends OutputStream {
 
     private static final int CHUNK_BYTES = 65_536;
     private static final int WRITE = 0x01 | 0x40 | Libc.CLOEXEC;
     private static final int READ_AND_WRITE = 0x02 | 0x40 | Libc.CLOEXEC;
-    /** Opens no content, so that no pipe and no permission is in the way. */
+    /** Uses {@code O_PATH}, which neither blocks on a named pipe nor requires read permission. */
     private static final int LOOK = 0x20_0000 | Libc.CLOEXEC;
 
     private static final int EXCLUSIVE = 0x80;
@@ -43,12 +43,12 @@ public final class FdFile extends OutputStream {
         return open(name, WRITE | EXCLUSIVE, OWNER_ONLY);
     }
 
-    /** Creates a file or empties an existing one. */
+    /** Creates or truncates a file. */
     public static FdFile replace(Bytes name) throws IOException {
         return open(name, WRITE | TRUNCATE, DEFAULT_MODE);
     }
 
-    /** Creates a file or empties an existing one, so that only this user may read it. Devices keep their permissions. */
+    /** Creates or truncates a file, and makes it accessible only to this user. Devices keep their permissions. */
     public static FdFile replacePrivate(Bytes name) throws IOException {
         FdFile file = open(name, WRITE, OWNER_ONLY);
         if (!file.isRegular()) {
@@ -65,7 +65,7 @@ public final class FdFile extends OutputStream {
         return file;
     }
 
-    /** Opens a file to append to it; creates it if it does not exist. */
+    /** Opens a file for appending, creating it if necessary. */
     public static FdFile append(Bytes name) throws IOException {
         return open(name, READ_AND_WRITE | APPEND, DEFAULT_MODE);
     }
@@ -87,12 +87,12 @@ public final class FdFile extends OutputStream {
         }
     }
 
-    /** Opens a file for its attributes only. */
+    /** Opens a file only to read its attributes. */
     static FdFile inspect(Bytes name) throws IOException {
         return open(name, LOOK, 0);
     }
 
-    /** Returns whether a name leads to this file. */
+    /** Returns whether the path {@code name} refers to this file. */
     public boolean hasName(Bytes name) throws IOException {
         return FileIdentity.of(this).equals(FileIdentity.of(name));
     }
@@ -102,7 +102,7 @@ public final class FdFile extends OutputStream {
      * other descriptor of the file is closed, and {@code flock} would collide with a caller's {@code flock FILE braid …}. The lock covers
      * a byte far beyond the content, because SMB denies reading a locked range.
      *
-     * @throws IOException if the file system has no locks
+     * @throws IOException if the file system does not support locks
      */
     public boolean tryLock() throws IOException {
         try (Arena arena = Arena.ofConfined()) {
@@ -126,7 +126,7 @@ public final class FdFile extends OutputStream {
         }
     }
 
-    /** Returns whether this is a file and no device or pipe. */
+    /** Returns whether this is a regular file rather than a device or a pipe. */
     public boolean isRegular() {
         return Files.isRegularFile(opened());
     }
@@ -151,7 +151,7 @@ public final class FdFile extends OutputStream {
         }
     }
 
-    /** Goes back by some bytes, which the next ones replace. */
+    /** Seeks to {@code bytes} bytes before the end of the file, so that the next write overwrites them. */
     public void stepBack(int bytes) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             Libc libc = new Libc(arena);
@@ -167,7 +167,7 @@ public final class FdFile extends OutputStream {
         write(new byte[] {(byte) b}, 0, 1);
     }
 
-    /** Allocates a native buffer per call and not per file, because thousands of files may be open. */
+    /** Allocates a native buffer per call rather than per file, because thousands of files may be open. */
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
@@ -185,7 +185,7 @@ public final class FdFile extends OutputStream {
         }
     }
 
-    /** Idempotent, because the descriptor may belong to another file after the first call. */
+    /** Closes the descriptor only on the first call, because its number may then be reused for another file. */
     @Override
     public void close() {
         if (!isClosed) {

@@ -10,7 +10,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reads a descriptor: standard input, or a file whose name may consist of any bytes. For use by one thread at a time. */
+/** Reads from a file descriptor, such as standard input or a file whose name contains arbitrary bytes. Not thread-safe. */
 public final class FdInput extends InputStream {
 
     private static final int CHUNK_BYTES = 65_536;
@@ -26,7 +26,7 @@ public final class FdInput extends InputStream {
     /**
      * Opens a file.
      *
-     * @throws IOException if that fails; the message says why
+     * @throws IOException if the file cannot be opened or is a directory
      */
     public static FdInput open(Bytes file) throws IOException {
         FdInput opened = openFolder(file);
@@ -40,7 +40,7 @@ public final class FdInput extends InputStream {
         }
     }
 
-    /** Opens a folder, of which only the {@linkplain #path path} is of use, or a file. */
+    /** Opens a file or a directory. A directory cannot be read as a stream, but can be listed through its {@link #path}. */
     static FdInput openFolder(Bytes name) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             Libc libc = new Libc(arena);
@@ -52,7 +52,7 @@ public final class FdInput extends InputStream {
         }
     }
 
-    /** Returns a name of the opened file that the JDK can read, whatever its own name is. */
+    /** Returns a path through which the JDK can access the open file, even if it cannot represent the file's real name. */
     Path path() {
         return Path.of("/proc/self/fd/" + fd);
     }
@@ -86,7 +86,7 @@ public final class FdInput extends InputStream {
         }
     }
 
-    /** Returns whether this is a file and no folder, device or pipe. */
+    /** Returns whether this is a regular file rather than a directory, a device or a pipe. */
     public boolean isRegular() {
         return Files.isRegularFile(path());
     }
@@ -107,8 +107,8 @@ public final class FdInput extends InputStream {
     }
 
     /**
-     * Idempotent, because the descriptor may belong to another file after the first call. Leaves standard input open: otherwise the next
-     * opened file would get its number, and a child might inherit it.
+     * Closes the descriptor only on the first call, because its number may then be reused for another file. Standard input is never closed,
+     * because the next file to be opened would get descriptor 0, and a child might inherit it.
      */
     @Override
     public void close() {

@@ -12,9 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Writes to a descriptor that other processes may share. A virtual thread that waits for a slow reader parks and releases its carrier
- * thread, which {@code FileOutputStream.write} would block. Interrupts do not cut the output off. Safe for use by many threads; their
- * outputs may interleave.
+ * Writes to a file descriptor that other processes may share. Unlike with {@code FileOutputStream}, a virtual thread releases its carrier
+ * while it waits for a slow reader. Interrupts do not abort a write. Thread-safe, but concurrent writes may interleave.
  */
 public final class FdOutput extends OutputStream {
 
@@ -24,7 +23,7 @@ public final class FdOutput extends OutputStream {
      */
     private static final int PIPE_BUF = 4096;
 
-    /** The capacity of a pipe. */
+    /** The default capacity of a Linux pipe, in bytes. */
     private static final int PIPE_CAPACITY = 65_536;
 
     private static final long FIRST_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(20);
@@ -35,10 +34,10 @@ public final class FdOutput extends OutputStream {
     /** How many bytes are written at a time. */
     private final int pieceBytes;
 
-    /** How long to wait for a reader that takes nothing; written by {@link #setStallTimeout}. */
+    /** How long to wait for a stalled reader; written by {@link #setStallTimeout}. */
     private volatile long stallTimeoutNanos = Long.MAX_VALUE;
 
-    /** Set by the first write that times out. All later writes fail, because their text would follow a gap. */
+    /** Set by the first write that times out. All later writes fail too, because otherwise the output would have a gap. */
     private volatile boolean hasGivenUp;
 
     public FdOutput(int fd) {
@@ -50,7 +49,7 @@ public final class FdOutput extends OutputStream {
         this.pieceBytes = pieceBytes;
     }
 
-    /** Returns an output for the writing end of a pipe that no other process shares, which may be made non-blocking. */
+    /** Returns a stream for the write end of a pipe, and makes the descriptor non-blocking. No other process may share it. */
     public static FdOutput ofOwnPipe(int fd) {
         try (Arena arena = Arena.ofConfined()) {
             new Libc(arena).setNonBlocking(fd);
@@ -62,7 +61,7 @@ public final class FdOutput extends OutputStream {
         return fd;
     }
 
-    /** Lets writes fail once the reader has taken nothing for {@code timeout}. */
+    /** Makes writes fail once the reader has been stalled for {@code timeout}. */
     public void setStallTimeout(Duration timeout) {
         stallTimeoutNanos = timeout.toNanos();
     }
@@ -75,7 +74,7 @@ public final class FdOutput extends OutputStream {
     /**
      * Writes all bytes.
      *
-     * @throws ReaderGoneException if the pipe has no reader any more
+     * @throws ReaderGoneException if the reader has closed the pipe
      */
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
@@ -89,7 +88,7 @@ public final class FdOutput extends OutputStream {
         }
     }
 
-    /** Writes native memory to a stream, without copying it if the stream is a descriptor. */
+    /** Writes native memory to a stream, avoiding a copy if the stream is an {@code FdOutput}. */
     static void transfer(MemorySegment bytes, OutputStream out) throws IOException {
         if (out instanceof FdOutput descriptor) {
             descriptor.writeNative(bytes);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies a regular file, whichever name or link leads to it.
+ * Identifies a regular file, regardless of the path or link used to reach it.
  *
  * @param key the device and inode of an existing file; otherwise the absolute path at which the file would be created
  */
@@ -34,7 +34,7 @@ public record FileIdentity(Object key) {
         return attributes.isRegularFile() ? Optional.of(new FileIdentity(attributes.fileKey())) : Optional.empty();
     }
 
-    /** Returns whether two names lead to the same regular file, or would once it is created. */
+    /** Returns whether two paths refer to the same regular file, which does not have to exist yet. */
     public static boolean isSame(Bytes first, Bytes second) {
         Optional<FileIdentity> identity = of(first);
         return identity.isPresent() && identity.equals(of(second));
@@ -62,7 +62,7 @@ public record FileIdentity(Object key) {
         return name;
     }
 
-    // Written out because linking the generated methods would slow down the command's startup.
+    // equals and hashCode are handwritten because linking the generated methods would slow down startup.
 
     @Override
     public boolean equals(@Nullable Object other) {

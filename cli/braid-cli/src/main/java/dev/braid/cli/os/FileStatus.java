@@ -6,7 +6,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 
-/** Answers questions about the existence, owner and permissions of files. */
+/** Checks the existence, ownership and permissions of files. */
 public final class FileStatus {
 
     private static final int EXISTS = 0;
@@ -17,7 +17,7 @@ public final class FileStatus {
 
     private FileStatus() {}
 
-    /** Returns whether a file certainly does not exist. Behind a dangling link or an inaccessible directory, that is not certain. */
+    /** Returns whether a file is known not to exist. Returns false if its path contains a dangling link or an inaccessible directory. */
     public static boolean isAbsent(Bytes file) {
         try (Arena arena = Arena.ofConfined()) {
             Libc libc = new Libc(arena);
@@ -36,7 +36,7 @@ public final class FileStatus {
         }
     }
 
-    /** Returns whether a name is in use, even by a dangling link. */
+    /** Returns whether a path exists, even if it is a dangling link. */
     public static boolean exists(Bytes name) {
         try (Arena arena = Arena.ofConfined()) {
             Libc libc = new Libc(arena);
@@ -45,14 +45,14 @@ public final class FileStatus {
         }
     }
 
-    /** Returns whether a shell would find a file for a glob. */
+    /** Returns whether a shell glob matches at least one file. */
     public static boolean hasMatch(Bytes glob) {
         try (Arena arena = Arena.ofConfined()) {
             return new Libc(arena).globMatches(NativeStrings.of(arena, glob), arena.allocate(GLOB_STRUCT_BYTES, Long.BYTES));
         }
     }
 
-    /** Returns whether a name leads to a regular file that is not empty. */
+    /** Returns whether a path refers to a non-empty regular file. */
     public static boolean hasContent(Bytes name) {
         try (FdFile file = FdFile.inspect(name)) {
             return file.isRegular() && Files.size(file.opened()) > 0;

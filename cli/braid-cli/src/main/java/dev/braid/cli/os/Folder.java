@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 
-/** Creates and deletes folders whose names may consist of any bytes. */
+/** Creates, lists and deletes directories whose names may contain arbitrary bytes. */
 public final class Folder {
 
     private static final String UNIQUE = "XXXXXX";
@@ -25,9 +25,9 @@ public final class Folder {
     private Folder() {}
 
     /**
-     * Creates a new folder that only this user may read.
+     * Creates a uniquely named directory that only this user can access.
      *
-     * @throws IOException if that fails; the message names {@code parent} and says why
+     * @throws IOException if the directory cannot be created; the message includes {@code parent} and the reason
      */
     public static Bytes createTemporary(Bytes parent, String prefix) throws IOException {
         Bytes template = new Bytes(parent.latin1() + "/" + prefix + UNIQUE);
@@ -44,15 +44,15 @@ public final class Folder {
     }
 
     /**
-     * Creates a folder and its parents unless they exist.
+     * Creates a directory and any missing parents, like {@code mkdir -p}.
      *
-     * @throws IOException if that fails; the message names the folder and says why
+     * @throws IOException if a directory cannot be created; the message includes its path and the reason
      */
     public static void createAll(Bytes folder) throws IOException {
         create(folder, DEFAULT_MODE);
     }
 
-    /** Like {@link #createAll}, but only this user may read the new folder. */
+    /** Like {@link #createAll}, but only this user can access the new directory. */
     public static void createPrivate(Bytes folder) throws IOException {
         create(folder, PRIVATE_MODE);
     }
@@ -74,7 +74,7 @@ public final class Folder {
         }
     }
 
-    /** Returns the absolute name of a folder, without links; empty if it cannot be found out. */
+    /** Returns the absolute path with symbolic links resolved, or empty if it cannot be determined. */
     public static Optional<Bytes> realName(Bytes folder) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment name = arena.allocate(MAX_PATH_BYTES);
@@ -83,7 +83,7 @@ public final class Folder {
         }
     }
 
-    /** Returns the names of the files in a folder; none if it cannot be read. */
+    /** Returns the names of the files in a directory, or an empty list if it cannot be read. */
     public static List<String> files(Bytes folder) {
         try (FdInput opened = FdInput.openFolder(folder);
                 DirectoryStream<Path> files = Files.newDirectoryStream(opened.path())) {
@@ -93,7 +93,7 @@ public final class Folder {
         }
     }
 
-    /** Deletes a folder if it is empty. */
+    /** Deletes a directory if it is empty. */
     public static void delete(Bytes folder) {
         try (Arena arena = Arena.ofConfined()) {
             new Libc(arena).removeFolder(NativeStrings.of(arena, folder));

@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * A folder of jars with an implementation of a service that few runs need. It has a class loader of its own, so that other runs start as fast
- * as if it did not exist.
+ * Loads an optional service from a directory of JARs. The JARs get their own class loader, so they add nothing to the startup time of runs
+ * that do not need the service.
  */
 public final class JarFolder {
 
     private JarFolder() {}
 
     /**
-     * Loads the implementation, which is used until the process ends.
+     * Loads the service's implementation, which stays loaded until the process exits.
      *
-     * @param name of the folder; the launcher names its place in the system property {@code braid.name}
-     * @throws IOException if it is not there; the message says where it belongs
+     * @param name the name of the module; the launcher passes its directory in the system property {@code braid.<name>}
+     * @throws IOException if the implementation is missing; the message gives its expected location
      */
     public static <S> S load(Class<S> service, String name) throws IOException {
         Path folder = Path.of(System.getProperty("braid." + name, name));

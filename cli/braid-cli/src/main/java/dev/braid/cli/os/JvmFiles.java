@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The files that the JVM itself keeps open. Children would inherit some of them. */
+/** Prevents child processes from inheriting the files that the JVM itself keeps open. */
 public final class JvmFiles {
 
     private static final int FIRST_NOT_STANDARD = 3;
 
     private JvmFiles() {}
 
-    /** Marks these files as close-on-exec, so that children inherit only files that the user has opened. */
+    /** Marks the JVM's files as close-on-exec, so that children inherit only files that the user has opened. */
     public static void closeOnExec() {
         List<Path> own = Stream.concat(
                         Stream.of(System.getProperty("java.home", "")),
@@ -34,7 +34,7 @@ public final class JvmFiles {
                 }
             }
         } catch (IOException e) {
-            // no /proc: children inherit the files, but they are read-only
+            // Without /proc, children inherit the files. That is harmless, because they are read-only.
         }
     }
 
@@ -43,7 +43,7 @@ public final class JvmFiles {
             Path file = Files.readSymbolicLink(link);
             return own.stream().anyMatch(file::startsWith);
         } catch (IOException e) {
-            return false; // closed meanwhile
+            return false; // the descriptor has been closed in the meantime
         }
     }
 }

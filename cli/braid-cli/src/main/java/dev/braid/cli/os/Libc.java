@@ -15,12 +15,12 @@ import java.lang.ref.Reference;
 import java.nio.charset.Charset;
 
 /**
- * Calls functions of the C library. Results are those of the kernel: the value of the function or the negated {@code errno}. For use by one
- * thread at a time, because each instance has one place for {@code errno}.
+ * Calls C library functions. Methods follow the kernel's convention: they return the function's result on success, and the negated
+ * {@code errno} on failure. Not thread-safe, because each instance has a single buffer for {@code errno}.
  *
- * <p>All functions are called with the same signature, six machine words in and one out, which matches how the calling conventions of Linux
- * pass integers and pointers, so that only one method handle has to be linked ({@link NativeCall}). The constants are
- * those of x86-64 and aarch64; other processors have others.
+ * <p>All functions are called with six machine words as arguments and one as the result, so only one method handle has to be linked (see
+ * {@link NativeCall}). This works because Linux's calling conventions pass integers and pointers in the same way. The constants are valid
+ * for x86-64 and aarch64, and may differ on other architectures.
  */
 @SuppressWarnings("restricted")
 public final class Libc {
@@ -43,7 +43,7 @@ public final class Libc {
     public static final int ENOSYS = 38;
     public static final int EDQUOT = 122;
 
-    /** Flag of {@code pipe2} and other functions: close the descriptor in children. */
+    /** The {@code O_CLOEXEC} flag, which prevents child processes from inheriting a descriptor. */
     public static final int CLOEXEC = 0x80000;
 
     public static final int WNOHANG = 1;
@@ -96,7 +96,7 @@ public final class Libc {
     private final MemorySegment errno;
 
     /**
-     * Allocates the place for {@code errno}.
+     * Allocates the buffer for {@code errno}.
      *
      * @param arena determines how long this object may be used
      */
@@ -113,7 +113,7 @@ public final class Libc {
         return SYMBOLS.find(name).isPresent();
     }
 
-    /** Creates a pipe. Stores its reading end, then its writing end. */
+    /** Creates a pipe, and stores its read end and write end in {@code twoInts}, in that order. */
     public int pipe(MemorySegment twoInts) {
         return (int) call(PIPE, twoInts.address(), CLOEXEC, 0, 0, 0, 0);
     }
@@ -142,13 +142,13 @@ public final class Libc {
     /**
      * Waits until the descriptor is readable. Blocks the carrier thread, so it should be called on a platform thread.
      *
-     * @param pollfd room for two ints
+     * @param pollfd scratch space for a {@code struct pollfd} (two ints)
      */
     public void awaitReadable(int fd, MemorySegment pollfd) {
         poll(fd, POLLIN, pollfd, -1);
     }
 
-    /** Returns whether a write would not block, also because it would fail. */
+    /** Returns whether a write would return immediately, either successfully or with an error. */
     public boolean isWritable(int fd, MemorySegment pollfd) {
         return poll(fd, POLLOUT, pollfd, 0) != 0;
     }
@@ -168,17 +168,17 @@ public final class Libc {
         return (int) call(function("open"), path.address(), flags, mode, 0, 0, 0);
     }
 
-    /** Creates a file without a name that exists only in memory; negative if the system does not support it. */
+    /** Creates an anonymous in-memory file. Returns its descriptor, or a negative value if the system does not support such files. */
     public int memoryFile(MemorySegment name) {
         return SYMBOLS.find("memfd_create").map(create -> (int) call(create, name.address(), MFD_CLOEXEC, 0, 0, 0, 0)).orElse(-ENOSYS);
     }
 
-    /** Moves to an offset from the end of a file; negative if that lies before its beginning. */
+    /** Seeks relative to the end of a file. Returns a negative value if the new position would be before the start. */
     public long seekFromEnd(int fd, long offset) {
         return seek(fd, offset, SEEK_END);
     }
 
-    /** Moves forward in a file; negative if it is none, but a pipe. */
+    /** Seeks forward by {@code count} bytes. Returns a negative value if the descriptor is not seekable, as with a pipe. */
     public long seekForward(int fd, long count) {
         return seek(fd, count, SEEK_CUR);
     }
@@ -211,7 +211,7 @@ public final class Libc {
         return (int) call(function("ftruncate"), fd, size, 0, 0, 0, 0);
     }
 
-    /** Maps a file into memory, readable, writable and shared with other processes. Returns its address, negative on failure. */
+    /** Creates a shared read-write mapping of a file. Returns its address, or a negative value on failure. */
     public long map(int fd, long size) {
         return call(function("mmap"), 0, size, PROT_READ_WRITE, MAP_SHARED, fd, 0);
     }
@@ -240,17 +240,17 @@ public final class Libc {
         return (int) call(EPOLL_WAIT, epoll, events.address(), max, timeoutMillis, 0, 0);
     }
 
-    /** Starts a program. Returns the negated error, which {@code posix_spawn} returns instead of setting {@code errno}. */
+    /** Starts a program, and returns 0 or a negated error code. {@code posix_spawn} returns its error instead of setting {@code errno}. */
     public int spawn(MemorySegment pid, long path, MemorySegment actions, MemorySegment attributes, long argv, long environment) {
         return -Math.abs((int) call(POSIX_SPAWN, pid.address(), path, actions.address(), attributes.address(), argv, environment));
     }
 
-    /** Returns the address of this process's environment: pointers to the variables, then a null pointer. */
+    /** Returns the address of this process's environment, a null-terminated array of pointers to the variables. */
     static long environment() {
         return ENVIRONMENT.get(JAVA_LONG, 0);
     }
 
-    /** Calls a function that prepares arguments of {@code posix_spawn}. These return 0 or an error. */
+    /** Calls one of the functions that prepare the arguments for {@code posix_spawn}, and throws if it returns an error. */
     public void prepareSpawn(String function, MemorySegment prepared, long a, long b, long c) {
         int error = (int) call(function(function), prepared.address(), a, b, c, 0, 0);
         if (error != 0) {
@@ -262,7 +262,7 @@ public final class Libc {
         return (int) call(KILL, pid, signal, 0, 0, 0, 0);
     }
 
-    /** Returns the process group of a process; 0 stands for this process. */
+    /** Returns the process group ID of a process, or of this process if {@code pid} is 0. */
     public int getpgid(int pid) {
         return (int) call(GETPGID, pid, 0, 0, 0, 0, 0);
     }
@@ -275,12 +275,12 @@ public final class Libc {
         return (int) call(WAITID, idType, id, info.address(), options, 0, 0);
     }
 
-    /** Returns a descriptor that becomes readable when the process ends; negative if the kernel does not support it. */
+    /** Returns a descriptor that becomes readable when the process exits, or a negative value if the kernel does not support pidfds. */
     public int pidfd(int pid) {
         return (int) call(SYSCALL, SYS_PIDFD_OPEN, pid, 0, 0, 0, 0);
     }
 
-    /** Sends a signal to the process of a pidfd. */
+    /** Sends a signal to the process that a pidfd refers to. */
     public int sendSignal(int pidfd, int signal) {
         return (int) call(SYSCALL, SYS_PIDFD_SEND_SIGNAL, pidfd, signal, 0, 0, 0);
     }
@@ -302,38 +302,39 @@ public final class Libc {
         return error == 0;
     }
 
-    /** Makes this process the parent of its descendants' orphans ({@code prctl}). */
+    /** Makes this process adopt its orphaned descendants ({@code PR_SET_CHILD_SUBREAPER}). */
     public int becomeSubreaper() {
         return (int) call(function("prctl"), PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0, 0);
     }
 
-    /** Ends this process by the default action of a signal, so that its parent learns of the signal. */
+    /** Terminates this process with a signal's default action, so that the parent sees that it was killed by that signal. */
     public static void dieOf(int signal) {
         Libc libc = new Libc(Arena.ofAuto());
         libc.call(function("signal"), signal, SIG_DFL, 0, 0, 0, 0);
         libc.signalSelf(signal);
     }
 
-    /** Ignores a signal, also in place of the JVM's own handler. */
+    /** Ignores a signal, replacing any handler that the JVM has installed. */
     public static void ignore(int signal) {
         new Libc(Arena.ofAuto()).call(function("signal"), signal, SIG_IGN, 0, 0, 0, 0);
     }
 
     /**
-     * Suspends this process until it is continued, like Ctrl-Z without a handler. Returns at once if no shell with job control has started
-     * this process, because nothing could continue it.
+     * Suspends this process until it is resumed, as Ctrl-Z does by default. Returns immediately unless the process was started by a shell
+     * with job control, because nothing else would resume it.
      */
     public static void suspend() {
         Libc libc = new Libc(Arena.ofAuto());
         libc.call(function("signal"), Signal.TSTP, SIG_DFL, 0, 0, 0, 0);
-        libc.call(function("raise"), Signal.TSTP, 0, 0, 0, 0, 0); // raise signals this thread, so it cannot run on before the process stops
+        // Unlike kill(), raise() signals the calling thread, so this thread cannot continue before the process is suspended.
+        libc.call(function("raise"), Signal.TSTP, 0, 0, 0, 0, 0);
     }
 
     private void signalSelf(int signal) {
         kill(pid(), signal);
     }
 
-    /** Returns the id of this process. */
+    /** Returns the PID of this process. */
     public int pid() {
         return (int) call(function("getpid"), 0, 0, 0, 0, 0, 0);
     }
@@ -347,7 +348,7 @@ public final class Libc {
         return (int) call(function("readlink"), path.address(), target.address(), target.byteSize(), 0, 0, 0);
     }
 
-    /** Creates a folder that only this user may read. Replaces the XXXXXX at the end of the template to make the name unique. */
+    /** Creates a directory that only this user can access. Replaces the XXXXXX at the end of the template to make the name unique. */
     public int makeFolder(MemorySegment template) {
         return call(function("mkdtemp"), template.address(), 0, 0, 0, 0, 0) == 0 ? -errno.get(JAVA_INT, 0) : 0;
     }
@@ -356,7 +357,7 @@ public final class Libc {
         return (int) call(function("mkdir"), path.address(), mode, 0, 0, 0, 0);
     }
 
-    /** Stores the absolute name of a file, without links, in {@code PATH_MAX} bytes. Returns false if that fails. */
+    /** Stores a file's canonical path in {@code result}, which must hold {@code PATH_MAX} bytes. Returns false on failure. */
     public boolean realPath(MemorySegment path, MemorySegment result) {
         return invoke(function("realpath"), path.address(), result.address(), 0, 0, 0, 0) != 0;
     }
@@ -397,10 +398,11 @@ public final class Libc {
         };
     }
 
-    /** Calls a function that returns an int, or an address. */
+    /** Calls a function that returns an int or an address, and converts a result of -1 to the negated {@code errno}. */
     private long call(MemorySegment function, long a, long b, long c, long d, long e, long f) {
         long result = invoke(function, a, b, c, d, e, f);
-        return (int) result == -1 ? -errno.get(JAVA_INT, 0) : result; // the upper half of an int is undefined
+        // Compare only the low 32 bits, because the upper bits are undefined if the function returns an int.
+        return (int) result == -1 ? -errno.get(JAVA_INT, 0) : result;
     }
 
     private long invoke(MemorySegment function, long a, long b, long c, long d, long e, long f) {

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Reads the status from {@code /proc}. Where that lacks a value, the machine counts as idle. */
+/** Reads the machine's status from {@code /proc}. If a value is unavailable, the machine is assumed to be idle. */
 record LinuxMachineStatus(Path proc) implements MachineStatus {
 
     private static final long KIB = 1024;
@@ -27,7 +27,7 @@ record LinuxMachineStatus(Path proc) implements MachineStatus {
         return Math.max(0, value(statistics, "procs_blocked ") + value(statistics, "procs_running ") - ownRunningThreads());
     }
 
-    /** Waking one virtual thread makes several threads of the JVM runnable. */
+    /** Counts this JVM's runnable threads. There can be several, because waking one virtual thread wakes several platform threads. */
     private long ownRunningThreads() {
         try (Stream<Path> threads = Files.list(proc.resolve("self/task"))) {
             return threads.filter(thread -> lines(thread.resolve("stat")).anyMatch(line -> line.startsWith(") R", line.lastIndexOf(')')))).count();

@@ -2,7 +2,7 @@ package dev.braid.cli.os;
 
 import java.nio.file.Path;
 
-/** What the machine is doing at the moment. */
+/** Reports the machine's current memory usage and load. */
 public interface MachineStatus {
 
     /** Returns how many bytes of memory the machine has. */
@@ -11,7 +11,7 @@ public interface MachineStatus {
     /** Returns how many bytes new processes can use without swapping. */
     long freeMemory();
 
-    /** Returns how many threads of other processes run, or wait for a processor or a disk. */
+    /** Returns the number of threads in other processes that are running, or waiting for a CPU or for disk I/O. */
     long load();
 
     /** Returns the memory limits of this process, which in a container are tighter than the machine's. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Tells how much more memory this process can use. A limit that cannot be read counts as absent. Each call reads the current usage, which
+ * Determines how much more memory this process can use. Limits that cannot be read are ignored. Each call reads the current usage, which
  * includes the other processes in the container. Thread-safe.
  */
 public final class MemoryLimits {
@@ -79,7 +79,8 @@ public final class MemoryLimits {
     }
 
     private static long availableInHierarchy(Mount mount, String group) {
-        // A container sees only its own subtree, but without a cgroup namespace its group has the path that it has on the host.
+        // A container mounts only its own cgroup subtree. Without a cgroup namespace, the group's path is still the host's full path, so
+        // strip the root of the mount from it.
         String path = mount.point() + (group.startsWith(mount.root()) ? group.substring(mount.root().length()) : "");
         long least = Long.MAX_VALUE;
         for (int slash = mount.point().length() - 1; slash >= 0; slash = path.indexOf('/', slash + 1)) {
@@ -95,7 +96,7 @@ public final class MemoryLimits {
     /** Counts the page cache as available, because the kernel reclaims it before it kills a process. */
     private static long availableInGroup(String prefix, String limitFile, String usageFile, String statPrefix) {
         long limit = number(prefix + limitFile, "").orElse(Long.MAX_VALUE);
-        if (limit > Long.MAX_VALUE / 2) { // version 1 has a huge number for "no limit"
+        if (limit > Long.MAX_VALUE / 2) { // cgroup v1 uses a huge number for "no limit"
             return Long.MAX_VALUE;
         }
         long cache = number(prefix + "stat", statPrefix + "active_file ").orElse(0)

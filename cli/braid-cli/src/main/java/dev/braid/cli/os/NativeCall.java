@@ -31,7 +31,7 @@ final class NativeCall {
         }
     }
 
-    @SuppressWarnings("UnusedMethod") // found by its name
+    @SuppressWarnings("UnusedMethod") // called through a method handle
     private static MemorySegment toSegment(long address) {
         return MemorySegment.ofAddress(address).reinterpret(Integer.BYTES);
     }

@@ -6,7 +6,7 @@ import dev.braid.cli.text.Bytes;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
-/** Converts strings to the form of C. */
+/** Converts byte strings to C strings. */
 public final class NativeStrings {
 
     private NativeStrings() {}

@@ -6,8 +6,8 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
 /**
- * The limit of open files of this process. Children inherit it and some programs cannot cope with a high one, so it is raised no further
- * than needed. The launcher keeps the JVM from raising it to the maximum.
+ * This process's open file limit. It is raised only as far as needed, because children inherit it and some programs cannot cope with a high
+ * limit. The launcher prevents the JVM from raising it to the maximum.
  */
 public final class OpenFileLimit {
 
@@ -22,7 +22,7 @@ public final class OpenFileLimit {
         }
     }
 
-    /** Raises the limit to {@code needed} if it is lower, as far as allowed. Returns {@code needed}, or the limit if that is lower. */
+    /** Raises the soft limit to {@code needed}, as far as the hard limit allows. Returns the resulting limit, capped at {@code needed}. */
     public static long raiseTo(long needed) {
         try (Arena arena = Arena.ofConfined()) {
             Libc libc = new Libc(arena);

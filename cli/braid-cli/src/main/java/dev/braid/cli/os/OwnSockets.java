@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The sockets that this process opens after the creation of this object. Children would inherit them, and keep their connections open. */
+/** Prevents children from inheriting the sockets opened after this object was created, which would keep the connections open. */
 public final class OwnSockets {
 
     private final Map<Integer, String> earlier = openSockets();
 
-    /** Marks the sockets that are open now as close-on-exec. */
+    /** Marks all sockets opened since this object was created as close-on-exec. */
     public void closeOnExec() {
         try (Arena arena = Arena.ofConfined()) {
             Libc libc = new Libc(arena);
@@ -25,7 +25,7 @@ public final class OwnSockets {
         }
     }
 
-    /** Returns the names that the kernel has given to open sockets, by descriptor; none without {@code /proc}. */
+    /** Maps the descriptor of each open socket to its name in {@code /proc}. The map is empty if {@code /proc} is unavailable. */
     private static Map<Integer, String> openSockets() {
         Map<Integer, String> sockets = new HashMap<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
@@ -45,7 +45,7 @@ public final class OwnSockets {
         try {
             return Files.readSymbolicLink(file).toString();
         } catch (IOException e) {
-            return ""; // closed meanwhile
+            return ""; // the descriptor has been closed in the meantime
         }
     }
 }

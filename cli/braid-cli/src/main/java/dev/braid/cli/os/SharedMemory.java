@@ -5,20 +5,20 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
 /**
- * Memory backed by a file without a name. A process that inherits its descriptor can read it even after this process was killed. Safe for
- * use by many threads.
+ * Memory backed by an anonymous file. A process that inherits the descriptor can read it even after this process has been killed.
+ * Thread-safe.
  */
 public final class SharedMemory implements AutoCloseable {
 
     private final int fd;
     private final MemorySegment memory;
 
-    /** The used size. Guarded by this. */
+    /** The number of bytes allocated so far. Guarded by this. */
     private long size;
 
     /**
-     * @param name appears in lists of open files
-     * @param maxSize the maximum size; unused memory takes no room
+     * @param name the name shown in listings of open files
+     * @param maxSize the maximum size in bytes; only the part in use occupies memory
      */
     public SharedMemory(String name, long maxSize) {
         try (Arena arena = Arena.ofConfined()) {
@@ -40,14 +40,14 @@ public final class SharedMemory implements AutoCloseable {
         }
     }
 
-    /** Returns the descriptor, which is closed in children by default; negative if the system does not support it. */
+    /** Returns the close-on-exec file descriptor, or a negative value if the system does not support anonymous files. */
     public int fd() {
         return fd;
     }
 
     /**
-     * Returns the next {@code bytes} bytes, initially zero. {@code bytes} must be a multiple of 8. Returns private memory if no shared
-     * memory is left.
+     * Allocates a zeroed segment of the given size, which must be a multiple of 8. Falls back to private memory if no shared memory is
+     * left.
      */
     public synchronized MemorySegment extend(int bytes) {
         try (Arena arena = Arena.ofConfined()) {
@@ -59,7 +59,7 @@ public final class SharedMemory implements AutoCloseable {
         return memory.asSlice(size - bytes, bytes);
     }
 
-    /** Closes the descriptor. The memory stays valid while it is in use. */
+    /** Closes the descriptor. The memory stays mapped as long as it is reachable. */
     @Override
     public void close() {
         if (fd >= 0) {

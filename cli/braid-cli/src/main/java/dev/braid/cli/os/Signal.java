@@ -19,7 +19,7 @@ public final class Signal {
 
     private Signal() {}
 
-    /** Returns a name like {@code SIGKILL} for 9; SIG and the number for signals without a name. */
+    /** Returns a signal's name, such as {@code SIGKILL} for 9. Unnamed signals are formatted like {@code SIG40}. */
     public static String name(int signal) {
         return signal > 0 && signal < NAMES.length ? "SIG" + NAMES[signal] : "SIG" + signal;
     }

@@ -29,7 +29,7 @@ public final class TemporaryFile implements ByteStore {
         }
     }
 
-    /** Reserves disk space at the end of the file and returns its position. For use by one thread at a time. */
+    /** Reserves disk space at the end of the file and returns its position. Not thread-safe. */
     public long extend(int bytes) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             Libc libc = new Libc(arena);

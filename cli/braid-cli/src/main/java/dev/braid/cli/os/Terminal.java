@@ -6,7 +6,7 @@ import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
-/** Queries the terminal at a descriptor. */
+/** Queries the terminal attached to a file descriptor. */
 public final class Terminal {
 
     private static final long TIOCGWINSZ = 0x5413;
@@ -23,7 +23,8 @@ public final class Terminal {
     }
 
     /**
-     * Returns the current width of the terminal: 80 if it is unknown, 0 while another program such as a shell or a pager uses the terminal.
+     * Returns the current width of the terminal, or 80 if it is unknown. Returns 0 while another program, such as a shell or a pager, is
+     * using the terminal.
      */
     public static int columns(int fd) {
         if (isInBackground(fd) || isRaw(fd)) {
@@ -33,7 +34,7 @@ public final class Terminal {
         return columns <= 0 ? DEFAULT_COLUMNS : columns;
     }
 
-    /** Returns whether a program reads single keys, like {@code less}, and therefore draws the whole screen. */
+    /** Returns whether the terminal is in raw mode, which suggests that a full-screen program such as {@code less} is using it. */
     private static boolean isRaw(int fd) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment termios = arena.allocate(64, 4);

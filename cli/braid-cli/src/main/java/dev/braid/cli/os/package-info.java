@@ -1,4 +1,4 @@
-/** System calls of Linux that the JDK does not offer, called through the C library. */
+/** Linux system calls that the JDK does not expose, invoked through the C library. */
 @NullMarked
 package dev.braid.cli.os;
 

@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Passes output on and keeps it for people to read: a short one whole, of a long one the beginning and the end. */
+/** Forwards output and keeps an excerpt for display. Short output is kept in full, and long output loses its middle part. */
 public final class ExcerptSink implements Sink {
 
-    /** An output up to twice this size is kept whole. */
+    /** The size of the excerpt's head and of its tail. Output up to twice this size is kept in full. */
     private static final int PART_BYTES = 32 * 1024;
 
     private static final int LAST_BYTES = 4096;
     private static final int LAST_LINES = 10;
 
-    /** How far to look back for an escape sequence that the start of an excerpt splits. */
+    /** How far to look back in case an excerpt starts in the middle of an escape sequence. */
     private static final int LOOKBEHIND_BYTES = 4096;
 
     private final Sink target;
 
-    /** The beginning, then the end: when this is full, the bytes between them are dropped. */
+    /** Holds the head of the output followed by its tail. When the buffer is full, the oldest bytes of the tail are dropped. */
     private byte[] kept = {};
 
     private int keptLength;
@@ -64,16 +64,16 @@ public final class ExcerptSink implements Sink {
         }
     }
 
-    /** Returns at most ten lines, without terminal escapes and with control characters escaped. */
+    /** Returns up to ten final lines, with terminal escape sequences removed and control characters escaped. */
     public List<String> lastLines() {
         List<String> lines = lines(Math.max(0, keptLength - LAST_BYTES), keptLength);
         return lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).stream().map(line -> Bytes.of(line).toString()).toList();
     }
 
-    /** Returns all that is kept, without terminal escapes and with control characters escaped, except for tabs and the ends of lines. */
+    /** Returns the excerpt with terminal escape sequences removed. Control characters other than tabs and newlines are escaped. */
     public String text() {
         Bytes beginning = Bytes.of(kept, 0, Math.min(keptLength, LAST_BYTES));
-        if (beginning.latin1().indexOf(0) >= 0 && !beginning.isText()) { // a picture or an archive
+        if (beginning.latin1().indexOf(0) >= 0 && !beginning.isText()) { // binary data, such as an image or an archive
             return String.format(Locale.ROOT, "[%,d bytes of binary data]", total);
         }
         if (total <= 2 * PART_BYTES) {

@@ -8,28 +8,28 @@ import java.util.regex.Pattern;
 /**
  * The files that a run creates, replaces or deletes for its jobs.
  *
- * @param paths matches their paths relative to the directory
+ * @param paths matches the paths of the files, relative to {@code directory}
  */
 public record JobFiles(Bytes directory, Pattern paths) {
 
-    /** Returns the files of {@code --results}. */
+    /** Returns the files that {@code --results} writes. */
     public static JobFiles results(Bytes directory) {
         return new JobFiles(directory, Pattern.compile("\\d+/std(out|err)"));
     }
 
-    /** Returns the waiting outputs of a job log. */
+    /** Returns the files next to a job log that hold output that has not been printed yet. */
     public static JobFiles waiting(Bytes log) {
         return new JobFiles(new Bytes(log.latin1() + ".waiting"), Pattern.compile("\\d+\\.(out|err)"));
     }
 
-    /** Returns whether a name leads to one of the files, which does not have to exist. */
+    /** Returns whether a path refers to one of these files, even if the file does not exist. */
     public boolean contains(Bytes name) {
         String prefix = FileIdentity.resolve(directory).latin1() + "/";
         String path = FileIdentity.resolve(name).latin1();
         return path.startsWith(prefix) && paths.matcher(path.substring(prefix.length())).matches();
     }
 
-    /** Returns whether an argument is the path of an existing one of the files. Most arguments need no system call. */
+    /** Returns whether an argument refers to one of these files, and the file has content. Most arguments need no system call. */
     public boolean isNamedBy(Bytes argument) {
         return paths.matcher(argument.latin1()).find() && contains(argument) && FileStatus.hasContent(argument);
     }

@@ -4,7 +4,7 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Prints the output of a process as it arrives, in whole lines. An unfinished line is kept until its end arrives, whatever its length. */
+/** Prints a process's output line by line as it arrives. A partial line is buffered until it is complete, however long it gets. */
 public final class LineSink implements LiveSink {
 
     /** Selects standard output or standard error. */
@@ -66,7 +66,7 @@ public final class LineSink implements LiveSink {
         partialLine = new Spool(scratch);
     }
 
-    /** Releases the unfinished line. */
+    /** Discards any buffered partial line. */
     @Override
     public void close() {
         partialLine.close();

@@ -5,10 +5,10 @@ import dev.braid.cli.process.Sink;
 /** Prints the output of a process as it arrives. */
 public interface LiveSink extends Sink, AutoCloseable {
 
-    /** Ends the output. */
+    /** Prints any remaining output after the process has exited. */
     void finish();
 
-    /** Releases what was not printed. */
+    /** Discards any output that was not printed. */
     @Override
     void close();
 }

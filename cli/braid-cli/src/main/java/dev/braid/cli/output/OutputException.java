@@ -3,7 +3,7 @@ package dev.braid.cli.output;
 import dev.braid.cli.os.ReaderGoneException;
 import java.io.IOException;
 
-/** The output of processes could not be printed. */
+/** Thrown if a job's output could not be printed. */
 public final class OutputException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -17,7 +17,7 @@ public final class OutputException extends RuntimeException {
         return new OutputException("the output could not be written", cause);
     }
 
-    /** A stored output could not be read again. */
+    /** Stored output could not be read back. */
     static OutputException unreadable(IOException cause) {
         return new OutputException("stored output could not be read back", cause);
     }

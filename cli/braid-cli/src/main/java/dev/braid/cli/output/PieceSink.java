@@ -2,7 +2,7 @@ package dev.braid.cli.output;
 
 import dev.braid.cli.output.LineSink.StreamChoice;
 
-/** Prints the output of a process at once, also parts of a line, such as a progress bar. */
+/** Prints a process's output immediately, including partial lines such as a progress bar. */
 public record PieceSink(Screen screen, StreamChoice choice) implements LiveSink {
 
     @Override

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Storage for outputs that wait to be printed: a limited amount of memory, and a temporary folder created on first use. Safe for use by
- * many threads.
+ * Storage for output that is waiting to be printed. It consists of a memory budget and a temporary directory that is created on first use.
+ * Thread-safe.
  */
 public final class ScratchSpace implements AutoCloseable {
 
@@ -28,7 +28,7 @@ public final class ScratchSpace implements AutoCloseable {
     private @Nullable Bytes folder;
     private boolean isClosed;
 
-    /** @param parent where the temporary folder is created */
+    /** @param parent the directory in which to create the temporary directory */
     public ScratchSpace(Bytes parent) {
         this(parent, MemoryLimits.ofLinux());
     }
@@ -74,7 +74,7 @@ public final class ScratchSpace implements AutoCloseable {
         files.remove(file);
     }
 
-    /** Deletes the folder with all its files, as far as possible. */
+    /** Deletes the temporary directory and its files, ignoring failures. */
     @Override
     public synchronized void close() {
         isClosed = true;

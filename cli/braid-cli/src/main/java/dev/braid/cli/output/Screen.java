@@ -9,15 +9,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Serialises writes to standard output and standard error, and shows a status line below them. If both are the same terminal, the status
- * line is erased before other output and drawn again after it. Safe for use by many threads.
+ * Serializes writes to standard output and standard error, and shows a status line below the output. The status line is erased before other
+ * output is written to its terminal, and redrawn afterward. Thread-safe.
  */
 public final class Screen {
 
     private static final long LOCK_TIMEOUT_MILLIS = 200;
     private static final byte[] ERASE = "\r\033[K".getBytes(StandardCharsets.US_ASCII);
 
-    /** Writes text that must stay together. */
+    /** Writes text that must not be interleaved with other output. */
     @FunctionalInterface
     public interface Block {
 
@@ -31,7 +31,7 @@ public final class Screen {
     /** Whether anything was written to standard output; set by the writing thread. */
     private volatile boolean hasWritten;
 
-    /** Cleared by any thread that finds the reader of standard output gone. */
+    /** Cleared by any thread that detects that the output pipe was closed. */
     private volatile boolean hasReader = true;
 
     // Guarded by lock.
@@ -66,7 +66,7 @@ public final class Screen {
         }
     }
 
-    /** Writes a line to standard error. Begins a new line first if the terminal shows an unfinished one. May be called within a block. */
+    /** Writes a line to standard error, after terminating any partial line on the terminal. May be called from within a block. */
     public void printError(String line) {
         write((toOut, toErr) -> {
             boolean isAtLineStart = err.isAtLineStart && out.isAtLineStart;
@@ -75,7 +75,7 @@ public final class Screen {
         });
     }
 
-    /** Works like {@link #printError}, but does nothing while another thread writes. */
+    /** Like {@link #printError}, but drops the message if another thread is writing. */
     public void printErrorIfIdle(String line) {
         if (lock.tryLock()) {
             try {
@@ -86,7 +86,7 @@ public final class Screen {
         }
     }
 
-    /** Works like {@link #printError}, but waits only briefly for another writer, which may be blocked by its reader. */
+    /** Like {@link #printError}, but bypasses the lock after a short wait, because its holder may be blocked by a stalled reader. */
     public void printErrorNow(String line) {
         try {
             if (lock.tryLock(LOCK_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
@@ -103,15 +103,15 @@ public final class Screen {
         }
     }
 
-    /** Records that standard output has no reader any more. */
+    /** Records that the reader has closed the output pipe. */
     public void markReaderGone() {
         hasReader = false;
     }
 
     /**
-     * Must be called before more output is collected for standard output.
+     * Checks that standard output still has a reader. Must be called before buffering more output for it.
      *
-     * @throws OutputException if standard output has no reader any more
+     * @throws OutputException if the reader has closed the output pipe
      */
     public void requireReader() {
         if (!hasReader) {
@@ -119,7 +119,7 @@ public final class Screen {
         }
     }
 
-    /** Returns a sink that passes output on while standard output has a reader, and fails afterwards. */
+    /** Returns a sink that forwards to {@code sink}, but throws once the reader has closed the output pipe. */
     public Sink requiringReader(Sink sink) {
         return (bytes, length) -> {
             requireReader();
@@ -133,8 +133,8 @@ public final class Screen {
     }
 
     /**
-     * Shows this status line from now on; an empty text removes it. Does nothing while another thread writes, which may wait for a slow reader,
-     * except for an empty text.
+     * Sets the status line, or removes it if {@code line} is empty. An update is skipped if another thread is writing, because that thread
+     * may be blocked by a slow reader. A removal always waits for its turn.
      */
     public void setStatus(String line) {
         if (line.isEmpty()) {
@@ -191,7 +191,8 @@ public final class Screen {
             }
             if (isVisible) {
                 erase();
-                isAtLineStart = bytes[from + length - 1] == '\n'; // stays true for a stream that is not on the terminal of the status line
+                // If a stream does not share the status line's terminal, this flag always stays true.
+                isAtLineStart = bytes[from + length - 1] == '\n';
             }
             if (this == err) {
                 writeError(bytes, from, length);
@@ -202,19 +203,20 @@ public final class Screen {
 
         private void writeOutput(byte[] bytes, int from, int length) {
             try {
-                hasWritten = true; // set before the write, because the reader may close the stream as soon as it has read the text
+                // Set the flag first, because the reader may close the stream as soon as it has read the text.
+                hasWritten = true;
                 target.write(bytes, from, length);
             } catch (IOException e) {
                 throw OutputException.unwritable(e);
             }
         }
 
-        /** Ignores failures: they cannot be reported without standard error. */
+        /** Writes to standard error, ignoring failures. */
         private void writeError(byte[] bytes, int from, int length) {
             try {
                 target.write(bytes, from, length);
             } catch (IOException e) {
-                // no place to report this
+                // there is nowhere else to report the failure
             }
         }
 

@@ -12,8 +12,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the output of a process until it is printed: short outputs in memory, long ones, or all if memory runs out, in files. For use by
- * one thread at a time.
+ * Buffers a process's output until it is printed. The output spills from memory to a file if it grows too large or the shared memory budget
+ * runs out. Not thread-safe.
  */
 public final class Spool implements Sink, AutoCloseable {
 
@@ -27,7 +27,7 @@ public final class Spool implements Sink, AutoCloseable {
     private byte[] memory = {};
     private long size;
 
-    /** Null while the output is in memory; otherwise the file has all of it. */
+    /** The file that holds the entire output, or null while the output is in memory. */
     private @Nullable Bytes file;
 
     /** Open while more output may arrive. */
@@ -37,7 +37,7 @@ public final class Spool implements Sink, AutoCloseable {
         this.scratch = scratch;
     }
 
-    /** @throws IOException if the output cannot be stored; the message says where. Earlier output is kept */
+    /** @throws IOException if the output cannot be stored, in which case earlier output is kept; the message includes the path */
     @Override
     public void accept(byte[] bytes, int length) throws IOException {
         if (file == null && makeRoom(length)) {

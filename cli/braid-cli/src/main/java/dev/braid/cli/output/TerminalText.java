@@ -18,7 +18,7 @@ final class TerminalText {
             | \\e[\\]PX^_] [^\\e\\n]*+                                                                     # the same, unterminated
             | \\ek [^\\e\\n]*+ \\e\\\\                                                                     # a GNU Screen title
             | \\e [\\x20-/]*+ [0-~]?                                                                       # charsets and the rest
-            | \\r (?![:'"’])   # before these, it ends a name from a CRLF file, and explains the error
+            | \\r (?![:'"’])   # keep a CR before a colon or quote: in an error message, it reveals a name read from a CRLF file
             | [\\n\\a\\x08\\x0b\\f\\x0e\\x0f]
             """,
             Pattern.COMMENTS);
@@ -48,10 +48,11 @@ final class TerminalText {
         return text.lines;
     }
 
-    /** Returns {@code tail} without the rest of a sequence that began earlier; {@code before} is the text that directly precedes it. */
+    /** Removes the remainder of a split escape sequence from the start of {@code tail}. {@code before} is the preceding text. */
     static String skipSplitSequence(String before, String tail) {
         int start = before.lastIndexOf('\033');
-        if (start < 0) { // a long payload, such as an image, is recognized by its terminator
+        // The start of a long sequence, such as an inline image, may be too far back to see. In that case, look for its terminator.
+        if (start < 0) {
             int next = tail.indexOf('\033');
             return tail.startsWith("\033\\", next) ? tail.substring(next) : tail;
         }
@@ -83,10 +84,10 @@ final class TerminalText {
 
     private void applyFunction(String function, int count) {
         switch (function) {
-            case "A", "B", "E", "F", "H", "d", "f" -> leaveLine(); // to another row
+            case "A", "B", "E", "F", "H", "d", "f" -> leaveLine(); // moves the cursor to another row
             case "C" -> moveRight();
             case "D" -> moveLeft(Math.max(1, count));
-            case "G" -> { // to a column
+            case "G" -> { // moves the cursor to a given column
                 if (count <= 1) {
                     cursor = 0;
                 } else {
@@ -107,7 +108,7 @@ final class TerminalText {
         }
     }
 
-    /** Keeps words apart without reproducing the layout. */
+    /** Replaces a cursor movement with one space, which separates words without reproducing the layout. */
     private void moveRight() {
         cursor = line.append(' ').length();
     }

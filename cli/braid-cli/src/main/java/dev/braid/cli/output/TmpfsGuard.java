@@ -5,8 +5,8 @@ import dev.braid.cli.text.Bytes;
 import java.io.IOException;
 
 /**
- * Refuses writes to a memory-backed directory when the container is almost out of memory. Such a write would not fail as on a full disk:
- * the kernel would kill the run without a message. Thread-safe.
+ * Rejects writes to a memory-backed directory when the container is almost out of memory. A full disk makes a write fail, but in this case
+ * the kernel would kill the process without a message. Thread-safe.
  */
 final class TmpfsGuard {
 

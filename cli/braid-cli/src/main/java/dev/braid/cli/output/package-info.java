@@ -1,4 +1,4 @@
-/** Stores the outputs of processes until they are printed, and prints them. */
+/** Buffers and prints the output of jobs. */
 @NullMarked
 package dev.braid.cli.output;
 

@@ -10,12 +10,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A child process that leads its own process group. The thread that started it waits for it and reads its output: when woken, it empties
- * both pipes, checks whether the process has ended, and parks again. Any thread may {@link #stop} the process; a separate thread then ends
- * it, because the waiting thread may be blocked by the reader of the output.
+ * A child process that leads its own process group. The thread that started the process also waits for it and reads its output. Each time
+ * that thread is woken, it drains both pipes, checks whether the process has exited, and parks again. Any thread may call {@link #stop}.
+ * Termination runs on a separate thread, because the waiting thread may be blocked writing to a slow reader.
  *
- * <p>The child is done when the leader has ended and its group is empty. Processes left in the background get a grace period to finish and
- * are then ended. A process that must survive can leave the group with {@code setsid}; it is not waited for.
+ * <p>The child is done when the leader has exited and its group is empty. Remaining background processes get a grace period to finish, and
+ * are then terminated. A process that must survive can leave the group with {@code setsid}, and is then not waited for.
  */
 public final class ChildProcess implements AutoCloseable {
 
@@ -40,7 +40,7 @@ public final class ChildProcess implements AutoCloseable {
     /** Set by the first thread that stops the process. */
     private final AtomicBoolean isStopped = new AtomicBoolean();
 
-    /** Whether the leader was still running when it was stopped. Written by the thread that stops it, before any process is signalled. */
+    /** Whether the leader was still running when it was stopped. Written by the stopping thread before any signal is sent. */
     private volatile boolean isLeaderStopped;
 
     private int out = CLOSED;
@@ -94,7 +94,7 @@ public final class ChildProcess implements AutoCloseable {
         return reader;
     }
 
-    /** Creates a pipe and returns its reading end. */
+    /** Creates a pipe and returns its read end. */
     private int createPipe() throws SpawnException {
         int result = libc.pipe(workspace.ints());
         if (result < 0) {
@@ -104,32 +104,34 @@ public final class ChildProcess implements AutoCloseable {
         return workspace.firstInt();
     }
 
-    /** Returns the executed file, also if a shell had to run it as a script. */
+    /** Returns the executed file. For a script, this is the script itself rather than the shell that runs it. */
     public Bytes file() {
         return file;
     }
 
-    /** Returns the process id. */
+    /** Returns the process ID. */
     public int pid() {
         return group.pid();
     }
 
     /**
-     * Waits until the process is done. Blocking; interrupts do not end the wait, {@link #stop} does. Must be called by the thread that
-     * started the process.
+     * Blocks until the process and its group are done. The wait is uninterruptible; use {@link #stop} to cut it short. Must be called by
+     * the thread that started the process.
      *
-     * @param onLeaderEnd receives the leader's status while other processes of the group may still run; not called if the process was
-     *     stopped or a sink has thrown
-     * @throws IOException if a sink threw it; the process was then stopped and is done
+     * @param onLeaderEnd receives the leader's status as soon as it exits, even if other processes in the group are still running; not
+     *     called if the process was stopped or a sink threw an exception
+     * @throws IOException if a sink failed or the input could not be read; the process is done by then
      */
     public TerminationStatus await(Consumer<? super TerminationStatus> onLeaderEnd) throws IOException {
         try {
             awaitLeader();
-            if (!isLeaderStopped && problem == null) { // after a problem, the closed pipes may have killed the leader before stop() did
+            // A sink failure closes the pipes, which may kill the leader before stop() does. Do not report that as the leader's own exit.
+            if (!isLeaderStopped && problem == null) {
                 onLeaderEnd.accept(group.termination());
             }
             awaitGroup();
-            drain(); // last, because the processes may print until they end
+            // Drain last, because the processes can write output until they exit.
+            drain();
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
@@ -157,7 +159,8 @@ public final class ChildProcess implements AutoCloseable {
             if (hasMore) {
                 Thread.yield();
             } else {
-                park(parkNanos()); // park first: output that is already there also causes an event
+                // It is safe to park before reading, because output that is already in the pipe also triggers an event.
+                park(parkNanos());
             }
             hasMore = drain();
             if (pacer.update(System.nanoTime())) {
@@ -197,7 +200,8 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * Asks all processes of the group to end and kills the rest after the grace period. Does nothing if they have ended. Returns at once.
+     * Sends {@code SIGTERM} to the process group, and kills any survivors after the grace period. Does nothing if all processes have
+     * already exited. Does not block.
      *
      * @return whether this call stopped the running leader
      */
@@ -212,25 +216,26 @@ public final class ChildProcess implements AutoCloseable {
             isLeaderStopped = isLeaderRunning;
             Thread.ofVirtual().name("braid-end").start(() -> {
                 group.terminate(grace);
-                waker.run(); // processes that could not be killed cause no event
+                // Wake the waiting thread explicitly, because there is no exit event if a process could not be killed.
+                waker.run();
             });
         }
         return isFirst;
     }
 
-    /** Returns whether it was {@linkplain #stop stopped} while the leader was running. */
+    /** Returns whether the process was {@linkplain #stop stopped} while the leader was still running. */
     public boolean wasStopped() {
         return isLeaderStopped;
     }
 
-    /** Returns whether other processes of the group ran on after the leader for longer than the grace period. */
+    /** Returns whether background processes outlived the leader by more than the grace period. */
     public boolean leftBackgroundProcesses() {
         return leftBackgroundProcesses;
     }
 
     /**
-     * Reads the available output. Returns true if more may be available, after a bounded number of reads, so that other threads get their
-     * turn.
+     * Reads the available output, and returns whether there may be more. The number of reads per call is limited, so that other threads are
+     * not starved.
      */
     private boolean drain() {
         if (out == CLOSED && err == CLOSED) {
@@ -275,7 +280,7 @@ public final class ChildProcess implements AutoCloseable {
         return MAX_READS_PER_TURN;
     }
 
-    /** Parks and remembers an interrupt for later, because a thread with a pending interrupt cannot park. */
+    /** Parks, then clears and records any interrupt, because a thread with a pending interrupt cannot park. */
     private void park(long nanos) {
         waker.await(nanos);
         wasInterrupted |= Thread.interrupted();

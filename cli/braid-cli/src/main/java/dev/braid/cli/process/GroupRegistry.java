@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/** The running process groups, by the id of their leaders. Also reaps orphans that belong to none of them. */
+/** Tracks the running process groups by their leader's PID. Also reaps orphans that do not belong to any of these groups. */
 final class GroupRegistry {
 
     private static final int SIGINFO_PID = 16;
@@ -18,14 +18,15 @@ final class GroupRegistry {
     private final Map<Integer, ProcessGroup> groups = new ConcurrentHashMap<>();
 
     /**
-     * The read lock is held from the start of a process until its group is registered; the write lock while the registry must be complete.
+     * The read lock is held from spawning a process until its group is registered. Operations that must see every group take the write
+     * lock.
      */
     private final ReadWriteLock startLock = new ReentrantReadWriteLock();
 
-    /** Whether all groups were killed; none may start after that. Guarded by startLock. */
+    /** Set by {@link #killAll} to prevent further processes from starting. Guarded by startLock. */
     private boolean isKilled;
 
-    /** When orphans may be reaped again, in {@link System#nanoTime}; written by the thread that reaps them. */
+    /** The earliest {@link System#nanoTime} at which to reap orphans again; written by the reaping thread. */
     private final AtomicLong nextReapNanos = new AtomicLong(System.nanoTime() + REAP_INTERVAL_NANOS);
 
     /** Starts a process. */
@@ -52,7 +53,7 @@ final class GroupRegistry {
         groups.remove(group.pid(), group);
     }
 
-    /** Returns the number of groups. Waits for starts in progress. */
+    /** Returns the number of groups, after waiting for any processes that are being spawned. */
     int size() {
         startLock.writeLock().lock();
         try {
@@ -81,7 +82,7 @@ final class GroupRegistry {
         }
     }
 
-    /** Reaps ended orphans that belong to no group, at most once per second, so that they do not fill the process table. */
+    /** Reaps orphaned zombie processes so that they do not fill the process table. Runs at most once per second. */
     void reapOrphans(Workspace workspace) {
         long now = System.nanoTime();
         long due = nextReapNanos.get();
@@ -97,7 +98,7 @@ final class GroupRegistry {
         }
     }
 
-    /** Returns the id of an ended child without reaping it; 0 or less if there is none. */
+    /** Returns the PID of a child that has exited, without reaping it. Returns 0 or less if there is no such child. */
     private static int findEndedChild(Workspace workspace) {
         workspace.info().fill((byte) 0);
         int result = workspace.libc().waitid(Libc.P_ALL, 0, workspace.info(), Libc.WEXITED | Libc.WNOHANG | Libc.WNOWAIT);

@@ -9,7 +9,7 @@ import java.lang.foreign.Arena;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the standard input of a process into a pipe, on a thread of its own, as far as the process reads it. */
+/** Feeds a process's standard input from a separate thread, until the input is exhausted or the process closes the pipe. */
 final class InputFeeder implements AutoCloseable {
 
     private final FdOutput pipe;
@@ -17,13 +17,14 @@ final class InputFeeder implements AutoCloseable {
     /** Set by the thread that closes the feeder. */
     private volatile boolean isClosed;
 
-    /** Why the input could not be read; set by the feeder's thread. */
+    /** The exception that occurred while reading the input, if any; set by the feeder's thread. */
     private volatile @Nullable IOException problem;
 
-    /** @param pipe the writing end of the pipe, which is closed after the last byte */
+    /** @param pipe the write end of the pipe, which is closed after the last byte */
     InputFeeder(StandardInput input, int pipe) {
         this.pipe = FdOutput.ofOwnPipe(pipe);
-        StandardInput retained = input.retain(); // the thread may outlive the job, and must not write pages that have been reused
+        // The thread may outlive the job, so retain the input to keep its memory pages from being reused.
+        StandardInput retained = input.retain();
         Thread.ofVirtual().name("braid-feed").start(() -> feed(retained, pipe));
     }
 
@@ -33,7 +34,7 @@ final class InputFeeder implements AutoCloseable {
             try {
                 input.writeTo(pipe);
             } catch (ReaderGoneException e) {
-                // the process needs no more, like head
+                // not an error: programs such as head stop reading early
             } catch (IOException e) {
                 problem = isClosed ? null : e;
             } finally {
@@ -43,7 +44,7 @@ final class InputFeeder implements AutoCloseable {
         }
     }
 
-    /** Throws the reason if the input could not be read to its end. */
+    /** Throws if the input could not be read completely. */
     void throwIfProblem() throws IOException {
         IOException thrown = problem;
         if (thrown != null) {
@@ -51,7 +52,7 @@ final class InputFeeder implements AutoCloseable {
         }
     }
 
-    /** Ends the thread, also if a process that has left the group still holds the pipe and reads nothing. */
+    /** Stops the feeder's thread, even if a process that left the group keeps the pipe open without reading from it. */
     @Override
     public void close() {
         isClosed = true;

@@ -11,12 +11,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Wakes threads that wait for descriptors. A single daemon platform thread blocks in {@code epoll_wait}, so that the waiting threads can be
- * parked virtual threads. Events are edge-triggered: a woken thread must read until nothing is left. Closing a descriptor ends its
- * registration.
+ * Wakes threads that are waiting on file descriptors. A single daemon platform thread blocks in {@code epoll_wait}, so that virtual threads
+ * can simply park. Events are edge-triggered, so a woken thread must read all available data. Closing a descriptor unregisters it.
  *
- * <p>Wakers have ids that are never reused: an event may still be under way when its descriptor is closed and the number is given to
- * another file.
+ * <p>Events identify their waker by an ID that is never reused. A descriptor number would not work, because it can be closed and reassigned
+ * to another file while an event is still in flight.
  */
 final class Poller implements AutoCloseable {
 
@@ -25,7 +24,7 @@ final class Poller implements AutoCloseable {
     private static final int READABLE_BY_EDGE = 1 | 1 << 31;
     private static final int ERRORS_ONLY_BY_EDGE = 1 << 31;
 
-    /** The end of a pipe without remaining data. Needs no wake-up, because the end of the process causes one. */
+    /** {@code EPOLLHUP} alone, which means that an empty pipe was closed. It is ignored, because the process's exit wakes the thread. */
     private static final int HANG_UP_ONLY = 0x10;
 
     /** {@code struct epoll_event} is packed only on x86-64. */
@@ -76,7 +75,7 @@ final class Poller implements AutoCloseable {
         }
     }
 
-    /** Keeps an exception of one waker from affecting the others. */
+    /** Runs a waker, and catches its exceptions so that they cannot affect other wakers. */
     private void wake(long id) {
         Runnable waker = wakers.get(id);
         if (waker != null) {
@@ -88,7 +87,7 @@ final class Poller implements AutoCloseable {
         }
     }
 
-    /** Registers a waker until {@link #unregister}. Returns its id. */
+    /** Registers a waker and returns its ID, which is valid until {@link #unregister} is called. */
     long register(Runnable waker) {
         long id = ids.incrementAndGet();
         wakers.put(id, waker);
@@ -109,7 +108,7 @@ final class Poller implements AutoCloseable {
         return areWatched;
     }
 
-    /** Suspends the events for input on a watched descriptor. */
+    /** Suspends input events for a watched descriptor. */
     void mute(Workspace workspace, long id, int fd) {
         workspace.libc().epollControl(epoll, MODIFY, fd, event(workspace, ERRORS_ONLY_BY_EDGE, id));
     }
@@ -119,7 +118,7 @@ final class Poller implements AutoCloseable {
         workspace.libc().epollControl(epoll, MODIFY, fd, event(workspace, READABLE_BY_EDGE, id));
     }
 
-    /** Watches the writing end of a pipe: wakes when the last reader closes it. Has no effect on other files. */
+    /** Watches the write end of a pipe, and runs the waker when the last reader closes the pipe. Has no effect on other file types. */
     void watchErrors(Workspace workspace, int fd, long id) {
         workspace.libc().epollControl(epoll, ADD, fd, event(workspace, ERRORS_ONLY_BY_EDGE, id));
     }
@@ -131,7 +130,7 @@ final class Poller implements AutoCloseable {
         return event;
     }
 
-    /** Ends the thread, which then closes its descriptors. */
+    /** Stops the polling thread, which closes its descriptors as it exits. */
     @Override
     public void close() {
         try (Arena arena = Arena.ofConfined()) {

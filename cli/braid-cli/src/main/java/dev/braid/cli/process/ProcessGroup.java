@@ -12,10 +12,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process group with its leader, and the descendants that had left the group when it was signalled. They are signalled together, and the
- * group is done when all have ended. Safe for use by many threads: one thread may wait while another ends the processes.
+ * A process group, plus any descendants that are found outside the group when it is terminated. All of these processes are signaled
+ * together, and the group is done when they have all exited. Thread-safe: one thread may wait while another terminates the processes.
  *
- * <p>Descendants outside the group ("strays") are held by pidfds. Unlike a process id, a pidfd never refers to another process later.
+ * <p>Descendants outside the group ("strays") are tracked by pidfd. Unlike a PID, a pidfd is never reused for another process.
  */
 final class ProcessGroup {
 
@@ -29,13 +29,13 @@ final class ProcessGroup {
     private final SessionTable.Entry entry;
     private final Workspace workspace;
     private final Libc libc;
-    private final Map<Integer, Integer> strays = new HashMap<>(); // process id to pidfd
+    private final Map<Integer, Integer> strays = new HashMap<>(); // maps PIDs to pidfds
     private @Nullable TerminationStatus termination;
     private boolean isEmpty;
     private boolean isGivenUp;
     private boolean isClosed;
 
-    /** @param workspace used by this object alone until it is closed */
+    /** @param workspace owned exclusively by this group until the group is closed */
     private ProcessGroup(int pid, SessionTable.Entry entry, Workspace workspace) {
         this.pid = pid;
         this.entry = entry;
@@ -63,7 +63,7 @@ final class ProcessGroup {
         return pid;
     }
 
-    /** Returns whether the leader has ended. */
+    /** Returns whether the leader has exited, and reaps it if so. */
     synchronized boolean hasLeaderEnded() {
         if (termination == null && !isClosed && libc.waitpid(pid, workspace.ints(), Libc.WNOHANG) == pid) {
             entry.markReaped();
@@ -72,29 +72,30 @@ final class ProcessGroup {
         return termination != null;
     }
 
-    /** Returns how the leader ended. Reports a kill if it has not ended yet, as in an uninterruptible system call. */
+    /** Returns the leader's termination status. A leader that is stuck, as in an uninterruptible system call, is reported as killed. */
     synchronized TerminationStatus termination() {
         return termination == null ? new TerminationStatus(0, Signal.KILL) : termination;
     }
 
-    /** Returns whether all processes have ended. */
+    /** Returns whether all processes have exited. */
     synchronized boolean haveAllEnded() {
         if (isClosed) {
             return true;
         }
         if (!isEmpty && hasLeaderEnded()) {
-            isEmpty = hasNoMember() || (reapMembers() && hasNoMember()); // never reset: the id may later belong to another group
+            // Once the group is empty, it is never checked again, because its ID may be reused for another group.
+            isEmpty = hasNoMember() || (reapMembers() && hasNoMember());
         }
         strays.values().removeIf(this::reapStray);
         return isEmpty && strays.isEmpty();
     }
 
-    /** Returns whether the processes could not be killed. */
+    /** Returns whether termination was abandoned because some processes survived {@code SIGKILL}. */
     synchronized boolean isGivenUp() {
         return isGivenUp;
     }
 
-    /** Returns whether the wait is over: all processes have ended or could not be killed. */
+    /** Returns whether there is nothing left to wait for, because all processes have exited or could not be killed. */
     synchronized boolean isDone() {
         return isGivenUp || haveAllEnded();
     }
@@ -103,7 +104,7 @@ final class ProcessGroup {
         return libc.kill(-pid, 0) == -Libc.ESRCH;
     }
 
-    /** Reaps ended members of the group that became children of this process. Returns whether there were any. */
+    /** Reaps the group's zombies that were reparented to this process. Returns whether there were any. */
     private boolean reapMembers() {
         boolean any = false;
         while (libc.waitpid(-pid, workspace.ints(), Libc.WNOHANG) > 0) {
@@ -112,7 +113,7 @@ final class ProcessGroup {
         return any;
     }
 
-    /** Returns whether the stray has ended. Reaps it first if it became a child of this process. */
+    /** Returns whether the stray has exited, and reaps it if it was reparented to this process. */
     private boolean reapStray(int pidfd) {
         libc.waitid(Libc.P_PIDFD, pidfd, workspace.info(), Libc.WEXITED | Libc.WNOHANG);
         boolean hasEnded = libc.sendSignal(pidfd, NO_SIGNAL) == -Libc.ESRCH;
@@ -122,7 +123,7 @@ final class ProcessGroup {
         return hasEnded;
     }
 
-    /** Sends TERM to all processes, kills the rest after {@code grace}, and waits for their end. Blocking; ignores interrupts. */
+    /** Sends {@code SIGTERM} to all processes, kills any survivors after {@code grace}, and waits uninterruptibly for them to exit. */
     void terminate(Duration grace) {
         signalTree(Signal.TERM);
         signalTree(Signal.CONT);
@@ -134,7 +135,7 @@ final class ProcessGroup {
         }
     }
 
-    /** Kills all processes without waiting for their end. */
+    /** Kills all processes without waiting for them to exit. */
     void kill() {
         signalTree(Signal.KILL);
     }
@@ -184,7 +185,7 @@ final class ProcessGroup {
         }
     }
 
-    /** Releases all resources. Sends no more signals. */
+    /** Releases all resources. No signals are sent after this call. */
     synchronized void close(Processes processes) {
         if (!isClosed) {
             isClosed = true;

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What to run as a process.
+ * Describes a process to start.
  *
- * @param command the program, looked up like in a shell, and its arguments
- * @param fallback the command to run instead if there is no such program; empty for none
+ * @param command the program and its arguments; the program is looked up as in a shell
+ * @param fallback the command to run instead if the program is not found; may be empty
  * @param variables changes to the environment; an empty value removes the variable
- * @param folder the working directory; empty for that of this process
+ * @param folder the working directory, or empty to inherit it from this process
  */
 public record ProcessSpec(
         List<Bytes> command, List<Bytes> fallback, Map<String, String> variables, Optional<Bytes> folder, StandardInput input) {
@@ -22,7 +22,7 @@ public record ProcessSpec(
         this(command, List.of(), variables, Optional.empty(), StandardInput.EMPTY);
     }
 
-    /** Returns the spec with further changes to the environment. */
+    /** Returns a copy with additional changes to the environment. */
     public ProcessSpec withVariables(Map<String, String> further) {
         if (further.isEmpty()) {
             return this;
@@ -32,7 +32,7 @@ public record ProcessSpec(
         return new ProcessSpec(command, fallback, all, folder, input);
     }
 
-    /** Returns the spec with the command that applies on this machine. */
+    /** Returns a spec for the fallback command if the program is missing on this machine, or this spec otherwise. */
     ProcessSpec resolve(ProgramFinder programs) {
         return fallback.isEmpty() || programs.has(command.getFirst(), folder)
                 ? this

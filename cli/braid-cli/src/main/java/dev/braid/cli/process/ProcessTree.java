@@ -15,7 +15,7 @@ final class ProcessTree {
 
     private ProcessTree() {}
 
-    /** Returns the ids of all current descendants. */
+    /** Returns the PIDs of all current descendants. */
     static Set<Integer> descendants(int pid) {
         Set<Integer> found = new LinkedHashSet<>();
         Deque<Integer> open = new ArrayDeque<>(Set.of(pid));
@@ -40,7 +40,7 @@ final class ProcessTree {
                 }
             }
         } catch (IOException e) {
-            // the process has ended, or the kernel does not list children: the JDK searches all processes
+            // Either the process has exited or this kernel does not list children. Fall back to the JDK, which scans all processes.
             return ProcessHandle.of(pid).stream()
                     .flatMap(ProcessHandle::children)
                     .map(child -> (int) child.pid())

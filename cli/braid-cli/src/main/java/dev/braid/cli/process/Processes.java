@@ -13,7 +13,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Starts child processes and holds their shared resources: the poller, the watchdog and buffers. Safe for use by many threads.
+ * Starts child processes and holds their shared resources: the poller, the watchdog and buffers. Thread-safe.
  *
  * <p>This process adopts the orphans of its descendants ({@code PR_SET_CHILD_SUBREAPER}), so that it can reap every member of a process
  * group and notice when the group is empty.
@@ -22,13 +22,13 @@ public final class Processes implements AutoCloseable {
 
     private static final int OWN_FILES = 64;
 
-    /** Two pipes with both ends during the start, a pidfd, and two files for the output. */
+    /** Each child needs both ends of two pipes while it is starting, a pidfd, and two files for its output. */
     private static final int FILES_PER_CHILD = 7;
 
-    /** Used if the number of open files is unlimited. */
+    /** Caps the number of processes if the open file limit is very high or unlimited. */
     private static final int MAX_CONCURRENT = 10_000;
 
-    /** How many threads may hold read data that their sink has not accepted yet. */
+    /** The maximum number of read buffers. A thread holds its buffer until the sink has accepted the data. */
     private static final int MAX_BUFFERS = 32;
 
     private static final long FIRST_PAUSE_MILLIS = 5;
@@ -45,20 +45,20 @@ public final class Processes implements AutoCloseable {
     private final Queue<ReadBuffer> buffers = new ConcurrentLinkedQueue<>();
     private final Queue<Workspace> workspaces = new ConcurrentLinkedQueue<>();
 
-    /** Which open files of this process its children get. */
+    /** Determines which of this process's open files its children inherit. */
     public enum Inheritance {
-        /** Those that the user has opened for them, as by {@code <(…)} in a shell. */
+        /** Children inherit the files that the user opened for them, for example with {@code <(…)} in a shell. */
         USER_FILES,
-        /** None. For a process with connections, which would otherwise stay open as long as its children run. */
+        /** Children inherit no files. Use this if the process has network connections, which the children would otherwise keep open. */
         NOTHING
     }
 
-    /** @param grace how long processes may take to end after TERM, or after their leader, before they are killed */
+    /** @param grace how long processes may keep running after {@code SIGTERM}, or after their group leader has exited */
     public Processes(ProgramFinder programs, Duration grace) {
         this(programs, grace, Inheritance.USER_FILES);
     }
 
-    /** Creates this with children that may get fewer files. */
+    /** Creates an instance whose children inherit open files as specified by {@code inheritance}. */
     public Processes(ProgramFinder programs, Duration grace, Inheritance inheritance) {
         this.programs = programs;
         this.grace = grace;
@@ -73,25 +73,25 @@ public final class Processes implements AutoCloseable {
     }
 
     /**
-     * Returns how many processes can run at a time, at most {@code wanted}. Raises the limit of open files if needed and allowed.
+     * Tries to raise the open file limit enough for {@code wanted} concurrent processes, and returns how many of them can run.
      *
-     * @param files further open files per process
+     * @param files the number of additional open files per process
      */
     public static int allowConcurrent(int wanted, int files) {
         int filesPerProcess = FILES_PER_CHILD + files;
         return Math.clamp((OpenFileLimit.raiseTo(OWN_FILES + (long) filesPerProcess * wanted) - OWN_FILES) / filesPerProcess, 1, wanted);
     }
 
-    /** Returns how many processes can run at a time under the current limit of open files. */
+    /** Returns how many processes can run concurrently under the current open file limit. */
     public static int maxConcurrent(int files) {
         return Math.clamp((OpenFileLimit.current() - OWN_FILES) / (FILES_PER_CHILD + files), 1, MAX_CONCURRENT);
     }
 
     /**
-     * Starts a process in a session of its own, with an empty standard input. If the system has no room for another process, waits as long
-     * as others are running, because their end may make room.
+     * Starts a process in its own session, with empty standard input. If the system is out of processes or memory, retries as long as other
+     * children are running, because they free resources when they exit.
      *
-     * @param command the program, looked up like in a shell, and its arguments
+     * @param command the program and its arguments; the program is looked up as in a shell
      */
     public ChildProcess start(List<Bytes> command, Sink out, Sink err) throws SpawnException, InterruptedException {
         return start(new ProcessSpec(command, Map.of()), grace, out, err);
@@ -100,7 +100,7 @@ public final class Processes implements AutoCloseable {
     /**
      * Starts a process like {@link #start(List, Sink, Sink)}, with more settings.
      *
-     * @param processGrace how long this process may take to end
+     * @param processGrace the grace period for the new process
      */
     public ChildProcess start(ProcessSpec spec, Duration processGrace, Sink out, Sink err) throws SpawnException, InterruptedException {
         ProcessSpec resolved = spec.resolve(programs);
@@ -124,12 +124,12 @@ public final class Processes implements AutoCloseable {
         release(workspace);
     }
 
-    /** Returns the number of process groups that have not ended. */
+    /** Returns the number of running process groups. */
     public int runningCount() {
         return groups.size();
     }
 
-    /** Kills all processes at once and prevents further starts. Does not wait for their end. */
+    /** Kills all processes immediately and prevents new ones from starting. Does not wait for them to exit. */
     public void killAll() {
         groups.killAll();
     }

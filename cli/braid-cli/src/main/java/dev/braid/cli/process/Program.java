@@ -8,11 +8,11 @@ import java.util.Map;
  * A program to execute.
  *
  * @param file the executable file
- * @param spec how it is called
+ * @param spec the arguments, environment, working directory and input to run it with
  */
 record Program(Bytes file, ProcessSpec spec) {
 
-    /** Returns a copy with one more variable. */
+    /** Returns a copy with an additional environment variable. */
     Program with(String variable, String value) {
         Map<String, String> all = new HashMap<>(spec.variables());
         all.put(variable, value);

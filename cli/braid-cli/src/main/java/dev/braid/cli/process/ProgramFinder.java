@@ -18,18 +18,18 @@ public final class ProgramFinder {
 
     private final String path;
 
-    /** Files by program name, like the hash table of a shell. */
+    /** Caches the executable for each program name, like a shell's {@code hash} builtin. */
     private final Map<Bytes, Bytes> cache = new ConcurrentHashMap<>();
 
-    /** @param path the value of PATH; empty for the default folders */
+    /** @param path the value of PATH, or empty to search the default directories */
     public ProgramFinder(Bytes path) {
         this.path = path.latin1().isEmpty() ? DEFAULT_PATH : path.latin1();
     }
 
     /**
-     * Returns the file to execute in a folder.
+     * Returns the file to execute for a process with the given working directory.
      *
-     * @param folder empty for the working directory of this process
+     * @param folder the working directory, or empty to use the current directory
      */
     public Bytes find(Bytes name, Optional<Bytes> folder) throws SpawnException {
         boolean isInFolder = folder.isPresent() && name.latin1().indexOf('/') > 0;

@@ -14,7 +14,7 @@ final class ReadBuffer {
     private final MemorySegment memory = Arena.ofAuto().allocate(SIZE);
     private final byte[] bytes = new byte[SIZE];
 
-    /** Returns the number of bytes read, 0 at the end, or a negative number if nothing is available. */
+    /** Returns the number of bytes read, 0 at EOF, or a negated {@code errno}, such as {@code EAGAIN} if no data is available. */
     int readFrom(Libc libc, int fd) {
         int count;
         do {

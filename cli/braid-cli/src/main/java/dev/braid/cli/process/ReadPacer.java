@@ -2,10 +2,10 @@ package dev.braid.cli.process;
 
 /**
  * Decides when a pipe is read on a timer instead of after each write. Programs such as {@code md5sum} flush every line, and waking two
- * threads per line costs more CPU time than the program's own work. For use by one thread at a time.
+ * threads per line costs more CPU time than the program's own work. Not thread-safe.
  *
- * <p>A burst of small reads starts the timer, and an empty pipe stops it. A pipe that is half full also stops it, and halves the interval
- * for the next time, so a fast writer is delayed by at most two initial intervals in total.
+ * <p>A burst of small reads starts the timer, and finding the pipe empty stops it. If the pipe is at least half full, the timer also stops,
+ * and its next interval is halved. A fast writer is therefore delayed by at most twice the initial interval in total.
  */
 final class ReadPacer {
 
@@ -18,7 +18,7 @@ final class ReadPacer {
     private long intervalNanos = INITIAL_INTERVAL_NANOS;
     private boolean isTimed;
 
-    // The current sample.
+    // Statistics for the current sampling period.
     private long startNanos;
     private long bytes;
     private int reads;

@@ -9,30 +9,31 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The sessions of the child processes, as text in memory shared with the {@link Watchdog}. An entry costs no system call and stays readable
- * when this process has been killed. Safe for use by many threads.
+ * Lists the sessions of the child processes as text, in memory that is shared with the {@link Watchdog}. Updating an entry needs no system
+ * call, and the table stays readable after this process has been killed. Thread-safe.
  */
 final class SessionTable implements AutoCloseable {
 
-    // An entry is a line of two 8-byte words. Each word is written at once, because this process may be killed between any two instructions.
+    // Each entry is a line of two 8-byte words. Words are written atomically, because this process can be killed at any instruction.
     //
-    //   free                unused; so is a blank line, an entry that is being created
-    //   0000057             start 57 is in progress. If its process exists, it has BRAID_CHILD=PID-0000057, with the process id of braid
-    //   0000057    4711     the child leads session 4711 and was not reaped, so its id cannot be reused yet
-    //   0000057-   4711     the child was reaped and its id may be reused: remaining processes of session 4711 are found by the variable
+    //   free                The entry is unused. A blank line is an entry that is being created, and also counts as unused.
+    //   0000057             Child 57 is starting. If it already exists, it has BRAID_CHILD=PID-0000057, where PID is braid's own.
+    //   0000057    4711     The child leads session 4711. It has not been reaped, so its PID cannot be reused yet.
+    //   0000057-   4711     The child was reaped, so its PID may be reused. BRAID_CHILD identifies the processes left in its session.
     //
-    // The process id alone is not enough: posix_spawn returns it when the process is already running, and the thread that frees the entry
-    // may wait for a reader for hours. The variable alone is not enough either: a program may run without it, or overwrite it.
+    // The PID alone is not enough. It is unknown until posix_spawn returns, when the child is already running. It can also go stale,
+    // because the thread that frees the entry may be blocked by a slow reader for hours. The variable alone is not enough either, because a
+    // program can unset or overwrite it.
 
     private static final String VARIABLE = "BRAID_CHILD";
 
     private static final int WORD_BYTES = Long.BYTES;
     private static final int ENTRY_BYTES = 2 * WORD_BYTES;
 
-    /** More processes than the limit on open files allows. */
+    /** Exceeds the number of processes that the open file limit allows. */
     private static final long MAX_ENTRIES = 1 << 18;
 
-    /** Serial numbers have seven digits and then start again. */
+    /** Serial numbers wrap around after seven digits. */
     private static final int SERIAL_COUNT = 10_000_000;
 
     private static final long FREE = word("free    ");
@@ -43,12 +44,12 @@ final class SessionTable implements AutoCloseable {
     private final AtomicInteger serials = new AtomicInteger();
     private final Queue<MemorySegment> free = new ConcurrentLinkedQueue<>();
 
-    /** @param pid the id of this process */
+    /** @param pid the PID of this process */
     SessionTable(int pid) {
         this.prefix = pid + "-";
     }
 
-    /** Returns the descriptor, which is closed in children by default; negative if there is none. */
+    /** Returns the table's close-on-exec file descriptor, or a negative value if shared memory is unavailable. */
     int fd() {
         return memory.fd();
     }
@@ -63,7 +64,7 @@ final class SessionTable implements AutoCloseable {
         return new Entry(line, Math.floorMod(serials.incrementAndGet(), SERIAL_COUNT));
     }
 
-    /** Packs characters in memory order: the first in the lowest byte, because all supported processors are little-endian. */
+    /** Packs eight characters into a word. The first goes in the lowest byte, because all supported CPUs are little-endian. */
     private static long word(String text) {
         long word = 0;
         for (int i = WORD_BYTES - 1; i >= 0; i--) {
@@ -72,7 +73,7 @@ final class SessionTable implements AutoCloseable {
         return word;
     }
 
-    /** Packs a number of up to seven digits and one more character. */
+    /** Packs a number into a word as text, left-padded to seven characters with {@code fill} and followed by {@code last}. */
     private static long word(int number, char fill, char last) {
         long word = last;
         int rest = number;
@@ -88,7 +89,7 @@ final class SessionTable implements AutoCloseable {
         memory.close();
     }
 
-    /** The entry of one child. For use by one thread at a time. */
+    /** The entry of one child. Not thread-safe. */
     final class Entry {
 
         private final MemorySegment line;
@@ -100,7 +101,7 @@ final class SessionTable implements AutoCloseable {
             line.set(JAVA_LONG, 0, word(serial, '0', ' '));
         }
 
-        /** Returns the program with the variable that marks the child. */
+        /** Returns a copy of the program with the environment variable that identifies this child. */
         Program withMarker(Program program) {
             return program.with(VARIABLE, prefix + Integer.toString(SERIAL_COUNT + serial).substring(1));
         }
@@ -110,12 +111,12 @@ final class SessionTable implements AutoCloseable {
             line.set(JAVA_LONG, WORD_BYTES, word(pid, ' ', '\n'));
         }
 
-        /** Records that the child was reaped: its id may be reused as soon as its session is empty. */
+        /** Records that the child was reaped, which means that its PID can be reused as soon as its session is empty. */
         void markReaped() {
             line.set(JAVA_LONG, 0, word(serial, '0', '-'));
         }
 
-        /** Frees the entry when nothing of the child is left to be ended. Must be called once. */
+        /** Frees the entry. Must be called exactly once, when the child has no processes left to terminate. */
         void free() {
             line.set(JAVA_LONG, 0, FREE);
             line.set(JAVA_LONG, WORD_BYTES, NO_PID);

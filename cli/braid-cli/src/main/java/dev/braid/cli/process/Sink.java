@@ -2,7 +2,7 @@ package dev.braid.cli.process;
 
 import java.io.IOException;
 
-/** Receives the output of a process in pieces. Called by one thread at a time. */
+/** Receives the output of a process in chunks. Called by one thread at a time. */
 @FunctionalInterface
 public interface Sink {
 

@@ -4,7 +4,7 @@ import dev.braid.cli.os.Libc;
 import dev.braid.cli.text.Bytes;
 import dev.braid.cli.text.ShellBuiltins;
 
-/** A program could not be started. The message names the program and the reason. */
+/** Thrown if a program could not be started. The message includes the program's name and the reason. */
 public final class SpawnException extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -55,29 +55,29 @@ public final class SpawnException extends Exception {
         return new SpawnException(NOT_STARTED, program + ": could not be started: " + reason);
     }
 
-    /** A system call has failed with {@code result}, a negated error number. */
+    /** Creates the exception for a failed system call. {@code result} is the negated {@code errno}. */
     static SpawnException failed(Bytes program, int result, String reason) {
         Kind kind = Libc.isShortage(result) ? Kind.SHORTAGE : Kind.BAD_COMMAND;
         return new SpawnException(NOT_STARTED, program + ": could not be started: " + reason, kind);
     }
 
-    /** The system has no room for another process at the moment. */
+    /** Creates the exception for a temporary shortage of processes or memory. */
     static SpawnException temporary(Bytes program, String reason) {
         String message = program + ": could not be started: " + reason + "; lower -j, or raise ulimit -u";
         return new SpawnException(NOT_STARTED, message, Kind.TEMPORARY_SHORTAGE);
     }
 
-    /** Another machine could not start the program, for the reason that {@code message} tells. */
+    /** Creates the exception for a program that a cluster member could not start. */
     public static SpawnException elsewhere(int exitStatus, String message) {
         return new SpawnException(exitStatus, message);
     }
 
-    /** Another machine lacked the resources to start the program. */
+    /** Creates the exception for a cluster member that lacked the resources to start the program. */
     public static SpawnException shortageElsewhere(String message) {
         return new SpawnException(NOT_STARTED, message, Kind.SHORTAGE);
     }
 
-    /** Returns whether the machine lacked a resource, such as processes or file descriptors, so that the command is not at fault. */
+    /** Returns whether the cause was a lack of resources, such as processes or file descriptors, rather than the command itself. */
     public boolean isShortage() {
         return kind != Kind.BAD_COMMAND;
     }
@@ -86,7 +86,7 @@ public final class SpawnException extends Exception {
         return exitStatus == NOT_FOUND;
     }
 
-    /** Returns whether the start may succeed after other processes have ended. */
+    /** Returns whether a retry may succeed after other processes have exited. */
     boolean isTemporary() {
         return kind == Kind.TEMPORARY_SHORTAGE;
     }

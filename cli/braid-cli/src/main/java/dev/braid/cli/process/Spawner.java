@@ -16,13 +16,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Starts processes with {@code posix_spawn}, which does not copy this process like {@code fork}. The new process leads its own session and
- * process group, blocks no signals, and inherits the descriptors that the user opened for it, for example with {@code <(…)} in a shell.
- * Safe for use by many threads.
+ * Starts processes with {@code posix_spawn}, which, unlike {@code fork}, does not copy this process. The new process leads its own session
+ * and process group, blocks no signals, and inherits the descriptors that the user opened for it, for example with {@code <(…)} in a shell.
+ * Thread-safe.
  *
- * <p>{@code ProcessBuilder} would be portable, whereas this class and the {@code epoll_wait} in {@link Poller} tie the command to Linux.
- * But it launches a helper program and keeps a thread waiting for every process, which takes twice as long as {@code xargs}. It also cannot
- * pass the exact bytes of a file name, or give the child its own session, which is how grandchildren get killed too.
+ * <p>This class and the {@code epoll_wait} in {@link Poller} tie the command to Linux. {@code ProcessBuilder} would be portable, but it
+ * launches a helper program and blocks a thread for every process, which takes twice as long as {@code xargs}. It also cannot pass the
+ * exact bytes of a file name, or give the child its own session, which is needed to kill grandchildren.
  *
  * <p>A child in its own session has no controlling terminal. A password prompt therefore fails instead of stopping in the background, and
  * Ctrl-Z has to be forwarded as {@code SIGSTOP}.
@@ -38,10 +38,10 @@ final class Spawner {
     private static final int O_WRONLY = 1;
     private static final Bytes SHELL = Bytes.of("/bin/sh");
 
-    /** Closes the file descriptors from a number on. The GNU C library has it since 2.34. */
+    /** Closes all file descriptors at or above a given number. Available since glibc 2.34. */
     private static final String CLOSE_FROM = "posix_spawn_file_actions_addclosefrom_np";
 
-    /** Changes the working directory. The GNU C library has it since 2.29. */
+    /** Changes the working directory. Available since glibc 2.29. */
     private static final String CHANGE_FOLDER = "posix_spawn_file_actions_addchdir_np";
 
     private static final int FIRST_NOT_STANDARD = 3;
@@ -52,8 +52,8 @@ final class Spawner {
     private final MemorySegment devNull = NativeStrings.of(arena, Bytes.of("/dev/null"));
 
     /**
-     * File actions of processes without input, by the descriptors of the pipe ends for their outputs, which recur; their number is limited.
-     * The C library only reads them.
+     * A bounded cache of file actions for processes without input. The key is the pair of output descriptors, whose numbers are frequently
+     * reused. Threads can share the actions, because the C library only reads them.
      */
     private final Map<Long, MemorySegment> cachedActions = new ConcurrentHashMap<>();
 
@@ -73,7 +73,7 @@ final class Spawner {
         return arena.allocate(Workspace.STRUCTURE, 16);
     }
 
-    /** Starts a program and returns its process id. */
+    /** Starts a program and returns its PID. */
     int spawn(Workspace workspace, Program program, StandardStreams streams) throws SpawnException {
         Libc libc = workspace.libc();
         Optional<Bytes> folder = program.spec().folder();
@@ -98,9 +98,7 @@ final class Spawner {
         return spawnOnce(workspace, program, actions);
     }
 
-    /**
-     * Starts a program without output, with these descriptors as its standard input and its descriptors 3 and 4. Returns its process id.
-     */
+    /** Starts a helper program with the given files as its descriptors 0, 3 and 4, and discards its output. Returns its PID. */
     int spawnHelper(Workspace workspace, Program program, int in, int third, int fourth) throws SpawnException {
         Libc libc = workspace.libc();
         MemorySegment actions = workspace.actions();
@@ -151,7 +149,7 @@ final class Spawner {
         List<Bytes> command = program.spec().command();
         int result = trySpawn(workspace, file, actions, command, environment);
         if (result == -Libc.ENOEXEC) {
-            // A script without #!: shells run it themselves.
+            // Assume that the file is a script without a #! line, and run it with sh, as a shell would.
             List<Bytes> script = new ArrayList<>(List.of(SHELL, file));
             script.addAll(command.subList(1, command.size()));
             result = trySpawn(workspace, SHELL, actions, script, environment);
@@ -163,7 +161,7 @@ final class Spawner {
     }
 
     private int trySpawn(Workspace workspace, Bytes file, MemorySegment actions, List<Bytes> command, long environment) {
-        // The file name comes first; the pointers to the arguments begin with the second.
+        // The first pointer is the file name, and the remaining pointers form argv.
         MemorySegment pointers = workspace.strings(PackedList.concat(List.of(List.of(file), command)));
         return workspace.libc()
                 .spawn(workspace.ints(), pointers.get(JAVA_LONG, 0), actions, attributes, pointers.address() + Long.BYTES, environment);

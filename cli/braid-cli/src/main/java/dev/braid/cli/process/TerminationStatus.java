@@ -3,10 +3,10 @@ package dev.braid.cli.process;
 import dev.braid.cli.os.Signal;
 
 /**
- * How a process ended: with an exit status or by a signal.
+ * Describes how a process terminated: it either exited with a status or was killed by a signal.
  *
- * @param exitStatus 0 if a signal ended the process
- * @param signal 0 if the process ended by itself
+ * @param exitStatus the exit status, or 0 if the process was killed by a signal
+ * @param signal the signal number, or 0 if the process exited normally
  */
 public record TerminationStatus(int exitStatus, int signal) {
 

@@ -3,14 +3,14 @@ package dev.braid.cli.process;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Wakes the thread that created it and records the wake-up. {@link LockSupport#unpark} alone would not do: its permit may be used up when
- * the thread parks elsewhere, as while it waits for a slow reader of the output.
+ * Wakes the thread that created it, and records the wakeup in a flag. {@link LockSupport#unpark} alone is not enough, because the thread
+ * may consume the permit by parking elsewhere, for example while it waits for a slow reader.
  */
 final class Waker implements Runnable {
 
     private final Thread thread = Thread.currentThread();
 
-    /** Set by any thread that wakes; cleared by the woken thread before it looks for work. */
+    /** Set by the waking thread, and cleared by the woken thread before it looks for work. */
     private volatile boolean isWoken;
 
     @Override
@@ -19,7 +19,7 @@ final class Waker implements Runnable {
         LockSupport.unpark(thread);
     }
 
-    /** Waits until it is woken, unless it was woken since the last call. May return early, after {@code nanos} or spuriously. */
+    /** Waits up to {@code nanos} for a wakeup, unless one has arrived since the last call. May return spuriously. */
     void await(long nanos) {
         if (!isWoken) {
             LockSupport.parkNanos(this, nanos);

@@ -52,7 +52,7 @@ final class Watchdog implements AutoCloseable {
         }
     }
 
-    /** Puts the script into a memory file: a shell would read a pipe byte by byte. */
+    /** Writes the script to an in-memory file rather than a pipe, which a shell would read one byte at a time. */
     private static int script(Libc libc) {
         try (Arena arena = Arena.ofConfined()) {
             int file = libc.memoryFile(NativeStrings.of(arena, Bytes.of("watchdog")));
@@ -76,12 +76,12 @@ final class Watchdog implements AutoCloseable {
         }
     }
 
-    /** Kills the shell. Must be called after all children have ended. */
+    /** Kills the watchdog. Must be called only after all children have exited. */
     @Override
     public void close() {
         try (Arena arena = Arena.ofConfined()) {
             Libc libc = new Libc(arena);
-            // If it has ended already, it may have been reaped with the orphans and its id may be reused.
+            // Check that the watchdog is still running. Otherwise, it may have been reaped as an orphan, and its PID may have been reused.
             if (pid != NONE && libc.waitpid(pid, arena.allocate(Integer.BYTES), Libc.WNOHANG) == 0) {
                 libc.kill(pid, Signal.KILL);
                 libc.waitpid(pid, arena.allocate(Integer.BYTES), 0);

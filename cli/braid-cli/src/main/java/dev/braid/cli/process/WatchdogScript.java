@@ -1,27 +1,28 @@
 package dev.braid.cli.process;
 
 /**
- * The script of the {@link Watchdog}, for any POSIX shell. Arguments: {@code watchdog-of PID GRACE}, with the process id of braid and the
- * grace period in hundredths of a second. Descriptor 3 is the {@link SessionTable}. Standard input is a pipe whose only writer is braid, so
- * it ends when braid has ended for whatever reason.
+ * The POSIX shell script that the {@link Watchdog} runs. Its arguments are {@code watchdog-of PID GRACE}, where PID identifies braid and
+ * GRACE is the grace period in hundredths of a second. Descriptor 3 is the {@link SessionTable}. Standard input is a pipe whose only writer
+ * is braid, so it reaches EOF when braid exits for any reason.
  *
- * <p>The script ends all processes of a child's session, also those in other process groups, which a shell creates with {@code set -m}.
- * Processes started with {@code setsid} are in another session and survive.
+ * <p>The script terminates all processes in a child's session, including the separate process groups that a shell creates under
+ * {@code set -m}. Processes started with {@code setsid} are in another session and survive.
  *
- * <p>The command line does not contain "braid", so that {@code pkill -9 -f braid} spares the watchdog. The script is a string and not a
- * resource, because reading it from the jar would take longer than all other work for the watchdog.
+ * <p>The command line does not contain "braid", so that {@code pkill -9 -f braid} spares the watchdog. The script is a string rather than a
+ * resource, because reading it from the JAR would take longer than the rest of the watchdog's setup.
  */
 final class WatchdogScript {
 
     static final String TEXT =
             """
-            # Sets now, in hundredths of a second.
+            # Sets $now to the uptime in hundredths of a second.
             read_clock() {
               read -r now _ <uptime
               now=${now%.*}${now#*.}
             }
 
-            # Sets parent, group and session of process $1. Fails if the process has ended. Its name may contain any characters, even newlines.
+            # Sets $parent, $group and $session for process $1, or fails if the process is gone. The process name in the stat file can
+            # contain any character, even a newline.
             read_process() {
               stat=
               while IFS= read -r line; do stat=$stat$line; done <"$1/stat" || return
@@ -30,8 +31,8 @@ final class WatchdogScript {
               [ "$session" ]
             }
 
-            # Reads the session table. Sets found to the sessions of running children, starting and reaped to grep patterns for the variables of
-            # the other children, and reaped_sessions to the sessions of reaped children.
+            # Reads the session table. $found receives the sessions of running children, and $reaped_sessions the sessions of reaped
+            # children. $starting and $reaped receive grep patterns for the BRAID_CHILD values of starting and reaped children.
             read_table() {
               found=none starting='' reaped='' reaped_sessions=none
               while read -r serial number; do
@@ -61,9 +62,9 @@ final class WatchdogScript {
               [ $# -eq 0 ] || grep -lsF "$@" [0-9]*/environ
             }
 
-            # Adds sessions to found that only the environment of their processes reveals. For a child that was starting, only its own session
-            # counts, not one that it has already created with setsid: the child now has the same parent as this process, because both were
-            # children of braid.
+            # Adds the sessions that can only be identified by BRAID_CHILD to $found. If a child was still starting, add only its own
+            # session, not sessions that it has created with setsid. The child is recognized by having the same parent as this shell,
+            # because both were reparented when braid died.
             add_marked() {
               read_process $$
               reaper=$parent
@@ -76,7 +77,7 @@ final class WatchdogScript {
               done
             }
 
-            # Sends TERM to a group, once, and CONT in case it is suspended.
+            # Sends TERM to a process group at most once, followed by CONT in case the group is suspended.
             terminate() {
               if ! is_in "$1" "$asked"; then
                 asked="$asked|$1"
@@ -85,8 +86,8 @@ final class WatchdogScript {
               fi
             }
 
-            # Signals all live processes of the sessions, and sets found to the sessions that still have processes. Signals whole groups, the
-            # leader's first: otherwise a shell would continue with its next command when the current one ends.
+            # Signals all live processes in $sessions, and sets $found to the sessions that are not yet empty. The session leader's group is
+            # signaled first, because otherwise a shell would start its next command when the current one is killed.
             end_sessions() {
               found=none
               for file in $(grep -lsE "[)] [^XZ] [0-9]+ [0-9]+ ($sessions)( -?[0-9]+){20,}"'$' [0-9]*/stat); do
@@ -112,10 +113,10 @@ final class WatchdogScript {
               read_table
               read_clock
               deadline=$((now + grace)) until_started=$now asked=none
-              # A child that is starting can be recognised only after it has executed its program.
+              # A child that is starting can be recognized only after it has called exec.
               [ -z "$starting$reaped" ] || until_started=$((now + 300))
-              # A session without processes is dropped, because its id may be reused, but only after two empty scans: a single scan may miss a
-              # process that starts another one and ends.
+              # Empty sessions are dropped, because their IDs may be reused. That requires two empty scans in a row, because a single scan
+              # can miss a process that forks and then exits.
               previous=none
               while [ "$previous $found" != 'none none' ] || [ "$now" -lt "$until_started" ]; do
                 sessions="$previous|$found"
@@ -124,7 +125,7 @@ final class WatchdogScript {
                 [ "$now" -ge "$until_started" ] || add_marked
                 sleep 0.1 || sleep 1
                 read_clock
-                # Processes that cannot be killed are in an uninterruptible system call.
+                # Eventually give up on processes that survive KILL, because they are stuck in an uninterruptible system call.
                 [ "$now" -lt $((deadline + 300)) ] || break
               done
             }

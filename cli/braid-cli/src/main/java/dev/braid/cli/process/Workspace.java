@@ -10,10 +10,10 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 
-/** Native memory for system calls, used by one thread at a time and then reused, because allocating it costs more than a call. */
+/** Native scratch memory for system calls. Instances are pooled, because allocation costs more than a call. Not thread-safe. */
 final class Workspace {
 
-    /** Larger than the structures of any C library for attributes, file actions and signal sets. */
+    /** A size in bytes that is large enough for spawn attributes, file actions or a signal set in any C library. */
     static final int STRUCTURE = 512;
 
     private static final int STRINGS = 4096;
@@ -29,7 +29,7 @@ final class Workspace {
         return libc;
     }
 
-    /** Receives the integer results of calls. */
+    /** Returns the buffer for integer output parameters. */
     MemorySegment ints() {
         return ints;
     }
@@ -42,22 +42,22 @@ final class Workspace {
         return ints.get(JAVA_INT, 4);
     }
 
-    /** Room for one {@code struct epoll_event}. */
+    /** Returns a buffer for one {@code struct epoll_event}. */
     MemorySegment event() {
         return event;
     }
 
-    /** Room for one {@code siginfo_t}. */
+    /** Returns a buffer for one {@code siginfo_t}. */
     MemorySegment info() {
         return info;
     }
 
-    /** Room for one {@code posix_spawn_file_actions_t}. */
+    /** Returns a buffer for one {@code posix_spawn_file_actions_t}. */
     MemorySegment actions() {
         return actions;
     }
 
-    /** Stores strings in the form of C: pointers to each string, a null pointer, then the strings. Valid until the next call. */
+    /** Converts strings to a null-terminated array of C strings, like {@code argv}. The result is valid until the next call. */
     MemorySegment strings(PackedList values) {
         long[] pointers = new long[values.size() + 1];
         byte[] text = Arrays.copyOf(values.joined().toArray(), values.end(values.size() - 1) + 1);

@@ -1,6 +1,6 @@
 /**
- * Child processes on Linux: each is started in its own session, waited for without blocking a platform thread, and ended with all its
- * descendants.
+ * Manages child processes on Linux. Each child is started in its own session, awaited without blocking a platform thread, and terminated
+ * together with its descendants.
  */
 @NullMarked
 package dev.braid.cli.process;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A command whose words are classified according to the {@link ProgramTable}. It describes the program behind any wrappers. */
+/** A command whose words are classified by the {@link ProgramTable}. Wrappers such as {@code sudo} are skipped to find the program. */
 public final class ProgramCall {
 
     private final List<String> words;
@@ -36,7 +36,7 @@ public final class ProgramCall {
         return words;
     }
 
-    /** Returns the words that have a role. */
+    /** Returns the words that have the given role. */
     public List<String> words(Role role) {
         return IntStream.range(0, words.size()).filter(i -> roles[i] == role).mapToObj(words::get).toList();
     }
@@ -54,7 +54,7 @@ public final class ProgramCall {
         return profiles.getLast();
     }
 
-    /** Returns whether the program or one of its wrappers has a trait. */
+    /** Returns whether the program or one of its wrappers has the given trait. */
     public boolean has(Trait trait) {
         return profiles.stream().anyMatch(profile -> profile.has(trait));
     }
@@ -64,10 +64,11 @@ public final class ProgramCall {
         return profile().has(Trait.OVERWRITES) || options.stream().anyMatch(profile()::isOverwriteOption);
     }
 
-    /** Returns the file that an option tells the program to replace, unless the program also reads it. */
+    /** Returns the output file given by an option such as {@code sort -o}, unless that file is also an input. */
     public Optional<String> replacedFile() {
         String bundle = words.stream().skip(programIndex + 1L).limit(1).filter(word -> word.matches("\\w+")).findAny().orElse("");
-        if (has(Trait.ARCHIVER) && bundle.contains("f")) { // the values follow in the order of their letters, as in jar cmf MANIFEST FILE
+        // The values of bundled options follow in the order of the option letters, as in jar cmf MANIFEST FILE.
+        if (has(Trait.ARCHIVER) && bundle.contains("f")) {
             long earlier = bundle.chars().takeWhile(c -> c != 'f').filter(c -> profile().valueRole("-" + (char) c).isPresent()).count();
             return words.stream().skip(programIndex + 2 + earlier).findFirst().filter(_ -> bundle.contains("c"));
         }
@@ -84,7 +85,7 @@ public final class ProgramCall {
         return profile().has(Trait.CODE_FROM_STDIN) && !hasScriptFile && words(Role.CODE).isEmpty();
     }
 
-    /** Returns this call, and those that may be hidden in the arguments of a wrapper, as in {@code docker exec db sh -c …}. */
+    /** Returns this call and any calls that may be nested in a wrapper's arguments, as in {@code docker exec db sh -c …}. */
     public Stream<ProgramCall> possibleCalls() {
         Stream<ProgramCall> hidden = IntStream.range(programIndex + 1, has(Trait.WRAPPER) ? words.size() : 0)
                 .filter(i -> roles[i] == Role.UNKNOWN && !ShellBuiltins.contains(words.get(i)))
@@ -132,7 +133,8 @@ public final class ProgramCall {
             options.add(name);
         } else {
             end = 1;
-            do { // the rest of the word after sed's -i is a suffix
+            // Stop at an overwrite option too, because the text after sed's -i is a backup suffix rather than more options.
+            do {
                 name = "-" + word.charAt(end++);
                 options.add(name);
             } while (end < word.length() && profile().valueRole(name).isEmpty() && !profile().isOverwriteOption(name));
@@ -155,7 +157,7 @@ public final class ProgramCall {
                 && (options.contains("-q") || (profile().has(Trait.OPTIONAL_SHELL) && firstWord.matches("[\\w./+-]+")));
     }
 
-    /** Must follow the scan, because an option that changes the meaning of the operands may come after them. */
+    /** Assigns roles to the operands. Must run after the scan, because a later option can change the meaning of earlier operands. */
     private void assignOperands() {
         if (operands.isEmpty()) {
             return;

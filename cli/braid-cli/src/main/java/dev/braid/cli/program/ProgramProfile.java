@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A row of the {@link ProgramTable}. Options are regular expressions for their names. Only the table calls the methods that modify it. */
+/** A row of the {@link ProgramTable}. Option names are given as regular expressions. Only the table may modify a profile. */
 public final class ProgramProfile {
 
     private final Set<Trait> traits;
@@ -39,7 +39,7 @@ public final class ProgramProfile {
         return this;
     }
 
-    /** Sets the options with which the program deletes or overwrites its file operands. */
+    /** Sets the options that make the program delete or overwrite its file operands. */
     ProgramProfile overwritesWith(String names) {
         overwriteOptions = names;
         return this;
@@ -56,7 +56,7 @@ public final class ProgramProfile {
         return this;
     }
 
-    /** Returns advice on how to pass the input to this program without making it code. */
+    /** Returns advice on how to pass the input to this program as data rather than code. */
     public String safeForm() {
         return safeForm;
     }
@@ -73,7 +73,7 @@ public final class ProgramProfile {
         return !traits.isEmpty() || !valueOptions.isEmpty();
     }
 
-    /** Returns the role of an option's value; empty if it takes none. */
+    /** Returns the role of an option's value, or empty if the option takes no value. */
     Optional<Role> valueRole(String option) {
         return valueOptions.entrySet().stream().filter(entry -> matches(option, entry.getValue())).map(Map.Entry::getKey).findFirst();
     }

@@ -31,8 +31,9 @@ import static dev.braid.cli.program.Trait.WRAPPER;
 import java.util.stream.Stream;
 
 /**
- * Everything that the checks of a command know about particular programs. A missing program only costs a warning or a refusal, but a
- * missing option makes its value look like a file. So rows that overwrite files must list every option whose value can be free text.
+ * Describes well-known programs for the command's safety checks. If a program is missing from the table, the only effect is a missed
+ * warning or error. If an option is missing, however, its value is mistaken for a file. The row for a program that overwrites files must
+ * therefore list every option whose value can be free text.
  */
 public final class ProgramTable {
 
@@ -78,7 +79,8 @@ public final class ProgramTable {
             case "xargs" -> wrapper("-[aEILnPs]|--(arg-file|max-args|max-procs)", WRAPPER, OWN_PLACEHOLDERS).options(TEXT, "-d");
             case "chroot", "chrt", "taskset", "timeout" -> wrapper("-[ks]|--(kill-after|signal)", WRAPPER).operands(VALUE, PROGRAM);
             case "flock" -> wrapper("-[Ew]|--(timeout|wait)", WRAPPER).options(CODE, "-c|--command").operands(VALUE, PROGRAM);
-            case "git" -> wrapper("-[Cc]|--(git-dir|work-tree)", OWN_GLOBS); // its rm, mv and grep resemble those programs
+            // Git counts as a wrapper, because git rm, git mv and git grep resemble the standalone programs.
+            case "git" -> wrapper("-[Cc]|--(git-dir|work-tree)", OWN_GLOBS);
             case "docker", "kubectl", "podman" -> row(WRAPPER);
             case "find" -> row(WRAPPER, USES_REGEX).options(TEXT, "-i?(l?name|path|regex|wholename)|-printf").keywords("-(exec|ok)(dir)?");
 
@@ -128,7 +130,7 @@ public final class ProgramTable {
         };
     }
 
-    /** Returns the rows for all words in a text, which may be a script. */
+    /** Looks up every word of {@code text}, which may be a script, as a program name. */
     public static Stream<ProgramProfile> mentionedIn(String text) {
         return Stream.of(text.split("[^\\w.-]+", -1)).map(ProgramTable::lookUp);
     }

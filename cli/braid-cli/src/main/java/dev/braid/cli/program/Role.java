@@ -1,6 +1,6 @@
 package dev.braid.cli.program;
 
-/** What a word of a command means to the program that receives it. */
+/** The meaning of a command-line word to the program that receives it. */
 public enum Role {
     /** The name of a program, including one that a wrapper runs. */
     PROGRAM,

@@ -8,7 +8,7 @@ public enum Trait {
     ARCHIVER,
     /** Has another command somewhere among its arguments. */
     WRAPPER,
-    /** Does nothing useful until another word follows, which it runs. */
+    /** Runs the next word as a command, and does nothing useful without it. An example is {@code nohup}. */
     PREFIX,
     /** Runs a command for the inputs after {@code :::}. */
     JOB_RUNNER,
@@ -21,11 +21,11 @@ public enum Trait {
     NON_POSIX_SHELL,
     /** Stops parsing options at its first operand. */
     INTERPRETER,
-    /** Reads code from standard input unless it gets a script. */
+    /** Reads code from standard input unless it is given a script. */
     CODE_FROM_STDIN,
     /** Joins several arguments into one piece of code. */
     JOINS_CODE,
-    /** Takes the names of shell variables. */
+    /** Takes the names of shell variables as arguments. */
     SETS_VARIABLES,
     /** Prints its arguments, whole or in part. */
     PRINTS_ARGUMENTS,

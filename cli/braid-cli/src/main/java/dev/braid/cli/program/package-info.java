@@ -1,4 +1,4 @@
-/** What Braid knows about common programs: which arguments are files, patterns or code, and which files get overwritten. */
+/** Describes common programs: which of their arguments are files, patterns or code, and which files they overwrite. */
 @NullMarked
 package dev.braid.cli.program;
 

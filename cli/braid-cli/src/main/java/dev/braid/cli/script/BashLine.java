@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a line from a file of commands needs bash. Other lines stay in {@code sh}, because bash would change them: it expands
- * the braces in <code>grep -E a{1,2}</code>, and its {@code echo} ignores escape sequences.
+ * Decides whether an input line that is run as a command needs bash. All other lines run in {@code sh}, because bash would change their
+ * meaning: it expands the braces in <code>grep -E a{1,2}</code>, and its {@code echo} ignores escape sequences.
  */
 public final class BashLine {
 
@@ -33,9 +33,10 @@ public final class BashLine {
     private BashLine() {}
 
     /**
-     * Returns the script to pass to bash; empty if the line should run in {@code sh}. Quantifiers and curl's braces are escaped in it.
+     * Returns the script to pass to bash, or empty if the line should run in {@code sh}. Braces in regex quantifiers and curl URLs are
+     * escaped, so that bash does not expand them.
      *
-     * @param line has one character per byte
+     * @param line the input line, with one character per byte
      * @param functions the names of the exported functions
      */
     public static Optional<String> scriptFor(String line, Set<String> functions) {
@@ -55,7 +56,7 @@ public final class BashLine {
             return BashSyntax.findIn(line).map(_ -> line);
         }
         findings.commands.stream()
-                .filter(command -> !command.name().equals("[[")) // which expands no braces
+                .filter(command -> !command.name().equals("[[")) // bash does not expand braces inside [[ ]]
                 .flatMap(command -> command.toProgramCall().possibleCalls())
                 .forEach(call -> classify(call, index -> findings.quoting.get(index) == Quoting.BARE));
         expanded.removeAll(literal);
@@ -74,7 +75,10 @@ public final class BashLine {
         return String.valueOf(Markers.of(braceLists.size() - 1));
     }
 
-    /** Braces that look like neither a pattern nor a file name are left to whichever shell the rest of the line needs. */
+    /**
+     * Classifies brace lists as literal (in patterns and URLs) or expanded (in file names). Ambiguous lists stay unclassified, so that the
+     * rest of the line determines the shell.
+     */
     private void classify(ProgramCall call, IntPredicate isUnquoted) {
         for (int i = 1; i < call.words().size(); i++) {
             String word = call.words().get(i);

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
-/** Splits a script into simple commands. Follows as much of bash's grammar as that takes, and leaves syntax errors to the shell. */
+/** Splits a script into simple commands. Implements only the necessary parts of bash's grammar, and leaves syntax errors to the shell. */
 final class CommandScanner {
 
     private static final Pattern BLANKS = Pattern.compile("(?:[ \\t]++|\\\\\\n)*+");
@@ -14,7 +14,7 @@ final class CommandScanner {
     private static final Pattern OPERATOR = Pattern.compile(";;&?|;&|&&|\\|[|&]?|[;&()\\n]");
     private static final Pattern TEST_OPERATOR = Pattern.compile("[;&|()\\n]|[<>](?!\\()");
 
-    /** Matches a reserved word that a command follows. */
+    /** Matches a reserved word that is followed by a command. */
     private static final Pattern OPENING_WORD = Pattern.compile(
             "(?:if|then|elif|else|while|until|do|coproc(?: +\\w+ +\\{)?|time(?: +-p)?"
                     + "|function\\s+[^\\s(]+|for\\s+\\w+\\s+do|[{!])(?=[\\s(;]|$)");
@@ -22,16 +22,16 @@ final class CommandScanner {
     private static final Pattern CLOSING_WORD = Pattern.compile("(?:fi|done|esac|})(?=[\\s;&|<>)]|$)");
     private static final Pattern ASSIGNMENT = Pattern.compile("(?s)[A-Za-z_]\\w*(?:\\[.*])?\\+?=.*");
 
-    /** Matches a word that may expand to no word at all. */
+    /** Matches a word that may expand to nothing, such as {@code $CMD}. */
     private static final Pattern VANISHING = Pattern.compile("(?s)(?:[$`]|\"\\$.*@)(?:[^/]*|.*[)}`\"])");
 
-    /** Matches syntax of which an unquoted value could become a part. */
+    /** Matches syntax that could absorb an adjacent unquoted value, such as a variable name or a tilde prefix. */
     private static final Pattern ABSORBING = Pattern.compile("\\$\\w*" + Markers.ANY + "|~(?!/)|(?<!\\$)\\{|[\\[\\\\]");
 
     /**
-     * The place for one more argument of the last command.
+     * The position at which an argument can be appended to the last command.
      *
-     * @param vanishingFrom where the command starts if all its words may expand to nothing, as {@code $CMD} may
+     * @param vanishingFrom the start of the command, present only if all its words may expand to nothing, like an unset {@code $CMD}
      */
     record ArgumentPosition(int offset, OptionalInt vanishingFrom) {}
 
@@ -49,7 +49,7 @@ final class CommandScanner {
         this.findings = findings;
     }
 
-    /** Scans to the end. Returns where an argument can be appended; empty unless the script ends with a simple command. */
+    /** Scans the whole script. If it ends with a simple command, returns the position at which an argument can be appended. */
     Optional<ArgumentPosition> scanScript() throws ScriptException {
         while (hasToken()) {
             scanToken();
@@ -185,7 +185,7 @@ final class CommandScanner {
         }
     }
 
-    /** Scans the rest of {@code [[…]]}, in which operators separate no commands. */
+    /** Scans the rest of {@code [[…]]}, where operators such as {@code &&} do not separate commands. */
     private void scanConditional() throws ScriptException {
         command.words().add("[[");
         for (String source = ""; !source.equals("]]") && hasToken(); ) {
@@ -201,7 +201,8 @@ final class CommandScanner {
     }
 
     private void notePlainWord(String source, String text) {
-        if (!ABSORBING.matcher(source).find() && !cursor.isAtAny("<>")) { // digits before these would be a file descriptor
+        // An unquoted number directly before < or > would be parsed as a file descriptor.
+        if (!ABSORBING.matcher(source).find() && !cursor.isAtAny("<>")) {
             Markers.indexesIn(text).forEach(findings.inPlainWords::add);
         }
     }

@@ -3,7 +3,7 @@ package dev.braid.cli.script;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A position in a script, and a copy of the text before it, which the scanners rewrite where a placeholder requires that. */
+/** Tracks a position in a script and copies the text consumed so far. Scanners rewrite the copy as needed for placeholders. */
 final class Cursor {
 
     private final String source;
@@ -18,7 +18,7 @@ final class Cursor {
         return position < source.length();
     }
 
-    /** Returns a character at or after the position; NUL, which no script contains, after the end. */
+    /** Returns the character at {@code offset} from the current position. Past the end, returns NUL, which cannot occur in a script. */
     char peek(int offset) {
         return position + offset < source.length() ? source.charAt(position + offset) : 0;
     }
@@ -44,7 +44,7 @@ final class Cursor {
         return since(start);
     }
 
-    /** Advances, and returns the copied text. */
+    /** Advances, appends the consumed text to the copy, and returns that text. */
     String take(int length) {
         String text = skip(length);
         copy.append(text);
@@ -71,7 +71,7 @@ final class Cursor {
         return copy;
     }
 
-    /** Returns an independent cursor at the same position, to look ahead. */
+    /** Returns an independent cursor at the same position, for lookahead. */
     Cursor fork() {
         var fork = new Cursor(source);
         fork.position = position;

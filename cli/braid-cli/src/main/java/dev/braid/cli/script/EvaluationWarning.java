@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
-/** Finds places where a command visibly hands its input to something that parses it as code. This is a heuristic, not a guarantee. */
+/** Detects commands that pass their input to something that evaluates it as code. This is a heuristic, not a guarantee. */
 final class EvaluationWarning {
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)");
@@ -17,10 +17,10 @@ final class EvaluationWarning {
 
     private final IntPredicate isInput;
 
-    /** The variables that were assigned input. */
+    /** The shell variables whose values are derived from the input. */
     private final Set<String> tainted = new HashSet<>();
 
-    /** @param isInput tests whether the placeholder with an index can have any text as its value */
+    /** @param isInput tests whether the placeholder at a given index can contain arbitrary text */
     EvaluationWarning(IntPredicate isInput) {
         this.isInput = isInput;
     }

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What the scanners have found in a script. Placeholders are identified by their index. */
+/** The results of scanning a script. Placeholders are identified by their index. */
 final class Findings {
 
-    /** Bounds the recursion, and the lookahead for {@code ((}, which doubles the work at each level. */
+    /** Limits the nesting depth. This bounds both the recursion and the lookahead for {@code ((}, whose cost doubles at each level. */
     private static final int MAX_DEPTH = 16;
 
     /** The text between the brackets after an array's name. */
@@ -20,7 +20,7 @@ final class Findings {
      * An argument or array element that contains a placeholder.
      *
      * @param code the word as it appears in the rewritten script
-     * @param text the word as {@link SimpleCommand} describes it
+     * @param text the word in the unquoted form that {@link SimpleCommand} uses
      */
     record Argument(String code, String text) {}
 
@@ -29,7 +29,7 @@ final class Findings {
     /** Placeholders that are a whole word of a command, and can therefore expand to any number of words. */
     final Set<Integer> wholeWords = new HashSet<>();
 
-    /** Placeholders whose surroundings give no meaning to letters and digits, so that a plain value can be displayed without quotes. */
+    /** Placeholders whose values cannot merge with the surrounding syntax, so that simple values can be displayed without quotes. */
     final Set<Integer> inPlainWords = new HashSet<>();
 
     /** Placeholders in a range such as <code>{1..9}</code>, which the shell expands before it expands variables. */
@@ -43,10 +43,10 @@ final class Findings {
     final List<String> arithmetic = new ArrayList<>();
     final List<Subscript> subscripts = new ArrayList<>();
 
-    /** Whether a quote or a bracket has no partner. */
+    /** Whether the script has an unmatched quote or bracket. */
     boolean isUnbalanced;
 
-    /** Whether a placeholder is in a here-document or a parameter expansion, where no quoting is safe in all shells. */
+    /** Whether a placeholder is in a here-document or a parameter expansion, where a literal value cannot be quoted portably. */
     boolean needsVariables;
 
     private int depth;

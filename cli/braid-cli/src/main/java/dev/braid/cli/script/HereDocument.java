@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * A here-document whose body starts after the next newline.
  *
  * @param word the delimiter as it was written
- * @param offset where the word is in the cursor's copy
+ * @param offset the position of the delimiter in the cursor's copy of the script
  * @param reader the command that reads the document
  */
 record HereDocument(String operator, String word, int offset, SimpleCommand reader) {
@@ -47,13 +47,13 @@ record HereDocument(String operator, String word, int offset, SimpleCommand read
         return delimiter().equals(operator.endsWith("-") ? content.replaceFirst("^\t+", "") : content);
     }
 
-    /** A quoted document expands no variables, so this removes the quotes from the delimiter, and escapes the body instead. */
+    /** Removes the quotes from the delimiter and escapes the body instead, because a quoted here-document does not expand variables. */
     private String unquote(String body, Cursor cursor) throws ScriptException {
         String delimiter = delimiter();
         if (!delimiter.matches("\\w[\\w.-]*")) {
             throw new ScriptException("a placeholder in a quoted here-document requires a delimiter of letters and digits; use <<'EOF'");
         }
-        // The padding keeps the offsets of further documents valid.
+        // Pad to the original length, so that the offsets of later here-documents stay valid.
         cursor.copy().replace(offset, offset + word.length(), delimiter + " ".repeat(word.length() - delimiter.length()));
         return body.replaceAll("[\\\\$`]", "\\\\$0");
     }

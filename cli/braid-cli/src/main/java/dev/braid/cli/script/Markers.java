@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** A script has one character per byte, which leaves the characters above 255 free to mark its placeholders. */
+/** Represents placeholders as characters above 255. These are otherwise unused, because scripts are stored as one character per byte. */
 public final class Markers {
 
     static final int MAX_COUNT = 0x1000;
@@ -32,7 +32,7 @@ public final class Markers {
         return text.chars().anyMatch(Markers::isMarker);
     }
 
-    /** Returns the indexes of the placeholders in a text. */
+    /** Returns the indexes of the placeholders that occur in {@code text}. */
     public static IntStream indexesIn(String text) {
         return text.chars().filter(Markers::isMarker).map(Markers::indexOf);
     }
@@ -44,7 +44,7 @@ public final class Markers {
         return replaced.toString();
     }
 
-    /** Joins texts with a marker between each two. */
+    /** Joins strings, inserting consecutively numbered markers between them. */
     public static String join(List<String> texts) {
         var marked = new StringBuilder(texts.getFirst());
         for (int i = 1; i < texts.size(); i++) {

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
-/** The programs that a command visibly calls, for checks that treat scripts and plain commands alike. Words may contain {@link Markers}. */
+/**
+ * Summarizes the program calls that appear in a command, so that checks can treat scripts and plain commands alike. Words may contain
+ * {@link Markers}.
+ */
 public final class Outline {
 
     /**
@@ -39,7 +42,7 @@ public final class Outline {
         try {
             new CommandScanner(new Cursor(script), findings).scanScript();
         } catch (ScriptException e) {
-            // ShellScript reports this where it matters.
+            // Keep the partial result. ShellScript reports the error if it matters.
         }
         return new Outline(findings.commands, findings.outputFiles);
     }
@@ -55,7 +58,7 @@ public final class Outline {
                 .flatMap(call -> call.words(Role.FILE).stream().map(word -> new Target(word, call.program())));
     }
 
-    /** Returns those operands and the targets of redirections, including the ones in the script of {@code sh -c}. */
+    /** Returns the overwritten operands and the targets of output redirections, including those in nested {@code sh -c} scripts. */
     public Stream<Target> overwrittenFiles() {
         Stream<Target> nested = callsWithFinalArguments()
                 .filter(call -> call.has(Trait.SHELL))
@@ -65,7 +68,7 @@ public final class Outline {
         return Stream.concat(overwrittenOperands(), Stream.concat(redirected, nested));
     }
 
-    /** Returns a warning if a program evaluates a marker whose index passes {@code isInput}. */
+    /** Returns a warning if a program evaluates input as code. {@code isInput} selects the markers that hold input, by index. */
     public Optional<String> evaluationWarning(IntPredicate isInput) {
         return new EvaluationWarning(isInput).find(commands, List.of());
     }

@@ -28,7 +28,7 @@ enum Quoting {
         return this == DOUBLE || this == UNSPLIT ? expansion : close + '"' + expansion + '"' + reopen;
     }
 
-    /** Returns shell code for a constant value. Not possible in the contexts that have no quotes. */
+    /** Returns shell code for a literal value. Must not be used in contexts that do not support quotes. */
     String literal(String value) {
         String escaped = value.replace("'", "'\\''");
         return this == SINGLE ? escaped : close + "'" + escaped + "'" + reopen;

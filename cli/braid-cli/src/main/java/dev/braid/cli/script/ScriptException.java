@@ -1,6 +1,6 @@
 package dev.braid.cli.script;
 
-/** Values cannot be passed to a script safely. The message gives the cause and the remedy. */
+/** Thrown if values cannot be passed to a script safely. The message gives the cause and the remedy. */
 public final class ScriptException extends Exception {
 
     private static final long serialVersionUID = 1;

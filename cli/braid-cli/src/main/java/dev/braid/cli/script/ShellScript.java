@@ -19,20 +19,20 @@ import java.util.stream.Stream;
 /**
  * A shell script with placeholders. Immutable.
  *
- * <p>Values never become part of the code that is run. They are arguments of the shell, a prologue moves them to read-only variables, and
- * each placeholder is replaced by a reference that suits its quoting. Positional parameters would not survive functions and {@code shift}.
- * Pasting quoted values would turn every mistake of the scanners into code injection, so that is done only for display. The one exception
- * is a validated number in a brace range.
+ * <p>Values never become part of the executed code. They are passed as shell arguments, and a prologue moves them to read-only variables,
+ * because positional parameters would not survive function calls and {@code shift}. Each placeholder is replaced by a variable reference
+ * that suits its quoting. Inlining quoted values would turn any scanner bug into code injection, so that is done only for display. The one
+ * exception is a validated number in a brace range.
  *
- * <p>Methods take the values as one list per placeholder. Several values become separate words where the placeholder is a whole word. In
- * other arguments they follow the {@link Expansion}, and elsewhere they are joined with spaces.
+ * <p>Methods take one list of values per placeholder. If the placeholder is a whole word, each value becomes a separate word. If it is part
+ * of an argument, the {@link Expansion} applies. Anywhere else, the values are joined with spaces.
  */
 public final class ShellScript {
 
     private static final String VARIABLE_PREFIX = "BRAID_VALUE_";
     private static final Pattern PLAIN_VALUE = Pattern.compile("[\\w+./-][\\w%+,./:@-]*");
 
-    /** Matches comments, history expansion, and parameters that differ in another shell. */
+    /** Matches syntax that may behave differently when pasted into another shell, such as comments, history expansion and {@code $$}. */
     private static final Pattern SHELL_DEPENDENT = Pattern.compile("[#!]|\\$\\{?[\\d$@*?-]|\\$\\{\\w+[^\\w}]|\\(\\s*\\)|\\(\\(|<<");
 
     private final Findings findings = new Findings();
@@ -51,7 +51,7 @@ public final class ShellScript {
         this.expansion = expansion;
     }
 
-    /** Parses a script that has a placeholder between each two of these texts, which have one character per byte. */
+    /** Parses a script, given as the fragments of text around its placeholders. The fragments have one character per byte. */
     public static ShellScript parse(List<String> texts, Dialect dialect, Expansion expansion) throws ScriptException {
         if (texts.size() > Markers.MAX_COUNT) {
             throw new ScriptException("the script has too many placeholders; assign them to variables, as in f={}");
@@ -59,7 +59,7 @@ public final class ShellScript {
         return new ShellScript(Markers.join(texts), dialect, expansion);
     }
 
-    /** Parses a script without placeholders, and adds one as the last argument of its last command. */
+    /** Parses a script that has no placeholders, and appends a placeholder as the last argument of its last command. */
     public static ShellScript parseAndAppend(String script, Dialect dialect) throws ScriptException {
         var findings = new Findings();
         Optional<CommandScanner.ArgumentPosition> position = new CommandScanner(new Cursor(script), findings).scanScript();
@@ -68,11 +68,12 @@ public final class ShellScript {
                 "the script does not end with a command that can take the input as an argument; put {} where the input belongs, "
                         + "or use -n0 to ignore it"));
         var before = new StringBuilder(script.substring(0, end.offset()));
-        end.vanishingFrom().ifPresent(start -> before.insert(start, "''")); // keeps the input from taking the place of an empty $CMD
+        // If the command is a variable that expands to nothing, the empty quotes prevent the input from being run in its place.
+        end.vanishingFrom().ifPresent(start -> before.insert(start, "''"));
         return parse(List.of(before + " ", script.substring(end.offset())), dialect, Expansion.JOINED);
     }
 
-    /** Returns why the script must not run with these values; empty if it may. */
+    /** Returns an error message if these values are unsafe for this script, or empty if they are safe. */
     public Optional<String> problem(List<List<Bytes>> values) {
         List<Findings.Argument> repeated = repeatedArguments(values);
         for (int i = 0; i < values.size(); i++) {
@@ -89,7 +90,7 @@ public final class ShellScript {
         return Optional.empty();
     }
 
-    /** Returns a warning if the script visibly evaluates a placeholder whose index passes {@code isInput}. */
+    /** Returns a warning if the script appears to evaluate input as code. {@code isInput} selects the placeholders to check, by index. */
     public Optional<String> warning(IntPredicate isInput) {
         return new EvaluationWarning(isInput.and(index -> !rules.requiresNumber(index))).find(findings.commands, rules.arithmetic());
     }
@@ -105,7 +106,7 @@ public final class ShellScript {
         return arguments;
     }
 
-    /** Returns an equivalent script with the values written into it, for people to read; empty if that cannot be done safely. */
+    /** Returns an equivalent script with the values inlined, for display. Returns empty if they cannot be inlined safely. */
     public Optional<Bytes> withLiterals(List<List<Bytes>> values) {
         boolean hasUnquotable = IntStream.range(0, values.size())
                 .anyMatch(index -> needsDigits(index) && !ValueRules.isNumber(Bytes.join(values.get(index)).latin1()));
@@ -118,7 +119,7 @@ public final class ShellScript {
         })));
     }
 
-    /** Returns whether the script neither depends on nor changes the shell that runs it, so that it can be pasted as it is. */
+    /** Returns whether the script can be pasted into a shell as is, because it neither depends on that shell nor changes its state. */
     public boolean isSelfContained() {
         return !SHELL_DEPENDENT.matcher(text).find()
                 && BashSyntax.findIn(text.replaceAll(Markers.ANY, "0")).isEmpty()
@@ -127,7 +128,10 @@ public final class ShellScript {
                         .noneMatch(name -> name.isEmpty() || ShellBuiltins.contains(name) || Markers.occurIn(name));
     }
 
-    /** The variables are exported for functions that the script itself exports. The prologue adds no line, to keep line numbers. */
+    /**
+     * Returns the code that moves the arguments to variables. They are exported so that functions exported by the script can use them. The
+     * prologue contains no newline, which preserves the script's line numbers.
+     */
     private static String prologue(List<String> variables) {
         if (variables.isEmpty()) {
             return "";
@@ -143,8 +147,8 @@ public final class ShellScript {
         var code = new StringBuilder();
         int from = 0;
         for (Findings.Argument word : repeatedArguments(values)) {
-            int start = text.indexOf(word.code(), from); // its markers make it unique
-            if (start >= 0) { // otherwise it is nested in the previous word
+            int start = text.indexOf(word.code(), from); // unambiguous, because each marker occurs only once
+            if (start >= 0) { // a word that is not found is nested in the previous word
                 code.append(render(text.substring(from, start), values, toCode)).append(repeat(word.code(), values, toCode));
                 from = start + word.code().length();
             }
@@ -167,7 +171,7 @@ public final class ShellScript {
         return Expansion.rows(values).map(row -> render(word, row, toCode)).collect(Collectors.joining(" "));
     }
 
-    /** Returns the words that appear once for each value, in the order of the script. */
+    /** Returns the words that are repeated for each value, in source order. */
     private List<Findings.Argument> repeatedArguments(List<List<Bytes>> values) {
         return findings.arguments.stream()
                 .filter(word -> expansion.repeats(word.text(), index -> values.get(index).size() > 1))

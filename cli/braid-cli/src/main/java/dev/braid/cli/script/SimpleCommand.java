@@ -9,21 +9,21 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A command in a script. Its words have lost their quotes and the contents of their command substitutions, so a marker in a word is a value
- * that reaches the command directly. A quoted dollar sign is dropped, because it expands nothing.
+ * A command in a script. Quotes and the contents of command substitutions are stripped from its words, so any remaining marker is a value
+ * that is passed directly to the command. Quoted dollar signs are also stripped, because they do not start an expansion.
  *
  * @param assignments the variable assignments before the name
  * @param words the name and the arguments
- * @param input text that is visibly sent to its standard input: here-documents, and the arguments of an {@code echo} that is piped into it
+ * @param input the text known to reach its standard input, from here-documents or from an {@code echo} that is piped into it
  */
 record SimpleCommand(List<String> assignments, List<String> words, List<String> input) {
 
     static final Set<String> DECLARATIONS = Set.of("declare", "export", "local", "readonly", "typeset");
 
-    /** Replaces the parenthesis of {@code a=(…)}, to tell that from {@code a="(…)"}. */
+    /** Replaces the opening parenthesis of the array assignment {@code a=(…)}, to distinguish it from the string {@code a="(…)"}. */
     static final char ELEMENTS = 0;
 
-    /** Stands for a command substitution that prints a placeholder, as <code>$(basename {})</code> does. */
+    /** Represents a command substitution whose output is derived from a placeholder, such as <code>$(basename {})</code>. */
     static final String DERIVED_VALUE = "\1";
 
     SimpleCommand() {
@@ -40,7 +40,7 @@ record SimpleCommand(List<String> assignments, List<String> words, List<String> 
         return name().substring(name().lastIndexOf('/') + 1);
     }
 
-    /** Returns the words that the command visibly copies to its standard output, whole or in part. */
+    /** Returns the arguments that the command is known to print, in whole or in part. */
     List<String> output() {
         boolean copies = ProgramTable.lookUp(name()).has(Trait.PRINTS_ARGUMENTS)
                 && words.stream().noneMatch(word -> word.contains("%q"));

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Restricts the values of placeholders that quoting cannot protect. Bash evaluates the operands of arithmetic, and the subscripts in
- * variable names, after it has expanded them, so it would run the command in a value such as {@code a[$(reboot)]}.
+ * Restricts the values of placeholders in positions where quoting is not enough. Bash evaluates arithmetic operands and array subscripts
+ * after expanding them, so it would run the command in a value such as {@code a[$(reboot)]}.
  */
 final class ValueRules {
 
@@ -24,7 +24,7 @@ final class ValueRules {
     private static final Pattern CONVERSION = Pattern.compile("%[-+ #'\\d.l]*[a-zA-Z]");
     private static final Set<String> BUILTIN_INTEGERS = Set.of("HISTCMD", "OPTIND", "RANDOM", "SECONDS", "SRANDOM");
 
-    /** From the strictest to the most lenient. */
+    /** The restrictions on a value, ordered from strictest to most lenient. */
     private enum Rule {
         NUMBER(" *[-+]?(?:\\d+|0[xX]\\p{XDigit}+) *", "is not a whole number, but the script uses it in arithmetic or a numeric test"),
         HEX_DIGITS("\\p{XDigit}+", "is not a hexadecimal number, but the script uses it as one"),
@@ -76,14 +76,14 @@ final class ValueRules {
         return rules.get(index) == Rule.NUMBER;
     }
 
-    /** Returns why a placeholder cannot have this value; empty if it can. */
+    /** Returns an error message if the value is not allowed for the placeholder at {@code index}. */
     Optional<String> violation(int index, Bytes value) {
         return Optional.ofNullable(rules.get(index))
                 .filter(rule -> !rule.allowed.matcher(value.latin1()).matches())
                 .map(rule -> describe(rule, value));
     }
 
-    /** Returns why a placeholder cannot expand to these separate words; empty if it can. */
+    /** Returns an error message if the placeholder at {@code index} cannot safely expand to these separate words. */
     Optional<String> violationAsWords(int index, List<Bytes> words) {
         return Optional.of(new Bytes("-v"))
                 .filter(option -> inTests.contains(index) && words.size() > 1 && words.contains(option))
@@ -108,7 +108,8 @@ final class ValueRules {
         List<String> arguments = command.arguments();
         switch (command.name()) {
             case "integer", "let" -> arithmetic.addAll(arguments);
-            case "exit", "return", "shift" -> arguments.forEach(word -> require(Rule.NUMBER, word)); // arithmetic in zsh and ksh
+            // Zsh and ksh evaluate the arguments of these builtins as arithmetic.
+            case "exit", "return", "shift" -> arguments.forEach(word -> require(Rule.NUMBER, word));
             case "repeat" -> arguments.stream().limit(1).forEach(arithmetic::add);
             case "ulimit" -> arguments.forEach(word -> require(Rule.NO_SUBSCRIPT, word));
             case "[[" -> arithmetic.addAll(addTest(arguments));
@@ -116,7 +117,8 @@ final class ValueRules {
             case "printf" -> addPrintf(arguments);
             case "getopts" -> arguments.stream().skip(1).limit(1).forEach(this::addName);
             case "read" -> IntStream.range(0, arguments.size())
-                    .filter(i -> i == 0 || !arguments.get(i - 1).matches("-[ers]*[dip]")) // a delimiter, a default or a prompt
+                    // Skip the values of -d, -i and -p, which are not variable names.
+                    .filter(i -> i == 0 || !arguments.get(i - 1).matches("-[ers]*[dip]"))
                     .forEach(i -> addName(arguments.get(i)));
             case "mapfile", "readarray", "unset", "wait" -> arguments.forEach(this::addName);
             case String name when SimpleCommand.DECLARATIONS.contains(name) -> addDeclaration(arguments);

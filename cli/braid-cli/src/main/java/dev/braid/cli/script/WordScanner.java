@@ -18,7 +18,7 @@ final class WordScanner {
     private final Cursor cursor;
     private final Findings findings;
 
-    /** The word so far, as {@link SimpleCommand} describes it. */
+    /** The word scanned so far, in the unquoted form that {@link SimpleCommand} uses. */
     private final StringBuilder text = new StringBuilder();
 
     WordScanner(Cursor cursor, Findings findings) {
@@ -26,7 +26,7 @@ final class WordScanner {
         this.findings = findings;
     }
 
-    /** Scans a word where an assignment is possible. The subscript in {@code a[i + 1]=x} may contain blanks only there. */
+    /** Scans a word that may be an assignment. Only such a word can have blanks in a subscript, as in {@code a[i + 1]=x}. */
     String scanLeadingWord() throws ScriptException {
         String array = cursor.take(ELEMENT_ASSIGNMENT);
         if (!array.isEmpty()) {
@@ -54,7 +54,10 @@ final class WordScanner {
         return text.toString();
     }
 
-    /** Scans {@code ((…))}. Returns false, without advancing, if there is none: {@code ((a); b)} starts two subshells. */
+    /**
+     * Scans an arithmetic expression {@code ((…))}. Returns false without advancing for anything else, including nested subshells such as
+     * {@code ((a); b)}.
+     */
     boolean scanDoubleParentheses() throws ScriptException {
         return cursor.isAt("((") && new WordScanner(cursor.fork(), findings.fork()).scanArithmetic() && scanArithmetic();
     }
@@ -206,7 +209,7 @@ final class WordScanner {
         appendOutput(earlier);
     }
 
-    /** Stands in for the output of the commands that a substitution has added. */
+    /** Appends a token that represents the output of the command substitution that was just scanned. */
     private void appendOutput(int earlierCommands) {
         boolean isDerived = findings.commands.size() > earlierCommands
                 && findings.commands.getLast().output().stream().anyMatch(Markers::occurIn);
@@ -248,7 +251,7 @@ final class WordScanner {
         findings.subscripts.add(new Findings.Subscript(array, scanGroup("[", "]", Quoting.UNSPLIT)));
     }
 
-    /** Scans past the bracket that closes the one before the position, and returns the text between them. */
+    /** Scans from just after an opening bracket through the matching closing bracket, and returns the text between them. */
     private String scanGroup(String open, String close, Quoting context) throws ScriptException {
         int start = text.length();
         findings.enter();
@@ -265,7 +268,7 @@ final class WordScanner {
         return group;
     }
 
-    /** Takes the delimiter if it comes next. The end of the script closes everything. */
+    /** Consumes the delimiter if it comes next. Also returns true at the end of the script, which is then marked as unbalanced. */
     private boolean isClosedBy(String delimiter) {
         findings.isUnbalanced |= !cursor.hasMore();
         return !cursor.hasMore() || cursor.takeIf(delimiter);

@@ -1,4 +1,4 @@
-/** Finds out where the placeholders of a shell script are, and passes values to them without turning these into code. */
+/** Locates the placeholders in a shell script, and substitutes values without letting the shell evaluate them as code. */
 @NullMarked
 package dev.braid.cli.script;
 

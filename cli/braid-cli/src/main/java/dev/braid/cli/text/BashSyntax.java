@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Finds syntax that bash has and smaller shells such as dash lack. Those often read it in another way, without an error. */
+/** Detects bash-specific syntax, which smaller shells such as dash often misinterpret without reporting an error. */
 public final class BashSyntax {
 
-    /** Stands for quoted characters. */
+    /** Replaces quoted characters, so that they are not mistaken for syntax. */
     private static final char QUOTED = '_';
 
     private static final Pattern SYNTAX = Pattern.compile(
@@ -16,23 +16,23 @@ public final class BashSyntax {
                     + "|(?:^|[;&|(!{\\n]|\\b(?:if|while|until|then|do|else|elif)) *\\[\\[(?=\\s)"
                     + "|(?<!\\$)\\{(?:-?\\d+\\.\\.-?\\d+|\\w\\.\\.\\w)(?:\\.\\.-?\\d+)?}");
 
-    /** Matches {@code {a,b}}, but not {@code {1,2}} of a regular expression, nor JSON. */
+    /** Matches a brace expansion such as {@code {a,b}}, but not JSON or a regex quantifier such as {@code {1,2}}. */
     private static final Pattern ALTERNATIVES = Pattern.compile("(?<!\\$)\\{(?!\\d*,\\d*})[^\\s{}:'\",]*,[^\\s{}:'\"]*}");
 
     private static final Pattern COMMENT = Pattern.compile("(?<![^\\s;&|(])#.*");
 
-    /** Text in which the same characters have another meaning: arithmetic, expansions and the lines of a here-document. */
+    /** Matches arithmetic, parameter expansions and here-documents, which are skipped because different syntax rules apply in them. */
     private static final Pattern OTHER = Pattern.compile("(?s)\\$\\(\\(.*?\\)\\)+|\\$\\{[^{}]*(?:\\{[^{}]*}?)?[^{}]*}|(?<!<)<<(?!<)[^\\n]*\\n.*");
 
-    /** An address, in which curl expands alternatives. */
+    /** Matches a URL, whose braces are meant to be expanded by curl rather than the shell. */
     private static final Pattern ADDRESS = Pattern.compile("\\w://\\S*");
 
     private BashSyntax() {}
 
     /**
-     * Returns the first unquoted piece of such syntax; empty if there is none.
+     * Returns the first unquoted bash-specific construct, or empty if there is none.
      *
-     * @param line has one character per byte
+     * @param line the command line, with one character per byte
      */
     public static Optional<String> findIn(String line) {
         var unquoted = new StringBuilder();

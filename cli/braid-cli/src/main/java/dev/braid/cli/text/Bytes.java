@@ -9,13 +9,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A string of bytes, such as a file name or an argument. Usually UTF-8, but all bytes are possible and preserved.
+ * A string of bytes, such as a file name or an argument. It is usually UTF-8, but arbitrary bytes are preserved.
  *
- * @param latin1 one char per byte: compact, and usable with the methods of {@link String}
+ * @param latin1 the bytes, stored as one char each, which is compact and allows the use of {@link String} methods
  */
 public record Bytes(String latin1) {
 
-    /** Returns a text encoded in UTF-8. */
+    /** Encodes a string as UTF-8. */
     public static Bytes of(String text) {
         return new Bytes(new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
     }
@@ -25,7 +25,7 @@ public record Bytes(String latin1) {
         return new Bytes(new String(bytes, from, to - from, StandardCharsets.ISO_8859_1));
     }
 
-    /** Returns the words with a space between each two. */
+    /** Joins the words with spaces. */
     public static Bytes join(List<Bytes> words) {
         return new Bytes(words.stream().map(Bytes::latin1).collect(Collectors.joining(" ")));
     }
@@ -45,7 +45,7 @@ public record Bytes(String latin1) {
         }
     }
 
-    /** Decodes the bytes as UTF-8, with U+FFFD for invalid ones. */
+    /** Decodes the bytes as UTF-8, replacing invalid sequences with U+FFFD. */
     public String text() {
         return new String(toArray(), StandardCharsets.UTF_8);
     }
@@ -55,7 +55,7 @@ public record Bytes(String latin1) {
         return isText() ? of(toString()) : new Bytes(escape(latin1, c -> c < ' ' || c == 0x7f));
     }
 
-    // Equal to the generated methods, but written out: linking those at run time would take a twentieth of the command's start.
+    // equals and hashCode are handwritten because linking the generated methods would take 5% of the command's startup time.
 
     @Override
     public boolean equals(@Nullable Object other) {

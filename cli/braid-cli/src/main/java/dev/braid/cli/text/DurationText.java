@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses and formats durations in the notation of shells: {@code 30}, {@code 1.5s}, {@code 500ms}, {@code 2m}, {@code 1h}. */
+/** Parses and formats durations. Accepts command-line notation such as {@code 30}, {@code 1.5s}, {@code 500ms} or {@code 2m}. */
 public final class DurationText {
 
     private static final Pattern SYNTAX = Pattern.compile("(\\d{1,12}(?:\\.\\d{1,9})?|\\.\\d{1,9})(ms|s|m|h|d|)");
@@ -18,7 +18,7 @@ public final class DurationText {
 
     private DurationText() {}
 
-    /** Parses a duration; empty if the text is invalid or means more than a hundred years. */
+    /** Parses a duration. Returns empty if the text is invalid or the duration exceeds 100 years. */
     public static Optional<Duration> parse(String text) {
         Matcher matcher = SYNTAX.matcher(text);
         if (!matcher.matches()) {
@@ -28,7 +28,7 @@ public final class DurationText {
         return nanos.compareTo(LONGEST) > 0 ? Optional.empty() : Optional.of(Duration.ofNanos(nanos.longValue()));
     }
 
-    /** Formats a duration with a precision that suits people: {@code 12 ms}, {@code 1.4 s}, {@code 3 min 20 s}, {@code 5 h 12 min}. */
+    /** Formats a duration in human-readable form, such as {@code 12 ms}, {@code 1.4 s}, {@code 3 min 20 s} or {@code 5 h 12 min}. */
     public static String format(Duration duration) {
         return DurationFormat.format(duration);
     }

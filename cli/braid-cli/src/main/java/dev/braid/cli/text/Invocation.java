@@ -5,10 +5,10 @@ import java.util.List;
 /** The arguments that {@code braid run} was started with. */
 public record Invocation(List<Bytes> arguments) {
 
-    /** A glob after {@code :::} can expand to megabytes. */
+    /** Limits the length of the command line, because a glob after {@code :::} can expand to megabytes. */
     private static final int MAX_LENGTH = 50_000;
 
-    /** Returns the command line, quoted for a shell. One that has to be truncated is a comment, so that pasting it runs nothing. */
+    /** Returns the command line, quoted for a shell. If it has to be truncated, it is commented out so that pasting it runs nothing. */
     public String commandLine() {
         var line = new StringBuilder("braid run");
         for (int i = 0; i < arguments.size(); i++) {

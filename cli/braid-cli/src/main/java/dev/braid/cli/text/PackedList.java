@@ -57,7 +57,7 @@ public final class PackedList extends AbstractList<Bytes> implements RandomAcces
         return ends[index];
     }
 
-    /** Returns the elements with a space between each two. */
+    /** Returns the elements joined with spaces. */
     public Bytes joined() {
         return new Bytes(joined);
     }

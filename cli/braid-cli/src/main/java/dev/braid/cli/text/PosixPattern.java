@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compiles regular expressions in the syntax of {@code grep} and Perl where Java's differs. */
+/** Compiles regular expressions written for {@code grep} or Perl, translating syntax that Java interprets differently. */
 public final class PosixPattern {
 
     private static final Map<String, String> CLASSES = Stream.of(
@@ -19,7 +19,8 @@ public final class PosixPattern {
     private PosixPattern() {}
 
     /**
-     * Supports classes like {@code [[:space:]]}, which Java reads as sets of letters, and {@code &&}, which Java reads as an intersection.
+     * Compiles an expression. Translates POSIX classes such as {@code [[:space:]]}, which Java would read as a set of letters, and escapes
+     * {@code &&}, which Java would read as an intersection.
      */
     public static Pattern compile(String expression) {
         return Pattern.compile(CLASS.matcher(expression)

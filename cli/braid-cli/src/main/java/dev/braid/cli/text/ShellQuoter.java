@@ -12,7 +12,7 @@ public final class ShellQuoter {
     private static final String PLAIN = "%+,-./:=@_^";
     private static final String OPERATORS = ";&|<>()";
 
-    /** Matches the name of a program that a shell would take for an assignment. */
+    /** Matches a program name that a shell would mistake for an assignment. */
     private static final Pattern LEADING_ASSIGNMENT = Pattern.compile("^\\w+\\+?=\\S*");
 
     private ShellQuoter() {}
@@ -38,7 +38,7 @@ public final class ShellQuoter {
         return "$'" + bytes.chars().mapToObj(ShellQuoter::escape).collect(Collectors.joining()) + "'";
     }
 
-    /** Returns the words of a command line without their quotes. Operators separate words like blanks; other shell syntax is not read. */
+    /** Splits a command line into words at blanks and operators, and removes the quotes. Other shell syntax is not interpreted. */
     public static List<Bytes> unquote(Bytes line) {
         List<Bytes> words = new ArrayList<>();
         var word = new StringBuilder();
@@ -55,10 +55,11 @@ public final class ShellQuoter {
         return words;
     }
 
-    /** Returns an empty pair of quotes that the shell removes if it is inserted after this part of a script. */
+    /** Returns the pair of quotes, {@code ''} or {@code ""}, that can be inserted after {@code code} without changing its meaning. */
     public static String emptyQuotesAfter(String code) {
         var scanned = new StringBuilder();
-        ShellScanner.scan(code + "x", (c, _) -> scanned.append(c)); // closes the open quote, if any
+        // If the code ends inside quotes, the scanner emits the missing closing quote last.
+        ShellScanner.scan(code + "x", (c, _) -> scanned.append(c));
         return scanned.toString().endsWith("'") ? "''" : "\"\"";
     }
 

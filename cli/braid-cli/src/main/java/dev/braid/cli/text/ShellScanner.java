@@ -3,14 +3,14 @@ package dev.braid.cli.text;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Tells the quotes of a command line from its quoted text and its other text, as bash does. */
+/** Classifies each character of a command line as a quote, quoted text or plain text, following bash's rules. */
 final class ShellScanner {
 
-    /** What a character is. */
+    /** The classification of a character. */
     enum Kind {
         PLAIN,
         QUOTED,
-        /** A quote or backslash that is no part of the text, or the dollar sign of {@code $'…'}. */
+        /** A character that the shell removes: a quote, an escaping backslash, or the dollar sign of {@code $'…'}. */
         QUOTE
     }
 
@@ -21,7 +21,7 @@ final class ShellScanner {
         void accept(char c, Kind kind);
     }
 
-    /** Matches an escape sequence of {@code $'…'} at its backslash. */
+    /** Matches a backslash escape sequence inside {@code $'…'}. */
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:x([0-9a-fA-F]{1,2})|([0-7]{1,3})|(.))", Pattern.DOTALL);
 
     /** Bounds the recursion. Deeper expansions are read as ordinary text. */
@@ -37,7 +37,7 @@ final class ShellScanner {
         this.receiver = receiver;
     }
 
-    /** @param line has one character per byte */
+    /** @param line the command line, with one character per byte */
     static void scan(String line, Receiver receiver) {
         var scanner = new ShellScanner(line, receiver);
         while (scanner.at < line.length()) {
@@ -63,7 +63,7 @@ final class ShellScanner {
         }
     }
 
-    /** @param scanText takes at least one character */
+    /** @param scanText must consume at least one character */
     private void scanQuoted(char quote, Runnable scanText) {
         receiver.accept(quote, Kind.QUOTE);
         while (at < line.length() && line.charAt(at) != quote) {
@@ -77,7 +77,10 @@ final class ShellScanner {
         receiver.accept(line.charAt(at++), Kind.QUOTED);
     }
 
-    /** Between double quotes, a backslash is text unless one of these characters follows, and expansions may have quotes of their own. */
+    /**
+     * Scans the next character or expansion inside double quotes. A backslash escapes only a few special characters there, and an expansion
+     * can contain nested quotes.
+     */
     private void scanEscapedQuote() {
         if (nesting < MAX_NESTING && (line.startsWith("$(", at) || line.startsWith("${", at))) {
             skipExpansion();
@@ -89,7 +92,7 @@ final class ShellScanner {
         scanText();
     }
 
-    /** Takes a whole expansion, such as {@code $(echo ")")}, for text. */
+    /** Consumes a whole expansion, such as {@code $(echo ")")}, as quoted text. */
     private void skipExpansion() {
         int from = at;
         var inner = new ShellScanner(line, (_, _) -> {});
@@ -100,7 +103,8 @@ final class ShellScanner {
             depth += c == '(' || c == '{' ? 1 : c == ')' || c == '}' ? -1 : 0;
             inner.scanNext();
         }
-        at = Math.min(inner.at, line.length()); // a quote in it may have no end
+        // An unterminated quote leaves the inner scanner past the end of the line.
+        at = Math.min(inner.at, line.length());
         line.substring(from, at).chars().forEach(c -> receiver.accept((char) c, Kind.QUOTED));
     }
 

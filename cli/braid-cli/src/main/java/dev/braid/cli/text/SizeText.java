@@ -4,7 +4,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses numbers of bytes as GNU parallel does: {@code 10M} and {@code 10m} are 10 times 1024² and 1000². */
+/** Parses byte sizes as GNU parallel does: {@code 10M} is 10 × 1024² bytes, and {@code 10m} is 10 × 1000² bytes. */
 public final class SizeText {
 
     private static final Pattern SYNTAX = Pattern.compile("(\\d{1,15}(?:\\.\\d{1,9})?)([KMGTPkmgtp]?)[Bb]?");
@@ -12,7 +12,7 @@ public final class SizeText {
 
     private SizeText() {}
 
-    /** Returns the number; empty if the text is none. */
+    /** Returns the size in bytes, or empty if the text is not a valid size. */
     public static OptionalLong parse(String text) {
         Matcher size = SYNTAX.matcher(text);
         if (!size.matches()) {

@@ -10,8 +10,8 @@ public final class SpellingSuggester {
     private SpellingSuggester() {}
 
     /**
-     * Returns a candidate that begins with the typed text, otherwise the one with the smallest edit distance, if that is small for its
-     * length.
+     * Returns the first candidate that starts with the typed text. Failing that, returns the closest candidate by edit distance, provided
+     * that the distance is small relative to the candidate's length.
      */
     public static Optional<String> suggest(String typed, Collection<String> candidates) {
         return candidates.stream().filter(candidate -> candidate.startsWith(typed)).findFirst().or(() -> candidates.stream()

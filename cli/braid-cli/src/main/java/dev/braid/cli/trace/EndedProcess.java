@@ -5,15 +5,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The process of a line after its end, or after it could not be started.
+ * Describes a job's process after it has terminated or failed to start.
  *
  * @param command the program as typed, and its arguments; empty if the trace must not contain them
- * @param started empty if the process could not be started
- * @param status the exit status, or the one a shell reports if a program cannot be started; empty if a signal ended the process
- * @param signal the signal that ended the process, such as {@code SIGKILL}
- * @param result the result of the line
- * @param failure the details if the line failed
- * @param transcript {@link Transcript#NONE} if the line has succeeded, or if the trace must not contain the command
+ * @param started the executable and PID; empty if the process could not be started
+ * @param status the exit status, using the shell's convention if the program could not be started; empty if a signal killed the process
+ * @param signal the signal that killed the process, such as {@code SIGKILL}
+ * @param result the job's result
+ * @param failure the details of the failure, if the job failed
+ * @param transcript the command and its output; {@link Transcript#NONE} if the job succeeded or the trace must not contain the command
  */
 public record EndedProcess(
         long lineNumber,
@@ -25,7 +25,7 @@ public record EndedProcess(
         Optional<Failure> failure,
         Transcript transcript) {
 
-    /** Creates one without a transcript. */
+    /** Creates an instance without a transcript. */
     public EndedProcess(
             long lineNumber, List<String> command, Optional<StartedProcess> started, OptionalInt status, Optional<String> signal, Result result,
             Optional<Failure> failure) {
@@ -33,21 +33,21 @@ public record EndedProcess(
     }
 
     /**
-     * Returns a copy without the text of the command, which may contain secrets. Drops the detail of a failure as well unless the process
-     * ended by itself, because it may quote the command: the name of a program that could not be started, or of a folder in which its
-     * output could not be stored.
+     * Returns a copy without the command text, which may contain secrets. The failure's detail is also dropped, unless the process started
+     * and has an exit status or a signal. The detail could otherwise reveal part of the command, such as the program that failed to start
+     * or the directory in which output could not be stored.
      */
     public EndedProcess withoutCommand() {
         boolean hasEnded = started.isPresent() && (status.isPresent() || signal.isPresent());
         return new EndedProcess(lineNumber, List.of(), started, status, signal, result, hasEnded ? failure : failure.map(Failure::withoutDetail));
     }
 
-    /** The result of a line according to its process. */
+    /** The result of a job, as determined by its process. */
     public enum Result {
         SUCCESS,
-        /** An exit status other than 0, a signal, a time-out, or a program that could not be started. */
+        /** The process exited with a nonzero status, was killed by a signal, timed out, or could not be started. */
         FAILURE,
-        /** Ended because the run was cancelled. */
+        /** The process was terminated because the run was cancelled. */
         CANCELLED
     }
 
@@ -55,7 +55,7 @@ public record EndedProcess(
      * A process that was started.
      *
      * @param file the executed file
-     * @param pid the process id
+     * @param pid the process ID
      */
     public record StartedProcess(String file, int pid) {}
 
@@ -66,7 +66,7 @@ public record EndedProcess(
      * @param message a description that never quotes the command
      * @param detail further information; empty if there is none
      * @param lastLines the last lines of standard error, or of standard output if standard error is empty
-     * @param location such as {@code lines 3-4}; empty if the job's number is that of its line
+     * @param location the job's position in the input, such as {@code lines 3-4}; empty if the line number equals the job number
      */
     public record Failure(String type, String message, String detail, List<String> lastLines, Optional<String> location) {
 

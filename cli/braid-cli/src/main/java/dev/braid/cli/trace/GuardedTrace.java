@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Keeps exceptions of a trace from affecting the run. Reports the first one and ignores the rest. */
+/** Prevents tracing failures from affecting the run. Reports the first exception and ignores the rest. */
 final class GuardedTrace implements Trace {
 
     private final Trace trace;

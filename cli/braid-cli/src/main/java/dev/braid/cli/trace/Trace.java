@@ -5,7 +5,7 @@ import dev.braid.FanOut;
 import java.util.Map;
 import java.util.Optional;
 
-/** Records a run and propagates the trace context to child processes. Safe for use by many threads. */
+/** Records a run and propagates the trace context to child processes. Thread-safe. */
 public interface Trace {
 
     /** Records nothing. Child processes inherit the trace context of this process. */
@@ -15,29 +15,29 @@ public interface Trace {
     boolean isEnabled();
 
     /**
-     * Returns the policy of the run with an observer that records it.
+     * Returns a copy of {@code policy} with an observer that records the run.
      *
-     * @param timeoutReason why lines were cancelled, if the run's time-out cancels them
+     * @param timeoutReason the reason to report for jobs that the run's timeout cancels
      */
     FanOut observe(FanOut policy, String timeoutReason);
 
     /**
-     * Returns changes to the environment for a child process of the current task, which is about to start; an empty value removes the
-     * variable. Called on the task's thread.
+     * Returns the environment changes for the process that the current job is about to start; an empty value removes the variable. Called
+     * on the job's thread.
      */
     Map<String, String> childVariables();
 
     /**
-     * Records that the current task's process has ended or could not be started. Called on the task's thread; the last of several attempts
-     * counts.
+     * Records that the current job's process has terminated or could not be started. Called on the job's thread. If the job is retried, the
+     * last attempt determines its result.
      */
     void processEnded(EndedProcess process);
 
     /**
-     * Records the end of the run and sends the remaining data. Blocking, for a few seconds at most.
+     * Records the run's result and sends the remaining data. Blocks for at most a few seconds.
      *
-     * @param until ends the sending early when it is cancelled
-     * @return a message about data that could not be sent; empty if all was sent
+     * @param until a context whose cancellation stops the wait early
+     * @return a message about undelivered data, or empty if everything was sent
      */
     Optional<String> runEnded(EndedRun run, Context until);
 }

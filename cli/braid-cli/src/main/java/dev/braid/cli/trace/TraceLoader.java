@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Loads the tracing classes if the environment variables of OpenTelemetry ask for a trace. They are in a folder that the launcher names, and
- * have their own class loader, so that runs without a trace start as fast as if they did not exist.
+ * Loads the tracing module if the OpenTelemetry environment variables enable tracing. The launcher specifies the module's directory. The
+ * module has its own class loader, so it adds nothing to the startup time of untraced runs.
  */
 public final class TraceLoader {
 
@@ -17,9 +17,9 @@ public final class TraceLoader {
     /**
      * Starts the trace of a run.
      *
-     * @param variables returns an environment variable of this process; empty if it is not set
+     * @param variables looks up an environment variable, returning an empty string if it is not set
      * @param arguments the arguments of this command
-     * @param printError prints a message for the user if the trace is missing or differs from what the variables ask for
+     * @param printError warns the user if tracing fails or a variable cannot be honored
      */
     public static Trace load(UnaryOperator<String> variables, List<String> arguments, Consumer<String> printError) {
         if (!isWanted(variables)) {
@@ -33,7 +33,7 @@ public final class TraceLoader {
         }
     }
 
-    /** Returns the messages of an exception and its causes, because the outermost one may only say that something went wrong. */
+    /** Joins the messages of an exception and its causes, because the outermost message may be too vague on its own. */
     static String reason(Throwable thrown) {
         String reason = thrown.getMessage() == null ? thrown.toString() : thrown.getMessage();
         for (Throwable cause = thrown.getCause(); cause != null; cause = cause.getCause()) {

@@ -10,16 +10,16 @@ public interface TraceProvider {
     /**
      * Starts a trace.
      *
-     * @param variables returns an environment variable of this process; empty if it is not set
+     * @param variables looks up an environment variable, returning an empty string if it is not set
      * @param arguments the arguments of this command
-     * @throws RuntimeException if the trace cannot start; the message says why
+     * @throws RuntimeException if the trace cannot be started; the message gives the reason
      */
     Trace start(UnaryOperator<String> variables, List<String> arguments);
 
     /**
      * Starts a trace, like {@link #start(UnaryOperator, List)}.
      *
-     * @param printError prints a message for the user for each way in which the trace differs from what the variables ask for
+     * @param printError warns the user about each variable that cannot be honored
      */
     default Trace start(UnaryOperator<String> variables, List<String> arguments, Consumer<String> printError) {
         return start(variables, arguments);

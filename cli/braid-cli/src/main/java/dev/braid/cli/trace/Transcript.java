@@ -1,11 +1,11 @@
 package dev.braid.cli.trace;
 
 /**
- * What a process that has failed or was cancelled was, and what it printed. Views show it to the user; it is not sent anywhere.
+ * The command and output of a failed or cancelled job. It is shown in reports and on the dashboard, but is never exported.
  *
- * @param command runs it again in a shell; empty if it could not be made
- * @param errors standard error, or its beginning and its end
- * @param output standard output likewise
+ * @param command a shell command that reruns the job; empty if the command could not be built
+ * @param errors the job's standard error, with the middle omitted if it is long
+ * @param output the job's standard output, shortened in the same way
  */
 public record Transcript(String command, String errors, String output) {
 

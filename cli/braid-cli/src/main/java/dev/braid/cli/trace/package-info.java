@@ -1,4 +1,4 @@
-/** The interface between a run and its trace. The implementation is a separate module, loaded only if a trace is wanted. */
+/** The interface between a run and its trace. The implementation is a separate module, loaded only if tracing is enabled. */
 @NullMarked
 package dev.braid.cli.trace;
 
