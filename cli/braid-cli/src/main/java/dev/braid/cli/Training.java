@@ -56,20 +56,20 @@ public final class Training {
             "--version");
 
     /** Enough jobs that some finish out of order and their results have to be buffered. */
-    private static final int TASK_COUNT = 200;
+    private static final int JOB_COUNT = 200;
 
     private Training() {}
 
     /** Performs the training runs. The argument {@code cluster} adds a run on a simulated cluster. */
     public static void main(String[] args) throws SpawnException, InterruptedException, IOException {
         Environment.restore();
-        Main.run(Stream.of("run", "-j", "8", "true").map(Bytes::of).toList(), console("x\n".repeat(TASK_COUNT), false));
+        Main.run(Stream.of("run", "-j", "8", "true").map(Bytes::of).toList(), console("x\n".repeat(JOB_COUNT), false));
         for (String run : RUNS) {
             List<Bytes> words = Stream.of(run.split(" ")).map(word -> Bytes.of(word.replace('_', ' '))).toList();
             // Pass an ArrayList, because the real arguments are backed by that class.
             Main.run(new ArrayList<>(words), console("a\nb c\n", true));
         }
-        Main.run(Stream.of("run", "-j1", "-X", "printf", "%999s").map(Bytes::of).toList(), console("x\n".repeat(TASK_COUNT), false));
+        Main.run(Stream.of("run", "-j1", "-X", "printf", "%999s").map(Bytes::of).toList(), console("x\n".repeat(JOB_COUNT), false));
         runWithJobLog();
         CommandLine.arguments(args);
         if (args.length > 0 && args[0].equals("cluster")) {

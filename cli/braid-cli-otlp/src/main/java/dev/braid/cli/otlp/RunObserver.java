@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunObserver implements Observer {
 
-    private static final ContextKey<TracedLine> LINE = ContextKey.named("braid-line");
+    private static final ContextKey<TracedJob> JOB = ContextKey.named("braid-line");
 
     private final Tracing tracing;
     private final Context parent;
@@ -47,25 +47,25 @@ final class RunObserver implements Observer {
     @Override
     public OfRun observe(Run begun) {
         try (Scope _ = parent.makeCurrent()) {
-            TracedRun lines = new TracedRun(tracing.observe(begun), timeoutReason);
-            run.set(lines);
-            return lines;
+            TracedRun tracedRun = new TracedRun(tracing.observe(begun), timeoutReason);
+            run.set(tracedRun);
+            return tracedRun;
         }
     }
 
     /** Records the result of the current job's process. */
     void processEnded(EndedProcess process) {
-        TracedLine line = Context.current().get(LINE);
-        if (line != null) {
-            line.process = process;
+        TracedJob job = Context.current().get(JOB);
+        if (job != null) {
+            job.process = process;
         }
     }
 
     /** Records the command's result and ends the run's span. */
     void runEnded(EndedRun endedRun, Optional<? extends Span> span) {
-        TracedRun lines = run.get();
-        if (lines != null) {
-            lines.end(endedRun, span);
+        TracedRun tracedRun = run.get();
+        if (tracedRun != null) {
+            tracedRun.end(endedRun, span);
         }
     }
 
@@ -85,7 +85,7 @@ final class RunObserver implements Observer {
 
         @Override
         public OfTask taskStarted(Task task) {
-            return new TracedLine(this, traced.taskStarted(task));
+            return new TracedJob(this, traced.taskStarted(task));
         }
 
         @Override
@@ -98,7 +98,8 @@ final class RunObserver implements Observer {
             if (summary == null) {
                 return;
             }
-            failureOfLines(endedRun).ifPresent(failure -> span.ifPresent(root -> root.setStatus(StatusCode.ERROR, String.valueOf(failure.getMessage()))
+            failureOfJobs(endedRun).ifPresent(failure -> span.ifPresent(root -> root
+                    .setStatus(StatusCode.ERROR, String.valueOf(failure.getMessage()))
                     .setAttribute(AttributeNames.ERROR_TYPE, CommandFailure.type(failure))));
             traced.ended(new Summary(
                     endedRun.succeeded(), endedRun.failed(), endedRun.cancelled(), endedRun.notStarted(), summary.elapsed(), endedRun.end(), cause(endedRun)));
@@ -108,7 +109,7 @@ final class RunObserver implements Observer {
          * Returns the run's failure if failed jobs caused it. Their spans already record the exceptions, so the run's span needs only an
          * error status.
          */
-        private static Optional<CommandFailure> failureOfLines(EndedRun endedRun) {
+        private static Optional<CommandFailure> failureOfJobs(EndedRun endedRun) {
             return switch (endedRun.end()) {
                 case COMPLETED -> Optional.of(String.valueOf(endedRun.status()))
                         .filter(_ -> endedRun.status() != 0)
@@ -124,7 +125,7 @@ final class RunObserver implements Observer {
                 case COMPLETED, SATISFIED -> Optional.empty();
                 case DEADLINE_EXCEEDED -> Optional.of(CommandFailure.ofRun("timeout", endedRun.reason()));
                 case INTERRUPTED, CANCELLED -> Optional.of(new Stopped(endedRun.reason()));
-                case FAILED -> failureOfLines(endedRun).isPresent()
+                case FAILED -> failureOfJobs(endedRun).isPresent()
                         ? Optional.empty()
                         : Optional.of(CommandFailure.ofRun(String.valueOf(endedRun.status()), endedRun.reason()));
             };
@@ -132,7 +133,7 @@ final class RunObserver implements Observer {
     }
 
     /** Traces one job, and takes its outcome from its process. */
-    private static final class TracedLine implements OfTask {
+    private static final class TracedJob implements OfTask {
 
         private final TracedRun run;
         private final OfTask traced;
@@ -140,7 +141,7 @@ final class RunObserver implements Observer {
         /** The job's most recently finished process, or null if there is none yet. Accessed only by the job's thread. */
         private @Nullable EndedProcess process;
 
-        TracedLine(TracedRun run, OfTask traced) {
+        TracedJob(TracedRun run, OfTask traced) {
             this.run = run;
             this.traced = traced;
         }
@@ -149,7 +150,7 @@ final class RunObserver implements Observer {
         @SuppressWarnings("MustBeClosedChecker") // closed by the returned object
         public Propagator.Restore enter() {
             Propagator.Restore outer = traced.enter();
-            Scope inner = Context.current().with(LINE, this).makeCurrent();
+            Scope inner = Context.current().with(JOB, this).makeCurrent();
             return () -> {
                 inner.close();
                 outer.restore();
@@ -162,7 +163,7 @@ final class RunObserver implements Observer {
             return new OfAttempt() {
                 @Override
                 public Propagator.Restore enter() {
-                    return TracedLine.this.enter();
+                    return TracedJob.this.enter();
                 }
             };
         }

@@ -43,7 +43,7 @@ final class Sdk {
     private final DeliveryCounter logs;
 
     /** Set by the thread that starts the final flush. From then on, connection failures are not retried. */
-    private final AtomicBoolean isRunOver = new AtomicBoolean();
+    private final AtomicBoolean isRunFinished = new AtomicBoolean();
 
     private final OpenTelemetrySdk sdk;
 
@@ -127,7 +127,7 @@ final class Sdk {
     }
 
     private boolean isTemporary(IOException failure) {
-        return !(failure instanceof SSLException) && !(isRunOver.get() && failure instanceof ConnectException);
+        return !(failure instanceof SSLException) && !(isRunFinished.get() && failure instanceof ConnectException);
     }
 
     OpenTelemetrySdk openTelemetry() {
@@ -143,7 +143,7 @@ final class Sdk {
      * undelivered data, or empty if everything was delivered.
      */
     Optional<String> flush(Context until) {
-        isRunOver.set(true);
+        isRunFinished.set(true);
         CompletableResultCode flushed =
                 CompletableResultCode.ofAll(List.of(sdk.getSdkTracerProvider().forceFlush(), sdk.getSdkLoggerProvider().forceFlush()));
         FlushResult flush = await(flushed, until);

@@ -21,7 +21,7 @@ public final class FdFile extends OutputStream {
     private static final int WRITE = 0x01 | 0x40 | Libc.CLOEXEC;
     private static final int READ_AND_WRITE = 0x02 | 0x40 | Libc.CLOEXEC;
     /** Uses {@code O_PATH}, which neither blocks on a named pipe nor requires read permission. */
-    private static final int LOOK = 0x20_0000 | Libc.CLOEXEC;
+    private static final int PATH_ONLY = 0x20_0000 | Libc.CLOEXEC;
 
     private static final int EXCLUSIVE = 0x80;
     private static final int TRUNCATE = 0x200;
@@ -89,7 +89,7 @@ public final class FdFile extends OutputStream {
 
     /** Opens a file only to read its attributes. */
     static FdFile inspect(Bytes name) throws IOException {
-        return open(name, LOOK, 0);
+        return open(name, PATH_ONLY, 0);
     }
 
     /** Returns whether the path {@code name} refers to this file. */

@@ -42,17 +42,17 @@ public final class MemoryLimits {
 
     /** Returns the bytes left under the tightest limit of this process's cgroup (version 1 or 2) and its ancestors. */
     public long availableInContainer() {
-        long least = Long.MAX_VALUE;
+        long minAvailable = Long.MAX_VALUE;
         List<Mount> mounts = mounts();
         for (String line : lines(proc + "/self/cgroup")) {
             String[] fields = line.split(":", 3); // hierarchy, controllers, path
             for (Mount mount : mounts) {
                 if (fields.length == 3 && isMemoryHierarchy(mount, fields[1])) {
-                    least = Math.min(least, availableInHierarchy(mount, withSlash(fields[2])));
+                    minAvailable = Math.min(minAvailable, availableInHierarchy(mount, withSlash(fields[2])));
                 }
             }
         }
-        return least;
+        return minAvailable;
     }
 
     /** Returns whether files in a directory occupy memory instead of disk space. */
@@ -82,15 +82,15 @@ public final class MemoryLimits {
         // A container mounts only its own cgroup subtree. Without a cgroup namespace, the group's path is still the host's full path, so
         // strip the root of the mount from it.
         String path = mount.point() + (group.startsWith(mount.root()) ? group.substring(mount.root().length()) : "");
-        long least = Long.MAX_VALUE;
+        long minAvailable = Long.MAX_VALUE;
         for (int slash = mount.point().length() - 1; slash >= 0; slash = path.indexOf('/', slash + 1)) {
             String prefix = path.substring(0, slash) + "/memory.";
             long available = mount.type().equals("cgroup2")
                     ? Math.min(availableInGroup(prefix, "max", "current", ""), availableInGroup(prefix, "high", "current", ""))
                     : availableInGroup(prefix, "limit_in_bytes", "usage_in_bytes", "total_");
-            least = Math.min(least, available);
+            minAvailable = Math.min(minAvailable, available);
         }
-        return least;
+        return minAvailable;
     }
 
     /** Counts the page cache as available, because the kernel reclaims it before it kills a process. */
