@@ -147,7 +147,7 @@ final class RunObserver implements Observer {
         }
 
         @Override
-        @SuppressWarnings("MustBeClosedChecker") // closed by the returned object
+        @SuppressWarnings("MustBeClosedChecker") // the returned Restore closes the scope
         public Propagator.Restore enter() {
             Propagator.Restore outer = traced.enter();
             Scope inner = Context.current().with(JOB, this).makeCurrent();

@@ -14,7 +14,7 @@ final class JobSlots {
     private final Executor expiry;
     private final Set<Long> reservations = ConcurrentHashMap.newKeySet();
 
-    /** Creates the slots. The delay of {@code expiry} determines how long an unused reservation lasts. */
+    /** @param expiry a delayed executor, whose delay determines how long an unused reservation lasts */
     JobSlots(int count, Executor expiry) {
         this.free = new Semaphore(count);
         this.expiry = expiry;

@@ -46,7 +46,7 @@ record ProcessRequest(
     }
 
     enum Failures {
-        /** For older callers, which lack {@link JobFailedException}. */
+        /** A failure is returned as a normal reply. Older callers need this, because they lack {@link JobFailedException}. */
         RETURNED,
         THROWN
     }

@@ -37,7 +37,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
     /** Limits the number of concurrent output transfers, to bound their memory use. */
     private static final int MAX_FETCHES = 16;
 
-    /** Disables the warning about tasks that ignore cancellation, because the library already times out unresponsive members. */
+    /** Effectively disables the warning about tasks that ignore cancellation. The library already times out unresponsive members. */
     private static final Duration NO_WARNING = Duration.ofDays(10_000);
 
     /**
@@ -52,7 +52,7 @@ public final class RemoteProcessRunner implements ProcessRunner {
      */
     private static final Duration FIRST_SLOT_WAIT = Duration.ofMillis(10);
 
-    /** How many keys are tried in order to find one that a given member owns. */
+    /** The maximum number of affinity keys to try when looking for a key that routes to a given member. */
     private static final int AFFINITY_KEYS = 1_000;
 
     private static final String RUN_NAME = "cluster";
@@ -201,7 +201,8 @@ public final class RemoteProcessRunner implements ProcessRunner {
     private Call callPaced(ProcessSpec process, Listener listener, StartPacer starts) throws InterruptedException, IOException {
         Reservation reservation = Reservation.NONE;
         long token = starts.awaitToken();
-        for (Duration wait = FIRST_SLOT_WAIT; ; wait = nextSlotWait(wait)) { // only older members use the longer waits
+        // The longer waits normally apply only to older members, because a job with a reservation does not wait for a slot.
+        for (Duration wait = FIRST_SLOT_WAIT; ; wait = nextSlotWait(wait)) {
             listener.onTokenAcquired();
             Call call = tryRun(process, wait, reservation);
             if (!call.isBusy()) {

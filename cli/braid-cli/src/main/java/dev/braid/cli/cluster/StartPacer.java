@@ -102,7 +102,8 @@ public final class StartPacer {
         }
         nextTokenAt += Math.max(0, clock.nanoTime() - nextTokenAt) + intervalNanos;
         if (hasWaited && lastToken >= contendedUntilToken) {
-            rate.pause(Duration.ofNanos(intervalNanos)); // otherwise new jobs would arrive as fast as the queue drains
+            // Pause the rate limiter so that the queue can drain. Otherwise, new jobs would arrive as fast as queued jobs leave.
+            rate.pause(Duration.ofNanos(intervalNanos));
         }
         return ++lastToken;
     }

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 public record OptionSpec(
         List<String> names, List<String> aliases, ValueSpec value, Map<String, String> implicitValues, String summary, String description) {
 
-    /** Returns an option without a value. Spaces separate the names. */
+    /** Creates an option that takes no value. {@code names} is a space-separated list. */
     static OptionSpec flag(String names, String summary) {
         return option(names, ValueSpec.NONE, summary);
     }
 
-    /** Returns an option with a value. Spaces separate the names. */
+    /** Creates an option that takes a value. {@code names} is a space-separated list. */
     static OptionSpec option(String names, ValueSpec value, String summary) {
         return new OptionSpec(List.of(names.split(" ", -1)), List.of(), value, Map.of(), summary, summary);
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The parsed command line of a subcommand other than {@code run}.
+ * The parsed command line of a subcommand with only a few simple options, such as {@code member}.
  *
  * @param values the option values, keyed by option name including dashes
  * @param operands the other arguments

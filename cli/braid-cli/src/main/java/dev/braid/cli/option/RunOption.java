@@ -173,7 +173,7 @@ public enum RunOption {
 
     private final Section section;
 
-    @SuppressWarnings("ImmutableEnumChecker") // its collections are unmodifiable
+    @SuppressWarnings("ImmutableEnumChecker") // OptionSpec's collections are unmodifiable
     private final OptionSpec spec;
 
     RunOption(Section section, OptionSpec spec) {

@@ -107,7 +107,8 @@ public final class FdFile extends OutputStream {
     public boolean tryLock() throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             Libc libc = new Libc(arena);
-            int result = libc.lock(fd, arena.allocateFrom(JAVA_LONG, WRITE_LOCK, LOCKED_BYTE, 1, 0)); // type, start, length, pid
+            // The fields of struct flock are the lock type, the start, the length and the PID.
+            int result = libc.lock(fd, arena.allocateFrom(JAVA_LONG, WRITE_LOCK, LOCKED_BYTE, 1, 0));
             if (result < 0 && result != -Libc.EAGAIN && result != -Libc.EACCES) {
                 throw new IOException(libc.describe(result));
             }

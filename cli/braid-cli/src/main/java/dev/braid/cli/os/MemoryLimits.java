@@ -45,7 +45,7 @@ public final class MemoryLimits {
         long minAvailable = Long.MAX_VALUE;
         List<Mount> mounts = mounts();
         for (String line : lines(proc + "/self/cgroup")) {
-            String[] fields = line.split(":", 3); // hierarchy, controllers, path
+            String[] fields = line.split(":", 3); // the format is hierarchy:controllers:path
             for (Mount mount : mounts) {
                 if (fields.length == 3 && isMemoryHierarchy(mount, fields[1])) {
                     minAvailable = Math.min(minAvailable, availableInHierarchy(mount, withSlash(fields[2])));

@@ -28,7 +28,7 @@ public final class OpenFileLimit {
             Libc libc = new Libc(arena);
             MemorySegment limit = arena.allocate(JAVA_LONG, 2);
             if (libc.openFilesLimit("getrlimit", limit) < 0) {
-                return needed; // the limit is unknown
+                return needed; // the limit is unknown, so assume that it is high enough
             }
             long soft = limit.getAtIndex(JAVA_LONG, 0);
             long hard = limit.getAtIndex(JAVA_LONG, 1);

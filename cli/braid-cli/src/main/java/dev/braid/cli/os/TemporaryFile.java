@@ -11,7 +11,7 @@ import java.lang.foreign.MemorySegment;
 /** A file that is unlinked as soon as it is open, so that a killed process leaves nothing behind. Children do not inherit it. */
 public final class TemporaryFile implements ByteStore {
 
-    /** Small, because each of thousands of threads may hold a buffer while it waits for a slow reader. */
+    /** The buffer is small because thousands of threads may each hold one while waiting for a slow reader. */
     private static final int BUFFER_BYTES = 16_384;
 
     private final int fd;

@@ -167,7 +167,7 @@ public final class Screen {
         }
     }
 
-    /** Standard output or standard error as seen by a block. */
+    /** Wraps standard output or standard error, and erases the status line before writing to the terminal. */
     private final class ScreenStream extends OutputStream {
 
         private final OutputStream target;

@@ -30,7 +30,7 @@ public final class Spool implements Sink, AutoCloseable {
     /** The file that holds the entire output, or null while the output is in memory. */
     private @Nullable Bytes file;
 
-    /** Open while more output may arrive. */
+    /** The stream that writes to the file. It stays open until the output is complete. */
     private @Nullable FdFile writer;
 
     public Spool(ScratchSpace scratch) {

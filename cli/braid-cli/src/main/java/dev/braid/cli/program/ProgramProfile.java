@@ -45,7 +45,7 @@ public final class ProgramProfile {
         return this;
     }
 
-    /** Sets the words of the program's own language that could be mistaken for part of a placeholder or a shell command. */
+    /** Sets the program's own keywords, such as awk's {@code print}, which could be mistaken for a placeholder or a shell command. */
     ProgramProfile keywords(String words) {
         keywords = words;
         return this;

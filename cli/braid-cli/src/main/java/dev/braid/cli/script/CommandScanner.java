@@ -161,7 +161,8 @@ final class CommandScanner {
         if (isLeading && source.equals("[[")) {
             scanConditional();
         } else if (isLeading && source.equals("case")) {
-            isInCasePattern = true; // the subject and "in" are skipped like patterns
+            // Skip the "WORD in" part of "case WORD in" as if it were a pattern.
+            isInCasePattern = true;
         } else if (isLeading && ASSIGNMENT.matcher(source).matches()) {
             command.assignments().add(text);
             notePlainWord(source, text);

@@ -9,7 +9,7 @@ enum Quoting {
     /** Within {@code $'…'}. */
     ANSI_C("'", "$'"),
 
-    /** Variables are expanded without word splitting, and quotes may be ordinary text, as in a here-document or in arithmetic. */
+    /** A context such as a here-document or arithmetic, where there is no word splitting and quotes may be ordinary text. */
     UNSPLIT("", ""),
 
     COMMENT("", "");

@@ -180,7 +180,7 @@ final class ValueRules {
             if (flags.contains("a") || flags.contains("A")) {
                 arrays.add(variable);
             }
-            // A declaration parses a string that is assigned to an array as a list of elements.
+            // If a declaration assigns a string to an array, the shell parses that string as a list of elements.
             boolean isValueParsed = flags.contains("n") || (arrays.contains(variable) && !SimpleCommand.isElementList(word));
             addName(isValueParsed || !word.contains("=") ? word : word.substring(0, word.indexOf('=')));
         }

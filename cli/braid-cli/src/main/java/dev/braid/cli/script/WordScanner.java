@@ -200,7 +200,8 @@ final class WordScanner {
         new CommandScanner(inner, findings).scanScript();
         findings.leave();
         String script = inner.copy().toString();
-        // If a word contains a brace, as a substituted value does, bash 5.2 parses any $( inside "`…`" as code, even in single quotes.
+        // Bash 5.2 misparses a word that contains a brace, which every substituted variable reference does. It then treats any $( inside
+        // "`…`" as code, even within single quotes.
         boolean misleadsBash = context != Quoting.BARE && script.contains("$(");
         if ((Markers.occurIn(script) || misleadsBash) && !findings.isUnbalanced) {
             cursor.copy().setLength(start);
@@ -258,7 +259,8 @@ final class WordScanner {
         for (int depth = 0; (depth > 0 && cursor.hasMore()) || !isClosedBy(close); ) {
             depth += cursor.isAt(open) ? 1 : cursor.isAt(close) ? -1 : 0;
             if (context == Quoting.UNSPLIT && open.equals("(") && cursor.peek(-1) == '-' && Markers.isMarker(cursor.peek(0))) {
-                cursor.copy().append(' '); // with a negative value, x-{} would be a decrement
+                // Without this space, a negative value would turn x-{} into a decrement.
+                cursor.copy().append(' ');
             }
             scanPart(context);
         }

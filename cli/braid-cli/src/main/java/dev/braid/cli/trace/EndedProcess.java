@@ -33,9 +33,9 @@ public record EndedProcess(
     }
 
     /**
-     * Returns a copy without the command text, which may contain secrets. The failure's detail is also dropped, unless the process started
-     * and has an exit status or a signal. The detail could otherwise reveal part of the command, such as the program that failed to start
-     * or the directory in which output could not be stored.
+     * Returns a copy without the command text, which may contain secrets. Unless the process started and has an exit status or a signal,
+     * the failure's detail is dropped too. It could reveal part of the command, such as the program that failed to start or the directory
+     * in which output could not be stored.
      */
     public EndedProcess withoutCommand() {
         boolean hasEnded = started.isPresent() && (status.isPresent() || signal.isPresent());
